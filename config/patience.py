@@ -1,6 +1,7 @@
 """How long a web server waits for a database that is there and doesn't answer.
 
 PostgreSQL's own timeouts (deploy/gunicorn.conf.py) end a slow statement, but only while PostgreSQL itself is alive.
+This needs a driver that lets us do the waiting, as psycopg2 does. With psycopg 3, requests wait until it's back.
 """
 
 import select
@@ -8,9 +9,9 @@ import threading
 import time
 from contextlib import contextmanager
 from contextvars import ContextVar
+from functools import partial
 
-from psycopg2 import OperationalError as DriverError  # noqa: TID251 - Django has no such timeout
-from psycopg2 import extensions  # noqa: TID251
+from django import db
 
 patience = ContextVar("patience", default=12)
 """Seconds for one answer: more than PostgreSQL's own timeout."""
@@ -18,21 +19,24 @@ is_silent = threading.Event()
 """Set until the database answers again. Meanwhile nobody waits for longer than a second."""
 
 
-def wait(connection):
-    """What psycopg2 calls to wait for an answer. It closes the connection when this fails."""
+def wait(driver, connection):
+    """What the driver calls to wait for an answer. It closes the connection when this fails."""
+    extensions = driver.extensions
     until = time.monotonic() + (1 if is_silent.is_set() else patience.get())
     while (state := connection.poll()) != extensions.POLL_OK:
         answer = select.poll()
         answer.register(connection.fileno(), select.POLLIN if state == extensions.POLL_READ else select.POLLOUT)
         if not answer.poll(max(0, until - time.monotonic()) * 1000):
             is_silent.set()
-            raise DriverError("The database doesn't answer.")
+            raise driver.OperationalError("The database doesn't answer.")
     is_silent.clear()
 
 
 def wait_no_longer():
     """Give up on a database that doesn't answer, everywhere in this process."""
-    extensions.set_wait_callback(wait)
+    driver = db.connection.Database
+    if hasattr(driver, "extensions"):
+        driver.extensions.set_wait_callback(partial(wait, driver))
 
 
 @contextmanager
