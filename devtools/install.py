@@ -59,6 +59,15 @@ def install_python_packages(*requirements):
             stamp.write_text(digest)
 
 
+def compile_python_packages():
+    """Compile what uv installed. Where PYTHONDONTWRITEBYTECODE is set, as in many containers, every process that a test
+    starts would otherwise compile Django again."""
+    stamp, digest = VENV / "compiled.stamp", digest_of(*(CHECKOUT / name for name in TO_TEST))
+    if not is_current(stamp, digest):
+        works(PYTHON, "-m", "compileall", "-qq", "-j", "0", VENV / "lib")  # some packages hold files that don't compile
+        stamp.write_text(digest)
+
+
 def install_program(name):
     """Install a program that pip can't install, such as "postgresql-18.6", from conda-forge."""
     folder = HOME / name
@@ -183,6 +192,7 @@ def main(arguments):
                 install_program(VALKEY)
             front_end.result()
         if "--test" in arguments:
+            compile_python_packages()
             install_chromium()
 
 
