@@ -12,8 +12,6 @@ from clusters.register import actions as register
 from clusters.register import fetching
 from common import tasks
 
-ASKED_AN_HOUR = 1000
-
 
 @shared_task
 def read_file(pk):
@@ -37,19 +35,19 @@ def update_register():
 
 
 @shared_task(expires=3600)
-def tell_of_terms():
+def tell_of_terms(after=0):
     """Tell people of terms of office that end soon."""
-    tasks.for_each(Post.objects.with_term_ending().for_guard(), posts.tell_of_term)
+    tasks.in_batches(Post.objects.with_term_ending().for_guard(), posts.tell_of_term, task=tell_of_terms, after=after)
 
 
 @shared_task(expires=3600)
-def ask_for_interests():
-    """Ask governors each September what interests they have: so many an hour that other tasks needn't wait long."""
-    tasks.for_each(Declaration.objects.posts_to_ask().for_guard()[:ASKED_AN_HOUR], interests.ask)
+def ask_for_interests(after=0):
+    """Ask governors each September what interests they have."""
+    tasks.in_batches(Declaration.objects.posts_to_ask().for_guard(), interests.ask, task=ask_for_interests, after=after)
 
 
 @shared_task(expires=3600)
-def remind_invited():
+def remind_invited(after=0):
     """Remind people who haven't answered an invitation, at hours when somebody may work there."""
     if tasks.is_daytime():
-        tasks.for_each(Post.objects.to_remind().for_guard(), joining.remind)
+        tasks.in_batches(Post.objects.to_remind().for_guard(), joining.remind, task=remind_invited, after=after)

@@ -1,6 +1,7 @@
 """What scheduled tasks have in common, and a sign that they are done at all."""
 
 import logging
+import time
 
 from celery import shared_task
 from celery.signals import worker_ready
@@ -10,6 +11,7 @@ from django.utils import timezone
 logger = logging.getLogger(__name__)
 
 WORKER_SEEN = "worker-seen"
+BATCH_ROWS, BATCH_SECONDS = 500, 5
 
 
 def is_daytime():
@@ -17,10 +19,10 @@ def is_daytime():
     return timezone.localtime().hour >= 7
 
 
-def soon(task):
+def soon(task, **arguments):
     """Ask a worker to do `task` now. Without a broker it waits until beat asks for it."""
     try:
-        task.delay()
+        task.delay(**arguments)
     except Exception as error:  # whatever the broker's client raises, what there is to do waits in the database
         logger.warning("The broker is away, so %s waits: %s", task.name, error)
 
@@ -33,6 +35,17 @@ def for_each(rows, action, **options):
             action(row, **options)
         except Exception:  # whatever is wrong with one row must not keep people from being told of the others
             logger.exception("%s of %s %s failed; the next run tries again.", action.__name__, row._meta.label, row.pk)
+
+
+def in_batches(rows, action, *, task, after, **options):
+    """`for_each`, for a `task` that may find thousands of `rows`. After a few seconds it queues `task(after=<the last
+    id>)` for the rest, so that emails and other tasks needn't wait until all are done."""
+    until = time.monotonic() + BATCH_SECONDS
+    for number, row in enumerate(rows.filter(pk__gt=after).order_by("pk")[:BATCH_ROWS], start=1):
+        for_each([row], action, **options)
+        if number == BATCH_ROWS or time.monotonic() > until:
+            soon(task, after=row.pk)
+            return
 
 
 @shared_task(expires=60)

@@ -5,28 +5,27 @@ from datetime import timedelta
 from celery import shared_task
 from django.utils import timezone
 
+from clusters.models import School
 from common import tasks
 from ledger.models import Recharge, SharedInvoice
-from ledger.parties import is_member
 from ledger.recharges import actions
-from ledger.recharges.models import PARTIES
 from ledger.shares.actions import remind_in_time
 
 REMIND_AHEAD = timedelta(days=3)
 
 
 @shared_task
-def remind_of_shares():
+def remind_of_shares(after=0):
     """Ask schools once more before the last day to agree their shares, at hours when somebody may work there."""
     today = timezone.localdate()
     if tasks.is_daytime() and today.weekday() < 5:
         near = SharedInvoice.objects.asked().filter(answer_by__range=(today, today + REMIND_AHEAD))
-        tasks.for_each(near.filter(reminded_at=None), remind_in_time)
+        tasks.in_batches(near.filter(reminded_at=None), remind_in_time, task=remind_of_shares, after=after)
 
 
 @shared_task
-def remind_of_late_payments():
+def remind_of_late_payments(after=0):
     """Remind schools of what they should have paid, at hours when somebody may work there."""
     if tasks.is_daytime():
-        late = Recharge.objects.to_remind_of().select_related(*PARTIES)
-        tasks.for_each({each.payer for each in late if is_member(each.payer)}, actions.remind_school)
+        late = School.objects.filter(pk__in=Recharge.objects.to_remind_of().paying_schools())
+        tasks.in_batches(late, actions.remind_school, task=remind_of_late_payments, after=after)

@@ -25,16 +25,17 @@ A_LONG_WEEKEND = timedelta(days=4)
 
 
 @shared_task
-def remind():
+def remind(after=0):
     """Send the reminders that are due."""
-    tasks.for_each(Meeting.objects.with_due_reminders(), actions.remind)
+    tasks.in_batches(Meeting.objects.with_due_reminders(), actions.remind, task=remind, after=after)
 
 
 @shared_task
-def invite_newcomers():
+def invite_newcomers(after=0):
     """Invite to the meetings ahead whoever came into their groups in the last few days."""
     groups = members.groups_joined_since(timezone.localdate() - A_LONG_WEEKEND)
-    tasks.for_each(Meeting.objects.open().filter(group__in=groups), actions.invite_newcomers)
+    ahead = Meeting.objects.open().filter(group__in=groups)
+    tasks.in_batches(ahead, actions.invite_newcomers, task=invite_newcomers, after=after)
 
 
 @shared_task

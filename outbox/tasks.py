@@ -19,11 +19,11 @@ END_OF_SCHOOL_DAY = 16
 
 
 @shared_task(expires=240)
-def summaries():
+def summaries(after=0):
     """Write the daily summaries that are due."""
     until = last_end_of_school_day(timezone.now())
     readers = get_user_model().objects.filter(pk__in=News.objects.filter(created_at__lt=until).values("reader"))
-    tasks.for_each(readers, actions.summarise, until=until)
+    tasks.in_batches(readers, actions.summarise, task=summaries, after=after, until=until)
 
 
 def last_end_of_school_day(now):

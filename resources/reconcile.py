@@ -2,9 +2,11 @@
 
 CHECKS = {
     "Bookings {} and {} have the same thing at the same time.": """
-        SELECT one.id, other.id FROM resources_booking one JOIN resources_booking other
-        ON one.resource_id = other.resource_id AND one.period && other.period AND one.id < other.id
-        WHERE one.state IN ('asked', 'booked') AND other.state IN ('asked', 'booked')
+        SELECT least(id, next_id), greatest(id, next_id) FROM (
+            SELECT id, period, lead(id) OVER by_start next_id, lead(period) OVER by_start next_period
+            FROM resources_booking WHERE state IN ('asked', 'booked')
+            WINDOW by_start AS (PARTITION BY resource_id ORDER BY lower(period))
+        ) booking WHERE period && next_period
     """,
     "Somebody covers at two schools at the same time: requests {} and {}.": """
         SELECT one.id, other.id FROM resources_coverrequest one JOIN resources_coverrequest other

@@ -33,9 +33,11 @@ def widen_cover():
 
 
 @shared_task(expires=3600)
-def charge_for_the_month():
+def charge_for_the_month(after=0):
     """Issue the recharges for the cover and bookings that schools agreed before this month, and for shared staff."""
     if tasks.is_daytime():
         due = [model.objects.to_charge().values("school") for model in (Booking, CoverRequest)]
-        tasks.for_each(School.objects.filter(pk__in=due[0].union(due[1])), charge)
-        tasks.for_each(SharedPerson.objects.to_charge(), charge_for_staff)
+        schools = School.objects.filter(pk__in=due[0].union(due[1]))
+        tasks.in_batches(schools, charge, task=charge_for_the_month, after=after)
+        if not after:
+            tasks.for_each(SharedPerson.objects.to_charge(), charge_for_staff)

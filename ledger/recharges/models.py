@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from django.db import models
-from django.db.models import Count, ExpressionWrapper, F, Func, Max, Min, OuterRef, Q, Subquery, Sum, Value
+from django.db.models import Case, Count, ExpressionWrapper, F, Func, Max, Min, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.functions import Abs, Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -72,6 +72,11 @@ class RechargeQuerySet(ScopedQuerySet):
         return self.filter(
             Q(debtor_school__in=schools, left_pence__gt=0) | Q(creditor_school__in=schools, left_pence__lt=0)
         )
+
+    def paying_schools(self):
+        """The ids of the schools that are to pay these, or to give something back."""
+        payer = Case(When(left_pence__gt=0, then="debtor_school"), When(left_pence__lt=0, then="creditor_school"))
+        return self.values_list(payer)
 
     def payable_to(self, schools):
         """What any of `schools` is to be paid, or to get back."""

@@ -1,10 +1,13 @@
 """One row that fails holds up no other."""
 
+from collections import defaultdict
+
 import pytest
 from django.db import transaction
 
 from accounts.models import User
 from common import tasks
+from config.celery import app
 from tests import factories
 
 pytestmark = pytest.mark.django_db
@@ -35,3 +38,23 @@ def test_a_row_that_fails_is_written_down_and_the_next_one_has_its_turn(caplog):
     assert second.email == "second@portal.example"
     assert f"move of accounts.User {first.pk} failed; the next run tries again." in caplog.text
     assert "duplicate key value" in caplog.text
+
+
+@pytest.mark.parametrize(("limit", "value", "batches"), [("BATCH_ROWS", 2, [2, 2, 1]), ("BATCH_SECONDS", 0, [1] * 5)])
+def test_a_long_task_queues_the_rest_and_gets_past_rows_that_fail(monkeypatch, limit, value, batches):
+    monkeypatch.setitem(app.conf, "task_always_eager", True)
+    monkeypatch.setattr(tasks, limit, value)
+    people, tried = [factories.person() for _ in range(5)], defaultdict(list)
+
+    def refuse(person, *, batch):
+        tried[batch].append(person)
+        raise ValueError
+
+    @app.task(name=f"tests.{limit}", shared=False)
+    def try_all(after=0):
+        tasks.in_batches(User.objects.order_by("-pk"), refuse, task=try_all, after=after, batch=after)
+
+    try_all()
+
+    assert [person for batch in tried.values() for person in batch] == people
+    assert [len(batch) for batch in tried.values()] == batches
