@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from django.core.paginator import Page, Paginator
+from django.db.models import F
 
 ROWS = 20
 HIGHEST = 2**63 - 1
@@ -35,10 +36,15 @@ class Slice:
         return f"?before={self.next_key}" if self.next_key is not None else ""
 
 
-def newest_first(queryset, request, size=ROWS):
-    """The newest rows of `queryset`, or those older than `?before=<pk>`. Costs the same however far one goes."""
+def newest_first(queryset, request, size=ROWS, *, is_scattered=False):
+    """The newest rows of `queryset`, or those older than `?before=<pk>`. Costs the same however far one goes.
+
+    `is_scattered`: no index has these rows in order, as when they are of several groups. Then they are sorted by an
+    expression, or PostgreSQL would look for them by reading the whole table from its end.
+    """
     before = request.GET.get("before", "")
     is_later = before.isdecimal() and len(before) < 19
-    rows = list(queryset.filter(pk__lt=int(before) if is_later else HIGHEST).order_by("-pk")[: size + 1])
+    key = F("pk") + 0 if is_scattered else F("pk")
+    rows = list(queryset.filter(pk__lt=int(before) if is_later else HIGHEST).order_by(key.desc())[: size + 1])
     more = len(rows) > size
     return Slice(rows[:size], rows[size - 1].pk if more else None, is_later)

@@ -23,9 +23,8 @@ keepalive = 5
 
 # PostgreSQL ends a statement that takes this long, and people are asked to try again. Tasks, commands and migrations
 # may take longer. Behind pgbouncer see README.md.
-# It also looks for the best order of only 4 joins at a time: a row that a page fetches with a dozen others otherwise
-# takes 20 ms to plan and 1 to read.
-os.environ.setdefault("PGOPTIONS", "-c statement_timeout=10s -c lock_timeout=5s -c join_collapse_limit=4")
+# Compiling a statement (jit) takes longer than any page should.
+os.environ.setdefault("PGOPTIONS", "-c statement_timeout=10s -c lock_timeout=5s -c jit=off")
 
 # Where the processes count requests together, for /metrics.
 os.environ.setdefault("PROMETHEUS_MULTIPROC_DIR", tempfile.mkdtemp(prefix="portal-metrics-"))

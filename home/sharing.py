@@ -46,7 +46,7 @@ def _count_cover(school, during, given, got):
 
 
 def _count_bookings(school, during, given, got):
-    booked = Booking.objects.filter(Q(resource__owner=school) | Q(school=school), state="booked", **during)
+    booked = Booking.objects.any_of(Q(resource__owner=school), Q(school=school)).filter(state="booked", **during)
     booked = booked.exclude(school=F("resource__owner")).order_by().values_list("resource__owner", "resource__kind")
     miles = Sum("used_quantity", filter=AGREED & Q(rate_unit="mile"))
     for owner, kind, number, time, driven, pence in booked.annotate(
@@ -65,7 +65,7 @@ def _count_bookings(school, during, given, got):
 def _count_places(school, during, given, got):
     """Places that others had in sessions at the school, and that its staff had elsewhere."""
     sessions = {f"session__{lookup}": moment for lookup, moment in during.items()}
-    came = Place.objects.attended().filter(Q(session__host_school=school) | Q(school=school), **sessions)
+    came = Place.objects.attended().any_of(Q(session__host_school=school), Q(school=school)).filter(**sessions)
     came = came.exclude(school=F("session__host_school")).order_by().values_list("school")
     for guest, number in came.annotate(Count("pk")):
         (got if guest == school.pk else given)["Places on courses"] += number

@@ -79,7 +79,7 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
 
     def about_the_same(self, invoice):
         """`invoice`, its corrections, and the credit notes of all of them."""
-        return self.filter(Q(pk=invoice.pk) | Q(corrects=invoice) | Q(cancels=invoice) | Q(cancels__corrects=invoice))
+        return self.any_of(Q(pk=invoice.pk) | Q(corrects=invoice) | Q(cancels=invoice), Q(cancels__corrects=invoice))
 
     def with_replies(self):
         """With `has_question`, and `awaits_replies`: whether a school hasn't answered."""

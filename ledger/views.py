@@ -36,7 +36,7 @@ HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 @signed_in
 def list_(request):
     """What this person has to do about costs, and the shared invoices of their groups, the newest first."""
-    page = _newest(SharedInvoice.objects.where(request.user, may=Permission.INVOICE_VIEW), request)
+    page = _newest(SharedInvoice.objects.where(request.user, may=Permission.INVOICE_VIEW), request, is_scattered=True)
     groups = list(Group.objects.where(request.user, may=Permission.ACCOUNTS_VIEW).active())
     may_add = [group for group in groups if request.user.has_perm(Permission.INVOICE_DRAFT, group)]
     latest = [invoice.group for invoice in page.rows if invoice.group in may_add]
@@ -61,8 +61,8 @@ def accounts(request, group):
     return render(request, "ledger/accounts.html", {"group": group, "page": page, "funds": funds})
 
 
-def _newest(invoices, request):
-    page = newest_first(invoices.for_table(), request)
+def _newest(invoices, request, *, is_scattered=False):
+    page = newest_first(invoices.for_table(), request, is_scattered=is_scattered)
     return replace(page, rows=with_status(page.rows))
 
 

@@ -74,7 +74,7 @@ class CourseQuerySet(ScopedQuerySet):
 
     def of_group(self, group):
         """Also those of other groups to which it is invited."""
-        return self.filter(Q(group=group) | Q(pk__in=group.courses_invited_to.order_by().values("pk")))
+        return self.any_of(Q(group=group), Q(other_groups=group))
 
     def awards_known_at(self, school):
         """What the courses of the groups of `school` award, by name."""

@@ -34,7 +34,7 @@ class LocalAuthorityQuerySet(ScopedQuerySet):
         if not user.is_authenticated:
             return self.none()
         roles = roles_of(user)
-        return self.filter(Q(pk__in=list(roles.authority)) | Q(schools__in=list(roles.jobs))).distinct()
+        return self.any_of(Q(pk__in=list(roles.authority)), Q(schools__in=list(roles.jobs)))
 
 
 class LocalAuthority(models.Model):

@@ -90,27 +90,33 @@ class Scope:
         return found
 
     def conditions(self, model, roles, allowed):
-        """A condition for each way in which the person with these `roles` has one of the `allowed` roles on a row of
-        `model`."""
-        for kind, path in self.places:
-            if ids := roles.places_with(kind, allowed):
-                yield Q(**{f"{path}__in": ids})
+        """Conditions under which the person with these `roles` has one of the `allowed` roles on a row of `model`, by
+        where it belongs: one for all of the row's own columns, and one for each way through another table."""
+        ways = [{f"{path}__in": ids} for kind, path in self.places if (ids := roles.places_with(kind, allowed))]
         if self.person and Role.SELF in allowed:
-            yield Q(**{self.person: roles.user_id})
+            ways.append({self.person: roles.user_id})
         if self.part_of and Role.MANAGER in allowed and (ids := roles.places_with("group", MANAGERS)):
-            yield Q(**{f"{self.part_of}__in": ids}, kind__in=model.PARTS)
-        if own := [path for role, path in self.insiders if role in allowed]:
-            inside = Q(pk__in=())
+            ways.append({f"{self.part_of}__in": ids, "kind__in": model.PARTS})
+        for person in [path for role, path in self.insiders if role in allowed]:
             for kind, path in self.homes:
-                inside |= Q(**{f"{path}__in": roles.places_with(kind, BELONGING)})
-            yield from (Q(**{path: roles.user_id}) & inside for path in own)
-        for kind, path, of in (
+                if ids := set(roles.places_with(kind, BELONGING)) - set(roles.places_with(kind, allowed)):
+                    ways.append({person: roles.user_id, f"{path}__in": ids})
+        own, joined = Q(), []
+        for way in ways:
+            if any("__" in lookup.removesuffix("__in") for lookup in way):
+                joined.append(Q(**way))
+            else:
+                own |= Q(**way)
+        return [own, *joined] if own else joined
+
+    def sharing_conditions(self, roles, allowed):
+        """The same by whom a row is shared with. Each may find a row several times."""
+        ways = (
             ("group", self.shared_with, allowed),
             ("group", self.guests, allowed & BY_SEAT),
             ("school", self.shared_by and f"{self.shared_by}__school", allowed),
-        ):
-            if path and (ids := roles.places_with(kind, of)):
-                yield Q(pk__in=model.objects.filter(**{f"{path}__in": ids}).order_by().values("pk"))
+        )
+        return [Q(**{f"{path}__in": ids}) for kind, path, of in ways if path and (ids := roles.places_with(kind, of))]
 
 
 def follow(path, row):
@@ -148,7 +154,12 @@ class ScopedQuerySet(models.QuerySet):
             return self.none()
         if user.is_superuser:
             return self
-        return self.any_of(*self.model.SCOPE.conditions(self.model, roles_for(user, WHO_MAY[may]), WHO_MAY[may]))
+        scope, allowed = self.model.SCOPE, WHO_MAY[may]
+        roles = roles_for(user, allowed)
+        conditions, sharing = scope.conditions(self.model, roles, allowed), scope.sharing_conditions(roles, allowed)
+        if len(conditions) == 1 and not sharing:
+            return self.filter(*conditions)
+        return self.any_of(*conditions, *sharing)
 
     def concerning(self, user, *, to_read=True):
         """Rows of the groups that `user` belongs to and, with `to_read`, of those that let them read; for an officer
@@ -157,19 +168,16 @@ class ScopedQuerySet(models.QuerySet):
         roles = WHO_MAY[self.model.MAY_SEE] - (set() if to_read else ONLOOKERS)
         own = roles_for(user, roles)
         groups, authorities = own.places_with("group", roles), own.places_with("authority", roles)
-        theirs = Q(group__in=groups)
-        if guests := self.model.SCOPE.guests:
-            invited = self.model.objects.filter(**{f"{guests}__in": own.places_with("group", roles & BY_SEAT)})
-            theirs |= Q(pk__in=invited.order_by().values("pk"))
+        others = self.model.SCOPE.sharing_conditions(own, roles)
         if authorities:
-            run_by_officers = Q(group__kind="governors") | Q(**{self.model.SCOPE.author: user.pk})
-            theirs |= Q(group__authority__in=authorities) & run_by_officers
-        return self.filter(theirs)
+            in_area = Q(group__authority__in=authorities)
+            others += [in_area & Q(group__kind="governors"), in_area & Q(**{self.model.SCOPE.author: user.pk})]
+        return self.any_of(Q(group__in=groups), *others) if others else self.filter(group__in=groups)
 
     def any_of(self, *conditions):
-        """The rows for which any of `conditions` holds. Each finds its ids by an index of its own; an OR over joined
-        tables would use none."""
-        if len(conditions) < 2:
-            return self.filter(*conditions) if conditions else self.none()
+        """The rows for which any of `conditions` holds, each once. Each finds its ids by an index of its own; an OR
+        over joined tables or subqueries would read the rows of the whole country."""
+        if not conditions:
+            return self.none()
         first, *others = [self.model.objects.filter(each).order_by().values("pk") for each in conditions]
         return self.filter(pk__in=first.union(*others, all=True))

@@ -22,7 +22,8 @@ class QualificationQuerySet(models.QuerySet):
 
     def of_people(self, users, schools):
         """Those of `users`, and of people without an account at `schools`."""
-        return self.filter(Q(user__in=users) | Q(user=None, school__in=schools))
+        ids = Qualification.objects.order_by().values("pk")  # an OR of subqueries would read everybody's
+        return self.filter(pk__in=ids.filter(user__in=users).union(ids.filter(user=None, school__in=schools)))
 
     def by_hand(self):
         """Those that schools entered."""

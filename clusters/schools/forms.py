@@ -71,14 +71,15 @@ class AreaForm(forms.Form):
 
     def __init__(self, request):
         super().__init__()
-        known = {authority.code: authority for authority in LocalAuthority.objects.with_an_area()}
-        own = [authority for authority in LocalAuthority.objects.home_of(request.user) if authority.code in known]
+        known = {row["code"]: row for row in LocalAuthority.objects.values().with_an_area()}
+        own = [known[each.code] for each in LocalAuthority.objects.home_of(request.user) if each.code in known]
         first = list(known.values())[:1] if len(known) <= A_FEW else []
         asked = request.GET.get("authority", "")
         is_known = not asked or asked in known
         self.ended = None if is_known else LocalAuthority.objects.filter(code=asked[:3], ended_on__isnull=False).first()
-        self.authority = known.get(asked) or next(iter([*own, *first]), None)
-        choices = [(code, authority.name) for code, authority in known.items()]
-        self.fields["authority"].choices = choices if self.authority else [("", "Choose yours"), *choices]
+        shown = known.get(asked) or next(iter([*own, *first]), None)
+        self.authority = shown and LocalAuthority(**shown)
+        prompt = [] if shown else [("", "Choose yours")]
+        self.fields["authority"].choices = lambda: [*prompt, *((code, row["name"]) for code, row in known.items())]
         self.initial["authority"] = self.authority and self.authority.code
         self.is_a_choice = len(known) > 1

@@ -47,8 +47,10 @@ WITH meeting AS MATERIALIZED (
     UNION ALL
     SELECT 'Training', 'Course', 'training:detail', id::text, 'course' || id, title, description, group_id, NULL, 0, 1,
         words
-    FROM training_course WHERE group_id = ANY(%(courses)s)
-        OR id IN (SELECT course_id FROM training_course_other_groups WHERE group_id = ANY(%(seated)s))
+    FROM training_course WHERE id IN (
+        SELECT id FROM training_course WHERE group_id = ANY(%(courses)s)
+        UNION ALL SELECT course_id FROM training_course_other_groups WHERE group_id = ANY(%(seated)s)
+    )
 
     UNION ALL
     SELECT 'Costs', 'Shared invoice', 'ledger:detail', id::text, 'invoice' || id, title, 'From ' || supplier || '.',

@@ -67,7 +67,7 @@ class Tab:
 @signed_in
 def owed(request):
     """What one's own schools are owed, what they owe, and what was paid lately."""
-    schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
+    schools = list(School.objects.where(request.user, may=Permission.STATEMENT_VIEW))
     names = [school.short_name for school in schools]
     own, unpaid = names[0] if len(names) == 1 else "your schools", Recharge.objects.unpaid().for_paying()
     tabs = [

@@ -47,8 +47,8 @@ class LineQuerySet(ScopedQuerySet):
 
     def with_corrections(self, invoice):
         """The lines of the issued `invoice` and of all its corrections that count: together, how it stands now."""
-        corrections = Q(invoice__corrects=invoice, invoice__issued_at__isnull=False)
-        return self.filter(Q(invoice=invoice) | corrections & Q(invoice__cancels=None, invoice__credit_note=None))
+        corrections = invoice.corrections.issued().not_cancelled()
+        return self.any_of(Q(invoice=invoice), Q(invoice__in=corrections))
 
     def total(self):
         """(net, VAT) of all of them, in pence."""

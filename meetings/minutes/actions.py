@@ -3,7 +3,6 @@
 from django.core.exceptions import ValidationError
 from django.core.files.base import ContentFile
 from django.db import transaction
-from django.db.models import Q
 from django.utils import timezone
 
 from accounts.models import User
@@ -123,8 +122,8 @@ def possible_readers(part, *, by):
     read it already."""
     came = part.meeting.attendances.filter(person__isnull=False).values("person")
     running = people_with(GROUP_ROLES, on=part.meeting.group).order_by().values("pk")
-    readers = part.readers.values("pk") if part.pk else []
-    people = User.objects.who_joined().filter(Q(pk__in=came) | Q(pk__in=running) | Q(pk__in=readers))
+    readers = [part.readers.order_by().values("pk")] if part.pk else []
+    people = User.objects.who_joined().filter(pk__in=running.union(came.order_by(), *readers))
     return people.exclude(pk=by.pk).by_name()
 
 

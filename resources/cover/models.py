@@ -112,8 +112,10 @@ class CoverRequestQuerySet(UsedQuerySet):
         }
         staff = Post.objects.on(OuterRef(OuterRef("last_day"))).filter(school__in=schools)
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
-        held = held.of_people(staff.values("user"), schools)
-        return self.of_others(schools, groups=groups).alias(**days).filter(Q(qualification="") | Exists(held))
+        is_held = Exists(held.filter(user__in=staff.values("user"))) | Exists(
+            held.filter(user=None, school__in=schools)
+        )
+        return self.of_others(schools, groups=groups).alias(**days).filter(Q(qualification="") | is_held)
 
     def hours(self):
         """({school's id: hours given}, {school's id: hours received}) that were agreed."""

@@ -44,7 +44,7 @@ class EventQuerySet(ScopedQuerySet):
 
     def of_group(self, group):
         """Also those of other groups to which it is invited."""
-        return self.filter(Q(course__group=group) | Q(course__in=group.courses_invited_to.order_by().values("pk")))
+        return self.any_of(Q(course__group=group), Q(course__other_groups=group))
 
     def of_authority(self, authority):
         return self.filter(course__group__authority=authority)
