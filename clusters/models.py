@@ -1,13 +1,15 @@
 """Groups, who is in them, and what happened. Django finds the models of every feature here."""
 
 from django.conf import settings
+from django.contrib.postgres.expressions import ArraySubquery
 from django.contrib.postgres.fields import ArrayField
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Avg, Count, Prefetch, Q
+from django.db.models import Avg, OuterRef, Prefetch, Q
 from django.db.models.functions import Lower
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters.area.models import LocalAuthority
 from clusters.grants.models import Grant
@@ -89,18 +91,13 @@ class GroupQuerySet(ScopedQuerySet):
         return self.active().filter(Q(governor_group=group.pk) | Q(matched_cluster=group.pk))
 
     def for_listing(self):
-        """By name, each with its authority and how many schools and partners are in it today."""
-        today = timezone.localdate()
-        current = Q(memberships__starts_on__lte=today) & (
-            Q(memberships__ends_on__isnull=True) | Q(memberships__ends_on__gt=today)
-        )
-        is_school = Q(memberships__school__kind=School.Kind.SCHOOL)
-        return (
-            self.select_related("authority")
-            .annotate(school_count=Count("memberships", filter=current & is_school))
-            .annotate(partner_count=Count("memberships", filter=current & ~is_school))
-            .order_by("name", "pk")
-        )
+        """By name, each with its authority and its size."""
+        return self.with_size().select_related("authority")
+
+    def with_size(self):
+        """By name, each with how many schools and partners are in it today."""
+        kinds = Membership.objects.current().filter(group=OuterRef("pk")).values("school__kind")
+        return self.annotate(member_kinds=ArraySubquery(kinds)).order_by("name", "pk")
 
     def for_map(self):
         """As for_listing, each with where its schools lie on average."""
@@ -246,9 +243,19 @@ class Group(models.Model):
         """As its schools say it: "North" for North primary cluster."""
         return self.name.removesuffix(" cluster").removesuffix(" primary")
 
+    @cached_property
+    def school_count(self):
+        """Needs `with_size()`."""
+        return self.member_kinds.count(School.Kind.SCHOOL)
+
+    @property
+    def partner_count(self):
+        """Needs `with_size()`."""
+        return len(self.member_kinds) - self.school_count
+
     @property
     def size(self):
-        """ "16 schools and 2 organisations", for groups that come from `for_listing`."""
+        """ "16 schools and 2 organisations". Needs `with_size()`."""
         counts = [(self.school_count, "school"), (self.partner_count, "organisation")]
         return listed([count(number, noun) for number, noun in counts if number] or ["No members yet"])
 

@@ -17,6 +17,13 @@ MONTHS += ("august", "september", "october", "november", "december")
 CLOCK = re.compile(r"(?P<hour>\d{1,2})(?:[:.]?(?P<minute>\d{2}))?(?P<half>am|pm)?")
 
 
+class IfAsked(Layout):
+    """In a FormLayout, the place of a field that the form leaves out where there is nothing to choose."""
+
+    def render(self, form, *args, **kwargs):
+        return super().render(form, *args, **kwargs) if self.fields[0] in form.fields else ""
+
+
 class FormLayout(FormHelper):
     """The layout of a form whose order of fields isn't enough. The page adds the form's tags.
 

@@ -107,3 +107,8 @@ class _Gaps(dict):
 
     def __missing__(self, key):
         return ""
+
+
+def short_school_name(name):
+    """ "Moss Bank" for "Moss Bank Primary School"."""
+    return name.removesuffix(" School").removesuffix(" Primary")

@@ -45,6 +45,7 @@ def post_worker_init(worker):
     """Spare the garbage collector from walking through all that is loaded while people wait."""
     gc.collect()
     gc.freeze()
+    gc.set_threshold(20_000)  # by default it would run many times for one page
 
 
 def on_exit(server):

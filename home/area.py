@@ -2,11 +2,11 @@
 doing."""
 
 from datetime import timedelta
-from functools import cached_property
 
 from django.db.models import Exists, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters.models import Group, LocalAuthority, Post, ReorganisationPart, School, Succession
 from clusters.permissions.roles import AWARDS_MONEY, roles_of

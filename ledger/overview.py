@@ -1,7 +1,8 @@
 """One shared invoice as somebody sees it: its status, each school's share, and what they may answer."""
 
 from dataclasses import dataclass
-from functools import cached_property
+
+from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.permissions.people import people_with
@@ -41,7 +42,11 @@ class Overview:
     def __init__(self, invoice, user, corrections=()):
         self.invoice, self.user, self.corrections = invoice, user, corrections
         self.sees_all = user.has_perm(Permission.INVOICE_SEE_LINES, invoice)
-        self.shares = with_silence(invoice.shares.all())
+        self.shares = list(invoice.shares.all())
+        # Until the last day to answer is over, only a school's own people read whether its silence would count.
+        with_silence(
+            share for share in self.shares if invoice.is_past_answers or user.has_perm(Permission.SHARE_AGREE, share)
+        )
         tell_apart(share.school for share in self.shares)
         self.paid = list(invoice.paid_lines.by_member())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []

@@ -1,8 +1,7 @@
 """What the page of a shared invoice says before anybody is told: what each school pays, how, and who is asked."""
 
-from functools import cached_property
-
 from django.core.exceptions import ValidationError
+from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.permissions.table import Permission

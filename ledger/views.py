@@ -20,11 +20,10 @@ from ledger import actions, home
 from ledger import trail as trails
 from ledger.emails import schools_told
 from ledger.forms import AskForm, CancelForm, ChangeForm, InvoiceForm, IssueForm
-from ledger.models import Fund, InvoiceFile, SharedInvoice, with_status
+from ledger.models import Fund, InvoiceFile, Recharge, SharedInvoice, with_status
 from ledger.overview import Overview
 from ledger.preview import Preview
 from ledger.recharges.calculation import new_recharges
-from ledger.recharges.models import with_owed
 from ledger.shares.models import with_silence
 from meetings.models import Decision
 
@@ -41,15 +40,16 @@ def list_(request):
     may_add = [group for group in groups if request.user.has_perm(Permission.INVOICE_DRAFT, group)]
     latest = [invoice.group for invoice in page.rows if invoice.group in may_add]
     schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
-    schools = with_owed(schools.only("urn", "kind", "name", "local_name"))
+    schools = list(schools.only("urn", "kind", "name", "local_name"))
+    owed, owes = Recharge.objects.left_for(schools)
     context = {
         "to_do": home.own_to_do(request.user),
         "page": page,
         "groups": groups,
         "adds_to": next(iter([*latest, *may_add]), None),
         "schools": schools,
-        "owed": sum(school.owed_pence for school in schools),
-        "owes": sum(school.owes_pence for school in schools),
+        "owed": owed,
+        "owes": owes,
     }
     return render(request, "ledger/list.html", context)
 

@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group
 from clusters.permissions.roles import roles_of
-from common import dates, editing
+from common import constraints, dates, editing
 from common.facts import Change, changes, in_words
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
@@ -59,8 +59,9 @@ def put_in_diary(meeting, *, agenda=(), said=None, by):
     """The same without telling anybody, for who books several and tells everyone at once, in one transaction."""
     meeting.group, meeting.booked_by = Group.objects.lock_open(meeting.group), by
     _refuse_unless_possible(meeting)
-    meeting.full_clean(exclude=["group", "booked_by"], validate_unique=False)  # both exist, and the uid is new
-    meeting.save()
+    meeting.clean_fields(exclude=["group", "booked_by", "host_school"])  # these have just been looked up
+    with constraints.checked(Meeting):
+        meeting.save()
     agenda_actions.write(meeting, agenda)
     _plan_reminders(meeting)
     _count_in(meeting, by)

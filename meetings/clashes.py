@@ -37,7 +37,7 @@ def _about_the_time(starts_at):
 def _about_clashes(meeting, invited, by):
     invited = {user.pk: user for user in invited.people}
     clashes = Meeting.objects.at_the_time_of(meeting).filter(group__in=members.groups_that_tell(list(invited)))
-    for other in clashes.select_related("group")[:CLASHES_NAMED]:
+    for other in clashes.prefetch_related("group")[:CLASHES_NAMED]:
         busy = [invited[user.pk] for user in members.who_is_told(other.group) if user.pk in invited]
         names = "; ".join(map(str, busy[:3])) + (f" and {len(busy) - 3} more" if len(busy) > 3 else "")
         have = "has" if len(busy) == 1 else "have"
@@ -50,6 +50,10 @@ def times_taken(meeting, schools, first, last):
     """[(school's id, start, end)] of other meetings from the day `first` to `last` that keep people of `schools` from
     `meeting`: those of groups in which the same posts sit. One query."""
     seated = Membership.objects.current().filter(school__in=schools, group__seats__overlap=meeting.group.seats)
-    others = Meeting.objects.not_cancelled().exclude(pk=meeting.pk).filter(group__memberships__in=seated)
-    between = others.starting_between(dates.midnight(first), dates.midnight(last + timedelta(days=1)))
-    return between.values_list("group__memberships__school", "starts_at", "ends_at")
+    between = seated.filter(
+        group__meetings__cancelled_at=None,
+        group__meetings__starts_at__gte=dates.midnight(first),
+        group__meetings__starts_at__lt=dates.midnight(last + timedelta(days=1)),
+    )
+    found = between.values_list("group__meetings__starts_at", "group__meetings__ends_at", "group__meetings", "school")
+    return [(school, start, end) for start, end, other, school in sorted(found) if other != meeting.pk]

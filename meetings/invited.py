@@ -1,7 +1,8 @@
 """Who is invited to a meeting: its group's schools with their people, and those who hold a job in the group."""
 
 from dataclasses import dataclass
-from functools import cached_property
+
+from django.utils.functional import cached_property
 
 from accounts.models import User
 from clusters import members

@@ -72,7 +72,7 @@ def detail(request, meeting):
         "areas": by_area(rows) if is_large else [],
         "questions": questions,
         "asked": [question.school for question in questions],
-        "last_meeting": Meeting.objects.before(meeting).first(),
+        "last_meeting": Meeting.objects.before(meeting).only("starts_at").first(),
         "after": left_behind(meeting, request.user) if meeting.has_begun else None,
     }
     if may_move:

@@ -41,9 +41,11 @@ def media_root(tmp_path_factory):
 
 
 def pytest_collection_finish():
-    """Spare the garbage collector from looking at everything that was imported."""
+    """Spare the garbage collector from looking at everything that was imported, and let it run as seldom as
+    in the web server."""
     gc.collect()
     gc.freeze()
+    gc.set_threshold(20_000)
 
 
 @pytest.fixture

@@ -16,3 +16,5 @@ STORAGES = {**STORAGES, "staticfiles": {"BACKEND": "django.contrib.staticfiles.s
 WHITENOISE_AUTOREFRESH = True
 # What visitors share outlives a test; the test of that keeps it in memory.
 CACHES = {**CACHES, "template_fragments": {"BACKEND": "django.core.cache.backends.dummy.DummyCache"}}  # noqa: F405
+# A layout that names a missing field would only log a traceback for every page.
+CRISPY_FAIL_SILENTLY = False

@@ -11,7 +11,7 @@ from django.utils import timezone
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
-from common.forms import DateField, FormLayout, LinesField, LinkField, PoundsField, ReasonField, TimeField
+from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, PoundsField, ReasonField, TimeField
 from common.school_days import year_of
 from meetings.decisions.forms import DecisionField, ask_which_decision
 from training.models import Course, Session
@@ -40,8 +40,8 @@ class CourseForm(forms.ModelForm):
         "title",
         "provider",
         "description",
-        "decision",
-        "priority",
+        IfAsked("decision"),
+        IfAsked("priority"),
         "award",
         "renew_after_months",
         "pass_mark",

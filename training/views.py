@@ -46,9 +46,11 @@ def list_(request):
         "places": Place.objects.of_person(user).to_come(),
         "swaps": Swap.objects.where(user, may=Permission.PLACE_RESERVE).open().for_listing(),
         "qualifications": user.qualifications.not_replaced().select_related("certificate").order_by("renew_by", "pk"),
-        "schools": School.objects.where(user, may=Permission.QUALIFICATION_VIEW)[:20],
+        "schools": School.objects.where(user, may=Permission.QUALIFICATION_VIEW).only(
+            "name", "local_name", "authority"
+        )[:20],
         "helped": helped.for_listing(),
-        "groups": Group.objects.where(user, may=Permission.COURSE_COMMISSION).active()[:7],
+        "groups": list(Group.objects.where(user, may=Permission.COURSE_COMMISSION).active().only("name", "slug")[:7]),
     }
     return _list(request, Course.objects.concerning(user), **context)
 

@@ -35,7 +35,7 @@ def area(request, authority):
     schools = School.objects.of_authority(authority).only(
         "urn", "register_number", "name", "local_name", "phase", "postcode"
     )
-    groups = list(Group.objects.active().of_authority(authority).with_organisers().for_listing())
+    groups = list(Group.objects.active().of_authority(authority).with_organisers().with_size())
     for group in groups:
         group.joined_organisers = sum(post.is_held and post.has_holder for post in group.organisers)
     context = {

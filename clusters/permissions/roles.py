@@ -1,14 +1,17 @@
-"""What a person is to each school, group and authority today: two queries, once for each request."""
+"""What a person is to each school, group and authority today: one query, once for each request."""
 
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
+from functools import cache
 
 from django.apps import apps
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils import timezone
 
 from clusters.permissions.table import GOVERNORS, WHO_MAY, Job, Profile, Role
+from common import dates
+from common.wording import short_school_name
 
 MAY_ANSWER = {Job.HEAD, Job.DEPUTY, Job.SBM}
 """Who may answer for their school in a group of head teachers."""
@@ -101,41 +104,53 @@ def roles_for(user, allowed):
 
 
 def _work_out(user):
-    roles, today = Roles(user.pk), timezone.localdate()
-    for post in _posts_of(user):
-        if not post.accepted_at:
+    roles, today, memberships = Roles(user.pk), timezone.localdate(), []
+    for row in _posts_with_memberships().not_ended().filter(user=user.pk):
+        if not row.accepted_at:
             roles.has_offers = True
-        elif post.starts_on > today:
-            continue
-        elif post.school:
-            roles.jobs[post.school_id].add(post.job)
-            roles.schools[post.school_id] = post.school.short_name
-            roles.school[post.school_id] |= {Role.COLLEAGUE} | ({Role(post.job)} if post.job in LEADING else set())
-            if post.job in BUDGET_HOLDERS:
-                roles.since[post.school_id] = max(post.starts_on, timezone.localdate(post.accepted_at))
-        elif post.authority_id:
-            roles.authority[post.authority_id].add(Role(post.job))
-        else:
-            roles.group[post.group_id].add(Role(post.job))
-            if AWARDS_MONEY in post.group.features:
-                roles.awarding.add(post.group_id)
-    if roles.jobs:
-        members = _members().filter(school__in=list(roles.jobs))
-        columns = ("group", "school", "group__seats", "group__profile", "group__features")
-        for group, school, seats, profile, features in members.values_list(*columns):
-            _add_seat(roles, group, school, set(seats), profile)
-            if AWARDS_MONEY in features:
-                roles.awarding.add(group)
+        elif row.starts_on <= today:
+            _add_post(roles, row)
+            if row.member_of and not row.closed_at and row.joined_on <= today < (row.left_on or date.max):
+                memberships.append(row)
+    for row in memberships:  # only now are all jobs at each school known
+        _add_seat(roles, row.member_of, row.school, set(row.seats), row.profile)
+        if AWARDS_MONEY in row.features:
+            roles.awarding.add(row.member_of)
     for group in roles.budgets:
         roles.group[group].add(Role.BUDGET_HOLDER)
     return roles
 
 
-def _posts_of(user):
-    """Each post of `user` that hasn't ended, with the name of its school or what its group uses."""
-    posts = apps.get_model("clusters", "Post").objects.not_ended().filter(user=user).select_related("school", "group")
-    own = ("authority", "job", "starts_on", "accepted_at")
-    return posts.only(*own, "school__name", "school__local_name", "group__features")
+@cache
+def _posts_with_memberships():
+    """A row for each post, repeated for each group that its school is or was in. Every request filters this QuerySet,
+    so it's built once; no rows are kept."""
+    membership = {
+        "member_of": F("school__memberships__group"),
+        "joined_on": F("school__memberships__starts_on"),
+        "left_on": F("school__memberships__ends_on"),
+        **{name: F(f"school__memberships__group__{name}") for name in ("seats", "profile", "features", "closed_at")},
+    }
+    post = ("job", "starts_on", "accepted_at", "school", "group", "authority")
+    place = ("school__name", "school__local_name", "group__features")
+    posts = apps.get_model("clusters", "Post").objects.annotate(**membership)
+    return posts.values_list(*post, *place, *membership, named=True)
+
+
+def _add_post(roles, post):
+    """Add what a post makes of the person at its own school, authority or group."""
+    if post.school:
+        roles.jobs[post.school].add(post.job)
+        roles.schools[post.school] = short_school_name(post.school__local_name or post.school__name)
+        roles.school[post.school] |= {Role.COLLEAGUE} | ({Role(post.job)} if post.job in LEADING else set())
+        if post.job in BUDGET_HOLDERS:
+            roles.since[post.school] = max(post.starts_on, dates.in_london(post.accepted_at).date())
+    elif post.authority:
+        roles.authority[post.authority].add(Role(post.job))
+    else:
+        roles.group[post.group].add(Role(post.job))
+        if AWARDS_MONEY in post.group__features:
+            roles.awarding.add(post.group)
 
 
 def _members():

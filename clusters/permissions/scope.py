@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from django.db import models
 from django.db.models import Q
+from django.utils.functional import cached_property
 
 from clusters.permissions.roles import roles_for
 from clusters.permissions.table import WHO_MAY, Role
@@ -50,7 +51,7 @@ class Scope:
     shared_by: str | None = None
     part_of: str | None = None
 
-    @property
+    @cached_property
     def places(self):
         """[(kind of place, path)] for each school, group and authority to which a row may belong."""
         places = []
@@ -59,12 +60,12 @@ class Scope:
             places += [(kind, path) for path in (paths if isinstance(paths, tuple) else (paths,))]
         return places
 
-    @property
+    @cached_property
     def homes(self):
         """Those places to which the `insiders` must belong: who goes to another school leaves this one's things."""
         return [(kind, path) for kind, path in self.places if kind == "school"] or self.places
 
-    @property
+    @cached_property
     def insiders(self):
         """[(role, path)] of those who have the role only while they belong to one of the `homes`."""
         paths = [(Role.SELF, self.author), (Role.NOTE_TAKER, self.note_taker)]

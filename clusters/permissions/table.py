@@ -47,6 +47,8 @@ ACCOUNTABLE = {Job.HEAD, Job.CHAIR_OF_GOVERNORS, Job.SBM}
 """Who is told when one of them joins: each of them can see or spend what the school has."""
 
 
+JOB_NAMES = dict(Job.choices)
+JOB_RANKS = {job: rank for rank, job in enumerate(JOB_NAMES)}
 AT_PARTNERS = {Job.HEAD: "Manager", Job.DEPUTY: "Deputy manager", Job.SBM: "Finance manager"}
 """What members that are no schools call these jobs."""
 BY_KIND = {
@@ -62,12 +64,12 @@ def job_name(job, kind="school"):
     """What people call `job`, one of the table's or one that a council added, at a school or another `kind` of
     member."""
     names = {} if kind == "school" else AT_PARTNERS | BY_KIND.get(kind, {})
-    return names.get(job) or (Job(job).label if job in Job.values else job)
+    return names.get(job) or JOB_NAMES.get(job, job)
 
 
 def job_rank(job):
     """Where `job` stands in lists. What a council added comes last."""
-    return Job.values.index(job) if job in Job.values else len(Job)
+    return JOB_RANKS.get(job, len(JOB_RANKS))
 
 
 class Profile(TextChoices):

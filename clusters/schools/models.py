@@ -14,7 +14,7 @@ from django.urls import reverse
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
 from clusters.schools.search import postcode, searchable, telling
-from common.wording import count
+from common.wording import count, short_school_name
 
 
 def _posts_of_heads():
@@ -59,7 +59,7 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def with_successors(self):
         """With `followed_by`: what the register says of the schools that follow each, unless somebody dismissed it."""
-        links = apps.get_model("clusters", "Succession").objects.not_dismissed().select_related("successor")
+        links = apps.get_model("clusters", "Succession").objects.not_dismissed().prefetch_related("successor")
         return self.prefetch_related(Prefetch("successions", links, to_attr="followed_by"))
 
     def without_cluster(self):
@@ -298,7 +298,7 @@ class School(models.Model):
     @property
     def short_name(self):
         """As its neighbours say it: "Moss Bank" for Moss Bank Primary School."""
-        return self._with_town((self.local_name or self.name).removesuffix(" School").removesuffix(" Primary"))
+        return self._with_town(short_school_name(self.local_name or self.name))
 
     def _with_town(self, name):
         return f"{name}, {self.town}" if self.names_its_town and self.town else name

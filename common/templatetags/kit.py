@@ -52,6 +52,7 @@ def icons():
 
 
 @register.simple_tag
+@cache
 def icon(name):
     """An icon of lucide.dev. The build puts those that template tags name into icons.svg."""
     html = '<svg class="icon" aria-hidden="true" focusable="false"><use href="{}#i-{}"/></svg>'

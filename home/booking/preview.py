@@ -3,9 +3,9 @@
 import itertools
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cached_property
 
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from accounts.models import User
 from clusters import members

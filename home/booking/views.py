@@ -50,7 +50,7 @@ def start_booking(request):
 @requires(Permission.MEETING_SCHEDULE, on=Group)
 def book(request, group):
     """Book a meeting of the group that one came from, or of another that is chosen on the page."""
-    others = Group.objects.where(request.user, may=Permission.MEETING_SCHEDULE).active().for_listing()[:MOST_GROUPS]
+    others = Group.objects.where(request.user, may=Permission.MEETING_SCHEDULE).active().with_size()[:MOST_GROUPS]
     groups = {group.slug: group} | {each.slug: each for each in others}
     sent, group = _sent(request), groups.get(request.POST.get("group", group.slug))
     if not group:

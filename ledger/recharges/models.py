@@ -3,8 +3,8 @@
 from datetime import timedelta
 
 from django.db import models
-from django.db.models import Case, Count, ExpressionWrapper, F, Func, Max, Min, OuterRef, Q, Subquery, Sum, Value, When
-from django.db.models.functions import Abs, Coalesce
+from django.db.models import Case, Count, ExpressionWrapper, F, Max, Min, OuterRef, Q, Subquery, Sum, Value, When
+from django.db.models.functions import Abs, Coalesce, Sign
 from django.urls import reverse
 from django.utils import timezone
 
@@ -99,27 +99,20 @@ class RechargeQuerySet(ScopedQuerySet):
         """Those with a posting date in `year`."""
         return self.filter(invoice__posting_on__gte=year.starts_on, invoice__posting_on__lt=year.ends_on)
 
-    def counting(self):
-        """Without those that were cancelled before anybody paid, and the credits that cancelled them."""
-        return self.filter(Q(included_in=None) | Q(included_in__cancelled_at=None), cancelled_at=None)
-
     def in_sum(self):
         """(how many, pence that nobody recorded as paid, the first day on which one is due). One query."""
         left = Sum(Abs(F("left_pence") - F("to_confirm_pence")), default=0)
         return tuple(self.aggregate(number=Count("pk"), left=left, first=Min("due_on")).values())
 
-    def sums_of(self, school):
-        """In pence: what `school` pays others (`we_pay`) and gets (`they_pay`), and what is left of each (`to_pay`,
-        `to_get`). A credit that was taken off lowers what it was taken off, as in `Recharge.sides`. One query."""
-        sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get"), 0)
-        columns = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence", "included_in")
-        for debtor, route, net, vat, left, included_in in self.order_by().values_list(*columns):
-            sign = 1 if debtor == school.pk else -1
-            pays, still_pays = sign * (net if route == Recharge.Route.JOURNAL else net + vat), sign * left
-            is_ours = sign > 0 if included_in else pays > 0
-            sums["we_pay" if is_ours else "they_pay"] += pays if is_ours else -pays
-            sums["to_pay" if still_pays > 0 else "to_get"] += abs(still_pays)
-        return sums
+    def left_for(self, schools):
+        """(what others are to pay `schools`, what these are to pay), in pence. One query."""
+        ids, owed, owes = {school.pk for school in schools}, 0, 0
+        pairs = self.unpaid().of_schools(ids).values_list("debtor_school", "creditor_school", Sign("left_pence"))
+        for debtor, creditor, sign, pence in pairs.annotate(Sum("left_pence")):
+            payer, payee = (debtor, creditor) if sign > 0 else (creditor, debtor)
+            owed += abs(pence) if payee in ids else 0
+            owes += abs(pence) if payer in ids else 0
+        return owed, owes
 
     def for_statement(self):
         """The latest first, with all that files for finance say."""
@@ -140,19 +133,6 @@ class RechargeQuerySet(ScopedQuerySet):
         """With `paid_pence`: the payments that count, negative where the creditor gave money back."""
         counts = Q(payments__confirmed_at__isnull=False, payments__undone_at__isnull=True)
         return self.annotate(paid_pence=Sum("payments__amount_pence", filter=counts, default=0))
-
-
-def with_owed(schools):
-    """`schools` with `owed_pence`, what others are to pay them, and `owes_pence`, what they are to pay."""
-    school, unpaid = OuterRef("pk"), Recharge.objects.unpaid().order_by()
-    to_get = Q(creditor_school=school, left_pence__gt=0) | Q(debtor_school=school, left_pence__lt=0)
-    to_pay = Q(debtor_school=school, left_pence__gt=0) | Q(creditor_school=school, left_pence__lt=0)
-    # Django's own Sum would add up each recharge by itself here.
-    total = Func(Abs("left_pence"), function="SUM", output_field=models.BigIntegerField())
-    return schools.annotate(
-        owed_pence=Coalesce(Subquery(unpaid.filter(to_get).values(pence=total)), 0),
-        owes_pence=Coalesce(Subquery(unpaid.filter(to_pay).values(pence=total)), 0),
-    )
 
 
 class Recharge(models.Model):

@@ -2,7 +2,9 @@
 
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cached_property
+
+from django.db.models.functions import Coalesce
+from django.utils.functional import cached_property
 
 from clusters.models import School
 from clusters.schools.models import school_names
@@ -60,10 +62,32 @@ class Statement:
         self.recharges = Recharge.objects.of_school(school).issued_in(year).for_statement()
 
     @cached_property
+    def _amounts(self):
+        """A few columns of each recharge, read once for the list and the sums: a year may have thousands."""
+        amounts = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence", "included_in")
+        return list(self.recharges.values_list("pk", Coalesce("cancelled_at", "included_in__cancelled_at"), *amounts))
+
+    @property
+    def ids(self):
+        """Those of the recharges, in their order."""
+        return [row[0] for row in self._amounts]
+
+    @cached_property
     def sums(self):
         """In pence: what the school pays others (`we_pay`) and gets (`they_pay`), without what was cancelled, and what
-        is left of each (`to_pay`, `to_get`)."""
-        return self.recharges.counting().sums_of(self.school)
+        is left of each (`to_pay`, `to_get`). A credit that was taken off lowers what it was taken off, as in
+        `Recharge.sides`."""
+        sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get"), 0)
+        school, journal = self.school.pk, Recharge.Route.JOURNAL.value
+        for _, cancelled_at, debtor, route, net, vat, left, included_in in self._amounts:
+            if cancelled_at:
+                continue
+            sign = 1 if debtor == school else -1
+            pays, still_pays = sign * (net if route == journal else net + vat), sign * left
+            is_ours = sign > 0 if included_in else pays > 0
+            sums["we_pay" if is_ours else "they_pay"] += pays if is_ours else -pays
+            sums["to_pay" if still_pays > 0 else "to_get"] += abs(still_pays)
+        return sums
 
     @property
     def to_suppliers(self):
@@ -81,8 +105,9 @@ class Statement:
         return self._with_cost(Share.objects.of_school(self.school).promised_in(self.year))
 
     def _with_cost(self, shares):
-        shares = shares.select_related("invoice__group", "school")
-        found = list(shares.only("net_pence", "vat_pence", "invoice__title", "invoice__group__name", "school__type"))
+        shares = shares.select_related("invoice__group")
+        found = list(shares.only("school", "net_pence", "vat_pence", "invoice__title", "invoice__group__name"))
         for share in found:
+            share.school = self.school
             share.cost = cost_of(share)
         return found

@@ -23,7 +23,7 @@ def statement(request, school):
     of_school = years(school, timezone.localdate())
     year = _year(request, of_school)
     statement = Statement(school, year)
-    page = page_of(statement.recharges.values_list("pk", flat=True), request, A_YEAR if "all" in request.GET else ROWS)
+    page = page_of(statement.ids, request, A_YEAR if "all" in request.GET else ROWS)
     page.object_list = [(each, *each.sides(school)) for each in in_rows(list(page.object_list))]
     context = {
         "school": school,

@@ -1,7 +1,8 @@
 """The agenda of a meeting, as its page shows it."""
 
 from dataclasses import dataclass
-from functools import cached_property
+
+from django.utils.functional import cached_property
 
 from clusters.models import School
 from meetings.agenda.models import AgendaItem

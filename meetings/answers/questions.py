@@ -90,6 +90,8 @@ def answers_to(meetings, members=None):
     """{meeting: {school: its answer, or None}} for the schools that are in its group today. Two queries, or one where
     their memberships are known already."""
     meetings, schools, given = list(meetings), defaultdict(list), {}
+    if not meetings:
+        return {}
     if members is None:
         members = Membership.objects.current().filter(group__in={meeting.group_id for meeting in meetings})
         members = members.order_by("school__name", "school__urn").select_related("school")

@@ -3,9 +3,9 @@
 import calendar
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cached_property
 
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from common.dates import day_in, in_london, midnight
 from common.school_days import next_weekday, weekdays

@@ -8,6 +8,7 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from clusters.models import Group, Membership, Post
+from clusters.schools.models import school_names
 from common import dates, school_days
 from meetings.answers.models import Answer
 from meetings.attendance.models import Attendance
@@ -83,7 +84,12 @@ def places(authority, *, group=None, only="", sort=""):
         rows = rows.filter(**{f"is_{only}": True})
     by_school = ["school__name", "school__urn", "group__name"]
     needs = ["-is_vacant", "-is_silent", "-is_ending", "group__name", "school__name", "school__urn"]
-    return rows.select_related("group", "school").order_by(*(by_school if sort == "school" else needs))
+    of_group, of_school = (
+        ["group__name", "group__slug", "group__seats"],
+        ["school__authority", "school__register_number"],
+    )
+    rows = rows.select_related("group", "school").only(*of_group, *of_school, *school_names("school"))
+    return rows.order_by(*(by_school if sort == "school" else needs))
 
 
 def counted(groups):

@@ -48,8 +48,18 @@ class PollQuerySet(ScopedQuerySet):
         return self.undecided().filter(closes_at__lte=timezone.now(), told_at=None)
 
     def waiting_near(self, user, groups):
-        """Undecided polls in `groups`, and those that `user` asked."""
-        return self.undecided().filter(Q(group__in=groups) | Q(asked_by=user)).select_related("group")
+        """Undecided polls in `groups`, and those that `user` asked, with what the home page says of them."""
+        shown = (
+            "title",
+            "closes_at",
+            "told_at",
+            "cancelled_at",
+            "meeting",
+            "asked_by",
+            "group__name",
+            "group__closed_at",
+        )
+        return self.undecided().filter(Q(group__in=groups) | Q(asked_by=user)).select_related("group").only(*shown)
 
     def before(self, poll):
         return self.filter(group=poll.group, asked_at__lt=poll.asked_at)

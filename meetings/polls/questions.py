@@ -1,7 +1,8 @@
 """What a poll asks one school, as its page shows it to whoever answers."""
 
 from dataclasses import dataclass, field
-from functools import cached_property
+
+from django.utils.functional import cached_property
 
 from accounts.models import User
 from clusters.models import School

@@ -54,8 +54,9 @@ def by_school(schools, first, last):
         holidays[authority, False] = _holidays(nation, terms, first, last)
         holidays[authority, True] = _holidays(nation, [], first, last)
     closed = {school.pk: dict(holidays[school.authority_id, school.is_partner]) for school in schools}
-    for own in ClosedDay.objects.between(first, last).filter(school__in=schools):
-        closed[own.school_id][own.day] = own.reason
+    own = ClosedDay.objects.between(first, last).filter(school__in=list(closed))
+    for school, day, reason in own.values_list("school", "day", "reason"):
+        closed[school][day] = reason
     return closed
 
 

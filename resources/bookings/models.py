@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from clusters.permissions.scope import Scope
 from clusters.permissions.table import Permission
+from clusters.schools.models import school_names
 from common import dates
 from common.facts import facts
 from outbox.models import label_of
@@ -44,6 +45,11 @@ class BookingQuerySet(UsedQuerySet):
 
     def for_listing(self):
         return self.select_related("resource", "school").order_by("starts_at", "pk")
+
+    def for_week(self):
+        """With what the table of a week says of each, and what decides who may open it."""
+        own = ("starts_at", "ends_at", "free_again_at", "purpose", "group", "booked_by")
+        return self.for_listing().only(*own, "resource__owner", *school_names("school"))
 
     def locked(self, booking):
         """`booking` as it is now, locked until the transaction ends. It's read after it's locked: a query that waits

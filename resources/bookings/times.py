@@ -3,12 +3,12 @@
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
-from functools import cached_property
 from itertools import count
 
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from common import dates
 from meetings.calendars.busy import as_text, times_in
@@ -159,7 +159,7 @@ class Week:
         monday = day - day.weekday() * DAY
         self.days = [monday + number * DAY for number in range(7 if resource.at_weekends else 5)]
         self.before, self.after = monday - 7 * DAY, monday + 7 * DAY
-        bookings = _bookings([resource], monday, self.days[-1], rows=Booking.objects.for_listing())[resource.pk]
+        bookings = _bookings([resource], monday, self.days[-1], rows=Booking.objects.for_week())[resource.pk]
         free, numbers = {each: free_slots(resource, each, bookings) for each in self.days}, count()
 
         def cell(whole, day):

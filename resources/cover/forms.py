@@ -3,7 +3,7 @@
 from crispy_forms.layout import Row
 from django import forms
 
-from common.forms import Choice, DateField, Details, FormLayout
+from common.forms import Choice, DateField, Details, FormLayout, IfAsked
 from meetings.terms import closures
 from resources.forms import RateField, TimeForm, ask_which_school
 from resources.models import CoverRequest, Work
@@ -33,7 +33,7 @@ class AskForm(TimeForm):
     )
     rate_pence = RateField(label="What you offer for each hour")
     helper = FormLayout(
-        "school",
+        IfAsked("school"),
         "work",
         "date",
         Row("start", "end"),

@@ -7,7 +7,7 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Post, School
 from clusters.permissions.table import GOVERNORS
-from common.forms import DateField, Details, FormLayout, TimeField
+from common.forms import DateField, Details, FormLayout, IfAsked, TimeField
 from common.validators import refuse_unlikely
 from resources.cover.forms import STANDARD_RATED
 from resources.cover.models import Weekday
@@ -39,7 +39,7 @@ class ShareForm(PeriodForm):
     )
     rate_pence = RateField(label="Price an hour")
     helper = FormLayout(
-        "employer",
+        IfAsked("employer"),
         "post",
         "person_name",
         "job_title",

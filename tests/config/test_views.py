@@ -17,12 +17,12 @@ def test_pages_for_anybody_take_few_queries(client, db, django_assert_num_querie
 
 @pytest.mark.parametrize("schools", [1, 5])
 @pytest.mark.parametrize("name", ["accessibility", "privacy", "cookies"])
-def test_the_footers_pages_take_three_queries_for_somebody_who_is_signed_in(
+def test_the_footers_pages_take_two_queries_for_somebody_who_is_signed_in(
     cast, sign_in, django_assert_num_queries, name, schools
 ):
     for _ in range(schools):
         factories.post(cast.member, factories.school())
     client = sign_in(cast.member)
 
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(2):
         assert client.get(reverse(name)).status_code == 200

@@ -56,4 +56,4 @@ def test_the_page_takes_few_queries(cast, sign_in, number):
     for each in range(number):
         share(cast, f"Plan {each}")
 
-    assert queries(sign_in(cast.governor), reverse("documents:for_governors")) == 6
+    assert queries(sign_in(cast.governor), reverse("documents:for_governors")) == 5

@@ -149,6 +149,6 @@ def test_the_pages_take_few_queries(cast, organiser, documents, rows):
         document = factories.document(cast.cluster, cast.organiser, title=f"Paper {number}")
         actions.replace(document, checked(), seen=1, is_quiet=True, by=cast.organiser)
 
-    assert queries(organiser, documents) == 7
-    assert queries(organiser, f"{documents}new/") == 5
-    assert [queries(organiser, page(name, document)) for name in ("replace", "change", "document")] == [6, 4, 5]
+    assert queries(organiser, documents) == 6
+    assert queries(organiser, f"{documents}new/") == 4
+    assert [queries(organiser, page(name, document)) for name in ("replace", "change", "document")] == [5, 3, 4]

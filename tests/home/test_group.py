@@ -165,4 +165,4 @@ def test_it_takes_few_queries(cast, client, sign_in, busy, count):
         factories.meeting(busy, cast.organiser, cast.moss_bank)
     readers = [client, *(sign_in(who) for who in (cast.outsider, cast.member, cast.officer))]
 
-    assert [queries(reader, busy.get_absolute_url()) for reader in readers] == [5, 9, 12, 12]
+    assert [queries(reader, busy.get_absolute_url()) for reader in readers] == [5, 8, 11, 12]

@@ -66,4 +66,4 @@ def test_the_page_takes_few_queries(cast, sign_in, page, issue, costs):
     for _ in range(costs):
         issue()
 
-    assert queries(sign_in(cast.member), page) == 7
+    assert queries(sign_in(cast.member), page) == 6

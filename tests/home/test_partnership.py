@@ -124,4 +124,4 @@ def test_it_takes_few_queries(cast, client, sign_in, partnership, rows):
         Priority.objects.create(group=partnership, title=f"Aim {number}", reason="Why", year=years.year_of())
     page, member = partnership.get_absolute_url(), sign_in(cast.member)
 
-    assert [queries(client, page), queries(member, page), queries(member, f"{page}?public")] == [9, 12, 12]
+    assert [queries(client, page), queries(member, page), queries(member, f"{page}?public")] == [9, 11, 11]

@@ -86,4 +86,4 @@ def test_the_plan_takes_the_same_queries_for_few_priorities_and_many(cast, sign_
     client = sign_in(cast.member)
     client.get(page)
 
-    assert queries(client, page) == 10
+    assert queries(client, page) == 9

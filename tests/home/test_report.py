@@ -87,4 +87,4 @@ def test_the_report_takes_the_same_queries_for_few_priorities_and_many(cast, sig
     client = sign_in(cast.member)
     client.get(page)
 
-    assert queries(client, page) == 22
+    assert queries(client, page) == 21

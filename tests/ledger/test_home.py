@@ -99,4 +99,4 @@ def test_queries_of_what_there_is_to_do(seven, costs):
     with CaptureQueriesContext(connection) as captured:
         waiting(seven.organiser)
 
-    assert len(captured) == 8
+    assert len(captured) == 7

@@ -70,4 +70,4 @@ def test_queries_of_the_lists(seven, sign_in, costs):
 
     assert queries(client, reverse("ledger:list")) == 12
     names = ("accounts", "accounts_csv", "accounts_xlsx")
-    assert [queries(client, page(name, seven.cluster)) for name in names] == [8, 7, 7]
+    assert [queries(client, page(name, seven.cluster)) for name in names] == [7, 6, 6]

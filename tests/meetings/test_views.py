@@ -67,7 +67,7 @@ def test_the_list_takes_few_queries(cast, sign_in, draft, count, django_assert_n
         actions.schedule(draft(), by=cast.organiser)
     client = sign_in(cast.member)
 
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(11):
         client.get("/meetings/")
 
 
@@ -158,7 +158,7 @@ def test_a_meeting_takes_few_queries(cast, sign_in, draft, more_schools, count, 
         answer(meeting, membership.school, choice=Answer.Choice.COMING, by=cast.organiser)
     client = sign_in(cast.organiser)
 
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(11):
         client.get(meeting.get_absolute_url())
 
 

@@ -223,4 +223,4 @@ def test_the_pages_take_few_queries(cast, share, draft, sign_in, count):
         f"{page('offer', cast.brook_lane)}?kind=vehicle",
     ]
 
-    assert [queries(sign_in(cast.organiser), url) for url in pages] == [12, 12, 11, 7, 7, 6]
+    assert [queries(sign_in(cast.organiser), url) for url in pages] == [11, 11, 10, 6, 6, 5]

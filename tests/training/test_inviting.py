@@ -94,4 +94,4 @@ def test_the_page_of_a_course_takes_few_queries(cast, sign_in, course, governor,
     groups = [factories.governor_group(None, cast.brook_lane, area=cast.ashworth) for _ in range(number)]
     actions.invite(course, groups, by=cast.officer)
 
-    assert queries(sign_in(governor), course.get_absolute_url()) == 7
+    assert queries(sign_in(governor), course.get_absolute_url()) == 6

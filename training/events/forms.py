@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters.permissions.table import job_name
 from common import dates
 from common.editing import SharedForm
-from common.forms import DateField, FormLayout, LinesField, LinkField, TimeField
+from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, TimeField
 from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
 
@@ -93,7 +93,7 @@ class EventForm(forms.ModelForm):
 
     helper = FormLayout(
         "title",
-        "priority",
+        IfAsked("priority"),
         "kind",
         "description",
         Fieldset("When and where", "date", Row("start", "end"), "room", "join_link"),

@@ -44,7 +44,7 @@ class EventQuerySet(ScopedQuerySet):
 
     def of_group(self, group):
         """Also those of other groups to which it is invited."""
-        return self.any_of(Q(course__group=group), Q(course__other_groups=group))
+        return self.filter(course__in=group.courses.values("pk").union(group.courses_invited_to.values("pk")))
 
     def of_authority(self, authority):
         return self.filter(course__group__authority=authority)

@@ -14,7 +14,8 @@ def taken_by(people):
     since = dates.midnight(school_days.first_of_year())
     found, sources = defaultdict(list), []
     attended = Place.objects.attended().filter(person__in=people, session__starts_at__gte=since)
-    for place in attended.select_related("course", "session").order_by("session__starts_at"):
+    attended = attended.select_related("course", "session").only("person", "course__title", "session__starts_at")
+    for place in attended.order_by("session__starts_at"):
         found[place.person_id].append(f"{place.course}, {dates.short_day(place.session.starts_at)}")
         sources.append(label_of(place))
     for each in Qualification.objects.in_force().filter(user__in=people).exclude(source__in=sources).order_by("pk"):

@@ -135,4 +135,4 @@ def test_the_pages_take_few_queries(cast, sign_in, page, give, count):
     grants = [give(email=f"person{number}@firm.example", name="P") for number in range(count)]
     browser = sign_in(cast.organiser)
 
-    assert [queries(browser, url) for url in (page, reverse("clusters:end_grant", args=[grants[0].pk]))] == [6, 4]
+    assert [queries(browser, url) for url in (page, reverse("clusters:end_grant", args=[grants[0].pk]))] == [5, 3]

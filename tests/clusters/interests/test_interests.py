@@ -131,5 +131,5 @@ def test_the_pages_take_few_queries(cast, sign_in, number):
 
     client = sign_in(cast.governor)
 
-    assert queries(client, f"/schools/{cast.moss_bank.pk}/interests/") == 6
-    assert queries(client, PAGE) == 5
+    assert queries(client, f"/schools/{cast.moss_bank.pk}/interests/") == 5
+    assert queries(client, PAGE) == 4

@@ -77,7 +77,7 @@ def test_the_pages_take_few_queries(cast, sign_in, organiser, rows):
         factories.membership(factories.cluster(), cast.college)
     address = reverse("clusters:add_partner", args=[cast.cluster.slug])
 
-    assert (queries(organiser, address), queries(principal, cast.college.get_absolute_url())) == (5, 9)
+    assert (queries(organiser, address), queries(principal, cast.college.get_absolute_url())) == (4, 8)
 
 
 def test_a_college_makes_members_of_the_schools_it_meets_with(cast, sign_in):

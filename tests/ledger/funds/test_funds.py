@@ -102,4 +102,4 @@ def test_queries_of_a_fund(seven, sign_in, fees):
     for _ in range(fees):
         seven.issued(into_fund=fund)
 
-    assert queries(sign_in(seven.heads[1]), fund.get_absolute_url()) == 8
+    assert queries(sign_in(seven.heads[1]), fund.get_absolute_url()) == 7

@@ -112,6 +112,6 @@ def test_nobody_records_what_they_may_not(seven, recharges, sign_in):
 @pytest.mark.parametrize("lines", [1, 5])
 def test_queries_of_the_preview(seven, recharges, sign_in, lines, django_assert_num_queries):
     client = sign_in(seven.organiser)
-    assert queries(client, reverse("ledger:match")) == 3
-    with django_assert_num_queries(6):
+    assert queries(client, reverse("ledger:match")) == 2
+    with django_assert_num_queries(5):
         upload(client, [f"14/01/2026,{recharge.reference},178.58" for recharge in recharges[:lines]])

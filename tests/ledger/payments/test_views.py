@@ -67,8 +67,8 @@ def test_queries_of_a_payment(seven, sign_in, recharges):
     recharge, client = payments[0].recharge, sign_in(seven.heads[1])
 
     pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[0])]
-    assert [queries(client, url) for url in pages] == [5, 4, 5]
-    assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 5
+    assert [queries(client, url) for url in pages] == [4, 3, 4]
+    assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 4
 
 
 def test_five_payments_to_a_fund_take_as_few_queries_as_one(seven, steward, sign_in):

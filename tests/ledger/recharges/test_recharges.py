@@ -168,8 +168,8 @@ def test_queries_of_who_owes_what(seven, sign_in, costs):
     for _ in range(costs):
         seven.issued()
 
-    assert queries(sign_in(seven.heads[1]), reverse("ledger:owed")) == 6
-    assert queries(sign_in(seven.organiser), page("group_owed", seven.cluster)) == 5
+    assert queries(sign_in(seven.heads[1]), reverse("ledger:owed")) == 5
+    assert queries(sign_in(seven.organiser), page("group_owed", seven.cluster)) == 4
 
 
 def test_schools_of_one_name_are_told_apart_by_their_towns(seven, sign_in):

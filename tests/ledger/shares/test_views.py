@@ -123,7 +123,7 @@ def test_queries_of_a_share(seven, sign_in, schools):
     invoice = seven.asked(parts=dict.fromkeys(seven.schools[1 : schools + 1], 2))
     share, client = share_of(invoice, seven.schools[1]), sign_in(seven.heads[1])
 
-    assert [queries(client, page(name, share)) for name in ("why", "agree")] == [5, 9]
+    assert [queries(client, page(name, share)) for name in ("why", "agree")] == [4, 8]
 
 
 # --- no answer ----------------------------------------------------------------------------------------
@@ -165,4 +165,4 @@ def test_queries_of_the_limit(seven, sign_in, memberships):
     for _ in range(memberships - 1):
         factories.cluster(None, seven.schools[1])
 
-    assert queries(sign_in(seven.heads[1]), page("silence", seven.schools[1])) == 4
+    assert queries(sign_in(seven.heads[1]), page("silence", seven.schools[1])) == 3

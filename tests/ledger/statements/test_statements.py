@@ -129,4 +129,4 @@ def test_queries_of_a_statement(seven, sign_in, costs):
     client = sign_in(seven.heads[1])
 
     names = ("statement", "statement_csv", "statement_xlsx")
-    assert [queries(client, page(name, seven.schools[1])) for name in names] == [10, 7, 7]
+    assert [queries(client, page(name, seven.schools[1])) for name in names] == [8, 6, 6]

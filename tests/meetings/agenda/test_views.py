@@ -170,7 +170,7 @@ def test_an_agenda_with_papers_and_views_takes_few_queries(cast, sign_in, meetin
         actions.give_views(meeting, cast.moss_bank, {item.pk: "Yes"}, by=cast.member)
     client = sign_in(cast.organiser)
 
-    with django_assert_num_queries(12):
+    with django_assert_num_queries(11):
         client.get(meeting.get_absolute_url())
 
 

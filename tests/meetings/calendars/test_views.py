@@ -47,7 +47,7 @@ def test_a_feed_that_has_not_changed_is_not_sent_again(cast, client, meeting, no
     address = feed_of(cast.member)
     etag = client.get(address)["ETag"]
 
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(4):
         same = client.get(address, headers={"If-None-Match": etag})
     assert (same.status_code, same.content, same["ETag"]) == (304, b"", etag)
 

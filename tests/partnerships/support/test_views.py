@@ -126,7 +126,7 @@ def test_the_page_takes_the_same_queries_for_few_offers_and_many(cast, ferndale,
     client = sign_in(cast.member)
     client.get(at("support", cast.cluster))
 
-    assert queries(client, at("support", cast.cluster)) == 12
+    assert queries(client, at("support", cast.cluster)) == 11
 
 
 def test_the_council_and_colleagues_dont_learn_of_it_from_the_history(cast, offer, sign_in):

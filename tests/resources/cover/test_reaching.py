@@ -86,7 +86,7 @@ def test_the_others_follow_after_an_hour_or_one_press(cast, need, partnership, n
     tasks.widen_cover()
     assert not Email.objects.to(cast.lender).exists()
 
-    assert queries(sign_in(cast.sbm), page("ask_cover", town)) == 12
+    assert queries(sign_in(cast.sbm), page("ask_cover", town)) == 11
     shown = sign_in(cast.sbm).get(pressed.get_absolute_url())
     assert "After an hour we ask the other 2 too." in text(shown)
     sign_in(cast.sbm).post(page("widen_cover", pressed))

@@ -213,5 +213,5 @@ def test_the_pages_take_few_queries(cast, need, site_manager, sign_in, count):
     ours += [page("cancel_cover", accepted), page("confirm_cover", accepted)]
     theirs = [page("cover_request", request), page("offer_cover", request), page("withdraw_cover", accepted)]
 
-    assert [queries(sign_in(cast.sbm), url) for url in ours] == [7, 11, 5, 4]
-    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [8, 9, 5]
+    assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 3]
+    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 4]

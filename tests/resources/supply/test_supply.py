@@ -109,4 +109,4 @@ def test_the_list_takes_few_queries(cast, sign_in, rows):
             )
 
     client = sign_in(cast.lender)
-    assert [queries(client, page(name, cast.cluster)) for name in ("supply", "ask_supply_person")] == [6, 5]
+    assert [queries(client, page(name, cast.cluster)) for name in ("supply", "ask_supply_person")] == [5, 4]

@@ -195,8 +195,8 @@ def test_its_pages_take_few_queries(cast, client, sign_in, rows):
     page, guests = events[0].get_absolute_url(), reverse("training:guests", args=[events[0].pk])
     organiser, member = sign_in(cast.organiser), sign_in(cast.member)
 
-    assert [queries(reader, page) for reader in (client, member, organiser)] == [3, 7, 9]
-    assert [queries(client, reverse("training:events")), queries(organiser, guests)] == [1, 7]
+    assert [queries(reader, page) for reader in (client, member, organiser)] == [3, 6, 8]
+    assert [queries(client, reverse("training:events")), queries(organiser, guests)] == [1, 6]
 
 
 def test_an_event_starts_in_the_future(plan, now):
