@@ -1,5 +1,5 @@
-"""`make bench`: pages beside a bare Django list, the ledger, the outbox's claims and the register import, in one run;
-then pages and scheduled tasks again with a whole nation of schools.
+"""`make bench`: pages beside a bare Django list, the outbox's claims and the register import, in one run;
+then pages and scheduled tasks again with a whole nation of schools, and the ledger.
 
 Every page takes turns with the bare list, so that the ratio survives a noisy machine. The load generator shares
 the two cores with everything else: read the ratios, not the milliseconds.
@@ -39,25 +39,28 @@ def main():
             PORTAL_URL=f"http://localhost:{PORTAL_PORT}",
             REQUIRE_SECOND_FACTOR="false",
             EMAIL_URL="smtp://127.0.0.1:9",
+            MEDIA_ROOT=str(services.folder / "media"),
             LOG_LEVEL="ERROR",
             DEMO_PASSWORD=PASSWORD,
         )
         django.setup()
-        from bench import ledger, nation, outbox, pages, register, stage, tasks  # noqa: PLC0415 - models exist only now, with the settings set
+        from bench import every_page, ledger, nation, outbox, pages, register, stage, tasks  # noqa: PLC0415 - needs settings
 
         stage.prepare()
         if not chosen.only or {"pages", "nation"} & set(chosen.only):
             measure_again = pages.run(stack, chosen.seconds, PASSWORD)
-        if "ledger" in chosen.only or not chosen.only:
-            ledger.run()
         if "outbox" in chosen.only or not chosen.only:
             outbox.run()
         if "register" in chosen.only or not chosen.only:
             register.run()
         if "nation" in chosen.only or not chosen.only:
+            count_again = every_page.run()
             nation.load(chosen.authorities)
+            count_again()
             measure_again()
             tasks.run()
+        if "ledger" in chosen.only or not chosen.only:  # last, because pages would show its invoices
+            ledger.run()
 
 
 if __name__ == "__main__":

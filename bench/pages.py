@@ -14,19 +14,22 @@ from urllib.parse import urlencode
 
 from django.contrib.auth import BACKEND_SESSION_KEY, HASH_SESSION_KEY, SESSION_KEY
 from django.contrib.sessions.backends.db import SessionStore
+from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
 from bench.load import BARE_PORT, PORTAL_PORT, Figures, Page, ask, measure
 from clusters.models import Group
 from clusters.permissions.table import Permission
-from meetings.models import CalendarAddress
+from meetings.models import CalendarAddress, Meeting
 
 WARMING = 1
 """Seconds in which the workers plan a page's queries, so that they are not timed while they do."""
 TURNS = 10
 MOST_GROWTH = 1.3
 """How many times as long as with one borough a page may take with a whole nation."""
+HOME, LEAST_SERVED = "signed-in home", 0.6
+"""The share of a borough's home pages per second that 16 people at once must get with a whole nation."""
 
 
 def run(stack, seconds, password):
@@ -35,12 +38,14 @@ def run(stack, seconds, password):
     _serve(stack, BARE_PORT, "bench.bare.wsgi", "bench.bare.settings")
     cookies = [_sign_in(PORTAL_PORT, f"{name}@demo.example", password) for name in ("head", "officer")]
     pages = list(_pages(PORTAL_PORT, *cookies))
+    began = timezone.now()
     borough = _measure(pages, seconds, {})
+    Meeting.objects.filter(booked_at__gt=began).delete()  # or the nation's pages would show a longer diary
     return lambda: _measure(pages, seconds, borough)
 
 
 def _measure(pages, seconds, borough):
-    """Print a line for each page, with its p50 beside that of the `borough`, and return {page: p50}."""
+    """Print a line for each page, beside the `borough`, and return {page: (× bare, requests per s for 16 people)}."""
     bare = Page("bare list of 20 rows", "/", "<h1>Schools</h1>", cookies=f"bare={_session_of('head@demo.example')}")
     measure(BARE_PORT, bare, at_once=4, seconds=WARMING)
     print(
@@ -53,14 +58,18 @@ def _measure(pages, seconds, borough):
         beside, alone = _in_turns((BARE_PORT, bare), (PORTAL_PORT, page), seconds)
         by_load = [alone, *(measure(PORTAL_PORT, page, at_once=at_once, seconds=seconds) for at_once in (4, 16))]
         ratio = alone.p50 / beside.p50
-        found[page.name] = ratio
-        growth = ratio / borough[page.name] if borough else 1
+        found[page.name] = ratio, by_load[-1].rate
+        growth = ratio / borough[page.name][0] if borough else 1
         missed += [page.name] if ratio > page.target or growth > MOST_GROWTH else []
         cells = "".join(
             f"{f'{figures.p50:.1f} / {figures.p95:.1f} / {figures.rate:.0f}':>{width}}"
             for figures, width in zip(by_load, (20, 22, 24), strict=True)
         )
         print(f"{page.name:26}{beside.p50:>10.1f}{cells}{ratio:>8.2f}{growth:>11.2f}", flush=True)
+    if borough:
+        served = found[HOME][1] / borough[HOME][1]
+        print(f"16 people at once get {served:.0%} of the borough’s home pages per second")
+        missed += ["home for 16 people"] if served < LEAST_SERVED else []
     print(f"Targets NOT met by {', '.join(missed)}\n" if missed else "Targets met\n")
     return found
 
@@ -83,7 +92,9 @@ def _pages(port, cookies, officers):
     meeting = group.meetings.upcoming().first()
     school = head.posts.first().school
     booking = f"/groups/{group.slug}/meetings/new/"
-    yield Page("signed-in home", "/", "Good ", cookies=cookies, target=6)
+    yield Page(HOME, "/", "Good ", cookies=cookies, target=6)
+    yield Page("home: to do", reverse("to_do"), cookies=cookies, target=6)
+    yield Page("home: dates", reverse("dates"), cookies=cookies, target=6)
     yield Page("front page", "/")
     yield Page("grouping model", "/grouping-model/")
     yield Page("find a school, public", "/find-a-school/?q=moss+bank")

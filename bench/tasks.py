@@ -2,6 +2,10 @@
 
 import time
 
+import time_machine
+from celery.signals import before_task_publish
+from django.utils import timezone
+
 from config.celery import app
 
 MOST_SECONDS = 10
@@ -10,10 +14,27 @@ SENDING = {"outbox.delivery.deliver"}
 
 
 def run():
-    """Run each once, and print how long it took."""
+    """Run each to its end, and print how long it kept a worker at a time, and in all."""
     app.autodiscover_tasks(force=True)
-    for name in sorted({entry["task"] for entry in app.conf.beat_schedule.values()} - SENDING):
+    print(f"{'task':45}{'longest batch':>14}{'batches':>9}{'in all':>10}")
+    now = timezone.localtime()
+    with time_machine.travel(max(now, now.replace(hour=7, minute=0))):  # at night, many would do nothing
+        for name in sorted({entry["task"] for entry in app.conf.beat_schedule.values()} - SENDING):
+            seconds = list(_batches(name))
+            verdict = "" if max(seconds) <= MOST_SECONDS else "  NOT met"
+            print(f"{name:45}{max(seconds):>12.1f} s{len(seconds):>9}{sum(seconds):>8.1f} s{verdict}", flush=True)
+
+
+def _batches(name):
+    """The seconds that the task takes, and each batch that it queues."""
+    queued = [{}]
+
+    @before_task_publish.connect(sender=name)
+    def remember(body, **_):
+        _, arguments, _ = body
+        queued.append(arguments)
+
+    for arguments in queued:
         begun = time.perf_counter()
-        app.tasks[name].apply(throw=True)
-        seconds = time.perf_counter() - begun
-        print(f"{name:40}{seconds:>8.1f} s{'' if seconds <= MOST_SECONDS else '  NOT met'}", flush=True)
+        app.tasks[name].apply(kwargs=arguments, throw=True)
+        yield time.perf_counter() - begun

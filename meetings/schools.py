@@ -83,13 +83,10 @@ class SchoolRow:
 def rows_of(meeting, posts=None):
     """A row for every school that is in the group on the day, and any other that answered or came. `posts`: those that
     sit for each school, where they are known already."""
+    answers = {answer.school: answer for answer in meeting.answers.for_listing()}
+    attendance = {each.school: each for each in meeting.attendances.for_listing()} if meeting.has_begun else {}
     day = dates.in_london(meeting.starts_at).date() if meeting.has_begun else None
     posts = posts or members.seated_posts(meeting.group, day)
-    known, answers = {school.pk: school for school in posts}, {}
-    for answer in meeting.answers.select_related("given_by").order_by("pk"):
-        answer.school = known.get(answer.school_id) or answer.school  # fetched only for one that has left
-        answers[answer.school] = answer
-    attendance = {each.school: each for each in meeting.attendances.for_listing()} if meeting.has_begun else {}
     rows = []
     for school in dict.fromkeys([*posts, *answers, *attendance]):
         answer = answers.get(school)
