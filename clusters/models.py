@@ -245,7 +245,7 @@ class Group(models.Model):
 
     @cached_property
     def school_count(self):
-        """Needs `with_size()`."""
+        """Needs `with_size()`, unless whoever counted them sets it."""
         return self.member_kinds.count(School.Kind.SCHOOL)
 
     @property

@@ -12,6 +12,8 @@ logger = logging.getLogger(__name__)
 
 WORKER_SEEN = "worker-seen"
 BATCH_ROWS, BATCH_SECONDS = 500, 5
+BATCH_IS_LOST_AFTER = 120
+"""Seconds. Then the task may begin again."""
 
 
 def is_daytime():
@@ -39,13 +41,19 @@ def for_each(rows, action, **options):
 
 def in_batches(rows, action, *, task, after, **options):
     """`for_each`, for a `task` that may find thousands of `rows`. After a few seconds it queues `task(after=<the last
-    id>)` for the rest, so that emails and other tasks needn't wait until all are done."""
+    id>)` for the rest, so that emails and other tasks needn't wait until all are done. Meanwhile beat's next calls do
+    nothing: they would only queue the same rows again."""
+    cache, under_way = caches["notices"], f"batches:{task.name}"
+    if not after and cache.get(under_way):
+        return
     until = time.monotonic() + BATCH_SECONDS
     for number, row in enumerate(rows.filter(pk__gt=after).order_by("pk")[:BATCH_ROWS], start=1):
         for_each([row], action, **options)
         if number == BATCH_ROWS or time.monotonic() > until:
+            cache.set(under_way, True, timeout=BATCH_IS_LOST_AFTER)
             soon(task, after=row.pk)
             return
+    cache.delete(under_way)
 
 
 @shared_task(expires=60)

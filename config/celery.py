@@ -38,5 +38,6 @@ app.conf.beat_schedule = {
     "resources-contract-invoices": {"task": "resources.tasks.invoice_contracts", "schedule": 3600},
     "resources-cover": {"task": "resources.tasks.widen_cover", "schedule": 300},
     "resources-contracts": {"task": "resources.tasks.remind_of_contracts", "schedule": 3600},
+    "resources-staff": {"task": "resources.tasks.charge_for_shared_staff", "schedule": 3600},
     "training-remind": {"task": "training.tasks.remind", "schedule": 600},
 }

@@ -2,11 +2,17 @@
 
 CHECKS = {
     "Bookings {} and {} have the same thing at the same time.": """
-        SELECT least(id, next_id), greatest(id, next_id) FROM (
-            SELECT id, period, lead(id) OVER by_start next_id, lead(period) OVER by_start next_period
-            FROM resources_booking WHERE state IN ('asked', 'booked')
-            WINDOW by_start AS (PARTITION BY resource_id ORDER BY lower(period))
-        ) booking WHERE period && next_period
+        WITH live AS NOT MATERIALIZED (SELECT * FROM resources_booking WHERE state IN ('asked', 'booked')),
+        -- Whatever overlaps any later booking overlaps the next one, and that is quicker to find.
+        overlapping AS MATERIALIZED (
+            SELECT * FROM (
+                SELECT id, resource_id, period,
+                    lead(period) OVER (PARTITION BY resource_id ORDER BY lower(period), id) next_period
+                FROM live
+            ) booking WHERE period && next_period
+        )
+        SELECT DISTINCT least(one.id, other.id), greatest(one.id, other.id) FROM overlapping one JOIN live other
+        ON one.resource_id = other.resource_id AND one.period && other.period AND one.id <> other.id
     """,
     "Somebody covers at two schools at the same time: requests {} and {}.": """
         SELECT one.id, other.id FROM resources_coverrequest one JOIN resources_coverrequest other

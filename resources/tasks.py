@@ -34,10 +34,15 @@ def widen_cover():
 
 @shared_task(expires=3600)
 def charge_for_the_month(after=0):
-    """Issue the recharges for the cover and bookings that schools agreed before this month, and for shared staff."""
+    """Issue the recharges for the cover and bookings that schools agreed before this month."""
     if tasks.is_daytime():
         due = [model.objects.to_charge().values("school") for model in (Booking, CoverRequest)]
         schools = School.objects.filter(pk__in=due[0].union(due[1]))
         tasks.in_batches(schools, charge, task=charge_for_the_month, after=after)
-        if not after:
-            tasks.for_each(SharedPerson.objects.to_charge(), charge_for_staff)
+
+
+@shared_task(expires=3600)
+def charge_for_shared_staff(after=0):
+    """Issue the recharges for the staff that schools shared before this month."""
+    if tasks.is_daytime():
+        tasks.in_batches(SharedPerson.objects.to_charge(), charge_for_staff, task=charge_for_shared_staff, after=after)

@@ -36,7 +36,7 @@ def front(request):
 @public
 def grouping_model(request):
     """Which groups there are and which schools are in each, as a page that prints well. Visitors share one copy, which
-    is made anew every five minutes; people who are signed in see what has just changed."""
+    is made anew every five minutes; people who are signed in see the groups as they are now."""
     form = AreaForm(request)
     if form.ended:
         return redirect("clusters:reorganised", code=form.ended.code)

@@ -165,7 +165,7 @@ class ScopedQuerySet(models.QuerySet):
     def concerning(self, user, *, to_read=True):
         """Rows of the groups that `user` belongs to and, with `to_read`, of those that let them read; for an officer
         also those of the authority's governor groups and those they made. Everything an officer may see is more than
-        anybody's diary."""
+        anybody's diary. What is shared with their groups or schools counts as theirs."""
         roles = WHO_MAY[self.model.MAY_SEE] - (set() if to_read else ONLOOKERS)
         own = roles_for(user, roles)
         groups, authorities = own.places_with("group", roles), own.places_with("authority", roles)

@@ -168,6 +168,9 @@ class Share(Line):
         """What the school answered, or None."""
         return getattr(self, "agreement", None)
 
+    silence_counts = False
+    """Until `with_silence` finds that it does."""
+
     @property
     def is_agreed(self):
         """Whether the school agreed it, or didn't answer in time where that counts. Needs `with_silence`."""

@@ -141,8 +141,8 @@ def ask_for_cover(page):
 
 def pay_for_what_took_place(page):
     """£37.35 an hour, in January on four days of each week, but on three Thursdays and three Fridays."""
-    tasks.charge_for_the_month()
-    tasks.charge_for_the_month()
+    tasks.charge_for_shared_staff()
+    tasks.charge_for_shared_staff()
 
     owed = {each.debtor.short_name: each.net_pence for each in Recharge.objects.all()}
     assert owed == dict(zip(NAMES, [448_20, 298_80, 448_20, 298_80, 896_40, 280_14, 336_15], strict=True))

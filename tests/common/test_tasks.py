@@ -58,3 +58,20 @@ def test_a_long_task_queues_the_rest_and_gets_past_rows_that_fail(monkeypatch, l
 
     assert [person for batch in tried.values() for person in batch] == people
     assert [len(batch) for batch in tried.values()] == batches
+
+
+def test_a_task_does_not_begin_again_while_its_next_batch_waits(monkeypatch):
+    monkeypatch.setattr(tasks, "BATCH_ROWS", 2)
+    people, seen = [factories.person() for _ in range(3)], []
+
+    @app.task(shared=False, queue="without-a-worker")
+    def see_all(after=0):
+        tasks.in_batches(User.objects.all(), seen.append, task=see_all, after=after)
+
+    see_all()
+    see_all()
+    assert seen == people[:2]
+
+    see_all(after=people[1].pk)
+    see_all()
+    assert seen == [*people, *people[:2]]

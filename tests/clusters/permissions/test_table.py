@@ -1,11 +1,14 @@
 """Check and filter read the same table: they agree for every person, permission and row."""
 
+from datetime import timedelta
 from operator import attrgetter
 
 import pytest
 from django.apps import apps
 from django.db.models import Value
+from django.utils import timezone
 
+from clusters.permissions.roles import roles_of
 from clusters.permissions.table import WHO_MAY, Permission
 from tests import factories
 from tests.matrix.outcomes import PEOPLE as COLUMNS
@@ -71,11 +74,32 @@ def test_who_may_do_what_with_a_heads_meeting(cast, meeting, who, may_see, may_b
 
 
 @pytest.mark.parametrize("who", PEOPLE)
-def test_a_standing_takes_three_queries_at_most(cast, who, django_assert_max_num_queries):
+def test_roles_take_one_query(cast, who, django_assert_max_num_queries):
     user = getattr(cast, who)
 
-    with django_assert_max_num_queries(3):
+    with django_assert_max_num_queries(1):
+        roles_of(user)
+    with django_assert_max_num_queries(1):
         user.has_perm(Permission.GROUP_VIEW, cast.cluster)
+
+
+@pytest.mark.parametrize(
+    ("periods", "is_closed", "is_in"),
+    [
+        ([(0, 1)], False, True),
+        ([(1, 9)], False, False),
+        ([(-9, 0)], False, False),
+        ([(-9, -5), (-2, 9)], False, True),
+        ([(-9, -5), (2, 9)], False, False),
+        ([(-9, 9)], True, False),
+    ],
+)
+def test_a_head_is_in_a_group_only_while_it_is_open_and_their_school_is_in_it(cast, periods, is_closed, is_in):
+    group, today = factories.partnership(closed_at=timezone.now() if is_closed else None), timezone.localdate()
+    for starts, ends in periods:
+        factories.membership(group, cast.moss_bank, today + timedelta(starts), ends_on=today + timedelta(ends))
+
+    assert cast.member.has_perm(Permission.MEETING_VIEW, group) == is_in
 
 
 def test_a_post_that_ended_gives_nothing(cast):

@@ -11,6 +11,7 @@ from pypdf import PdfReader
 
 from clusters.models import School
 from common import dates
+from config.celery import app
 from ledger import actions
 from ledger.models import OwnCode, Payment, PaymentTerms, Recharge
 from ledger.recharges.actions import remind, set_terms
@@ -72,6 +73,33 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     assert ["First aid" in email.text for email in reminders] == [False, True]
     assert emails_to(seven.heads[2])[-1].text.count("School 101 for") == 2
     assert remind(late) == []
+
+
+def test_a_school_that_must_give_money_back_owes_it_and_is_reminded(seven, emails_to, time_machine):
+    time_machine.move_to(timezone.now().replace(hour=12))
+    invoice, (first, second, *_) = seven.issued(net_pence=70_000, vat_pence=0), seven.schools
+    assert Recharge.objects.left_for([second]) == (0, 10_000)
+    assert Recharge.objects.left_for([first, second]) == (60_000, 10_000)
+    seven.pay(invoice.recharges.get(debtor_school=second))
+    actions.cancel(invoice, reason="It didn’t take place", by=seven.organiser)
+    let_it_be_late()
+
+    remind_of_late_payments()
+
+    assert [Recharge.objects.left_for([school]) for school in (first, second)] == [(0, 10_000), (10_000, 0)]
+    assert ["should have been paid" in emails_to(head)[-1].subject for head in seven.heads[:2]] == [True, False]
+
+
+def test_late_payers_beyond_the_first_batch_are_reminded_too(seven, time_machine, monkeypatch):
+    time_machine.move_to(timezone.now().replace(hour=12))
+    monkeypatch.setitem(app.conf, "task_always_eager", True)
+    monkeypatch.setattr("common.tasks.BATCH_ROWS", 2)
+    seven.issued()
+    let_it_be_late()
+
+    remind_of_late_payments()
+
+    assert Recharge.objects.filter(reminded_at__isnull=False).count() == 6
 
 
 def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):

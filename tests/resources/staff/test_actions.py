@@ -17,7 +17,7 @@ from tests.resources.helpers import refusal_of
 def charged_in(now, month, day=8):
     """{school: net pence} of the recharges issued until that day of 2027."""
     now.move_to(datetime(2027, month, day, 9, tzinfo=UTC))
-    tasks.charge_for_the_month()
+    tasks.charge_for_shared_staff()
     return {str(each.debtor): each.net_pence for each in Recharge.objects.all()}
 
 
