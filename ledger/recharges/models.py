@@ -17,6 +17,7 @@ from common.wording import count
 from ledger.parties import code_of, side_of
 
 PARTIES = ("debtor_school", "debtor_fund", "creditor_school", "creditor_fund")
+UNRECORDED = Abs(F("left_pence") - F("to_confirm_pence"))
 
 
 class RechargeQuerySet(ScopedQuerySet):
@@ -101,7 +102,7 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def in_sum(self):
         """(how many, pence that nobody recorded as paid, the first day on which one is due). One query."""
-        left = Sum(Abs(F("left_pence") - F("to_confirm_pence")), default=0)
+        left = Sum(UNRECORDED, default=0)
         return tuple(self.aggregate(number=Count("pk"), left=left, first=Min("due_on")).values())
 
     def left_for(self, schools):
@@ -114,6 +115,18 @@ class RechargeQuerySet(ScopedQuerySet):
             owes += abs(pence) if payer in ids else 0
         return owed, owes
 
+    def sums_by(self, side):
+        """A row for each "payer" or each "payee" of these unpaid ones: its `kind`, which is None for a fund, how many
+        `recharges` it has, the `pence` that are left, and `late_pence`. One query."""
+        is_debtor = Q(left_pence__gt=0) if side == "payer" else Q(left_pence__lt=0)
+
+        def of_party(column):
+            return Case(When(is_debtor, then=f"debtor_{column}"), default=f"creditor_{column}")
+
+        parties = self.values(school=of_party("school"), fund=of_party("fund"), kind=of_party("school__kind"))
+        late = Sum(UNRECORDED, filter=Q(due_on__lt=timezone.localdate()), default=0)
+        return list(parties.annotate(recharges=Count("pk"), pence=Sum(Abs("left_pence")), late_pence=late))
+
     def for_statement(self):
         """The latest first, with all that files for finance say."""
         joined = ("invoice__group", "invoice__decision", "included_in", *PARTIES)
@@ -123,6 +136,14 @@ class RechargeQuerySet(ScopedQuerySet):
     def for_paying(self):
         """What should be paid first before the rest."""
         return self.for_listing().order_by(F("due_on").asc(nulls_last=True), "pk")
+
+    def for_ticking(self, *, first=""):
+        """The same, and the schools of one shared invoice by name, as one looks for them. Those of the shared invoice
+        with the id `first` come before all others."""
+        order = [F("due_on").asc(nulls_last=True), "invoice_id", "debtor_school__name", "creditor_school__name", "pk"]
+        if first.isdecimal():
+            order.insert(0, Case(When(invoice=first, then=0), default=1))
+        return self.for_listing().order_by(*order)
 
     def locked(self, recharge):
         """`recharge` as it is now, locked until the transaction ends."""

@@ -1,13 +1,15 @@
 """Who owes whom what: for one's own schools, for a group, and one recharge with its payments."""
 
 from dataclasses import dataclass
-from datetime import date
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.text import capfirst
 
 from clusters.models import Group, School
 from clusters.permissions.guard import requires
@@ -17,6 +19,7 @@ from common.exports import csv_response
 from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page
+from common.pagination import page_of
 from common.wording import count, listed
 from ledger.finance.files import file_of
 from ledger.models import PaymentTerms, Recharge
@@ -27,41 +30,45 @@ from ledger.recharges import actions, document
 from ledger.recharges.forms import PaidForm, TermsForm
 from meetings.models import Decision
 
-LATEST_PAID = 50
+ROWS, LATEST_PAID = 100, 50
+"""A page has room for the fee of a large partnership, so that it can be ticked off at once."""
 
 
 @dataclass
 class Tab:
-    """One of the lists of recharges to choose from."""
+    """One of the lists of recharges to choose from. Its figures are of all its pages."""
 
     name: str
     title: str
-    rows: list
+    recharges: QuerySet
     is_current: bool = False
 
     @property
     def is_paid(self):
         return self.name == "paid"
 
+    @cached_property
+    def sums(self):
+        return self.recharges.sums_by("payee" if self.name == "owe" else "payer")
+
+    @property
+    def number(self):
+        return sum(each["recharges"] for each in self.sums)
+
     @property
     def left(self):
-        return pounds(sum(abs(row.left_pence) for row in self.rows))
+        return pounds(sum(each["pence"] for each in self.sums))
+
+    @property
+    def late_pence(self):
+        return sum(each["late_pence"] for each in self.sums)
 
     @property
     def says(self):
         """ "owed by 5 schools", or "owed to 1 fund"."""
-        is_owing = self.name == "owe"
-        parties = {row.payee if is_owing else row.payer for row in self.rows}
-        nouns = {"fund" if not is_member(party) else "member" if party.is_partner else "school" for party in parties}
-        return f"owed {'to' if is_owing else 'by'} {count(len(parties), nouns.pop() if len(nouns) == 1 else 'member')}"
-
-    @property
-    def late(self):
-        return [row for row in self.rows if row.days_late]
-
-    @property
-    def late_left(self):
-        return pounds(sum(row.unrecorded_pence for row in self.late))
+        nouns = {{None: "fund", School.Kind.SCHOOL: "school"}.get(each["kind"], "member") for each in self.sums}
+        parties = count(len(self.sums), nouns.pop() if len(nouns) == 1 else "member")
+        return f"owed {'to' if self.name == 'owe' else 'by'} {parties}"
 
 
 @signed_in
@@ -69,14 +76,10 @@ def owed(request):
     """What one's own schools are owed, what they owe, and what was paid lately."""
     schools = list(School.objects.where(request.user, may=Permission.STATEMENT_VIEW))
     names = [school.short_name for school in schools]
-    own, unpaid = names[0] if len(names) == 1 else "your schools", Recharge.objects.unpaid().for_paying()
+    own, unpaid = names[0] if len(names) == 1 else "your schools", Recharge.objects.unpaid()
     tabs = [
-        Tab("owed", f"Owed to {own}", _in_order(unpaid.payable_to(schools))),
-        Tab(
-            "owe",
-            f"{own[:1].upper()}{own[1:]} {'owe' if len(names) > 1 else 'owes'}",
-            _in_order(unpaid.payable_by(schools)),
-        ),
+        Tab("owed", f"Owed to {own}", unpaid.payable_to(schools)),
+        Tab("owe", f"{capfirst(own)} {'owe' if len(names) > 1 else 'owes'}", unpaid.payable_by(schools)),
     ]
     return _tabs(
         request, tabs, Recharge.objects.of_schools(schools), reverse("ledger:owed"), "ledger:list", own=schools
@@ -86,31 +89,23 @@ def owed(request):
 @requires(Permission.ACCOUNTS_VIEW, on=Group)
 def group_owed(request, group):
     """The same for all that a group shares."""
-    recharges = Recharge.objects.of_group(group)
-    tabs = [Tab("owed", "To be paid", _in_order(recharges.unpaid().for_paying()))]
-    url = reverse("ledger:group_owed", args=[group.slug])
+    recharges, url = Recharge.objects.of_group(group), reverse("ledger:group_owed", args=[group.slug])
+    tabs = [Tab("owed", "To be paid", recharges.unpaid())]
     return _tabs(request, tabs, recharges, url, "ledger:accounts", group=group)
-
-
-def _in_order(recharges):
-    """What is due first before the rest, and the schools of one shared invoice by name, as one looks for them."""
-    return sorted(
-        recharges, key=lambda each: (each.due_on or date.max, each.invoice_id, str(each.debtor), str(each.creditor))
-    )
 
 
 def _tabs(request, tabs, recharges, url, back, own=(), group=None):
     """The chosen list. Its ticked recharges can be marked as paid, and late payers reminded."""
-    if not tabs[0].rows and len(tabs) > 1 and tabs[1].rows and "show" not in request.GET:
+    if not tabs[0].number and len(tabs) > 1 and tabs[1].number and "show" not in request.GET:
         tabs.reverse()
     if request.GET.get("show") == "paid":
-        tabs.append(Tab("paid", "Paid", list(recharges.paid_lately()[:LATEST_PAID]), is_current=True))
+        tabs.append(Tab("paid", "Paid", recharges.paid_lately()[:LATEST_PAID]))
     tab = next((tab for tab in tabs if tab.name == request.GET.get("show")), tabs[0])
     tab.is_current = True
-    tell_apart(party for row in tab.rows for party in (row.payer, row.payee) if is_member(party))
-    may_act = [
-        row for row in tab.rows if row.unrecorded_pence and request.user.has_perm(Permission.RECHARGE_RECORD, row)
-    ]
+    rows = tab.recharges if tab.is_paid else tab.recharges.for_ticking(first=request.GET.get("invoice", ""))
+    page = page_of(rows, request, ROWS)
+    tell_apart(party for row in page for party in (row.payer, row.payee) if is_member(party))
+    may_act = {row for row in page if row.unrecorded_pence and request.user.has_perm(Permission.RECHARGE_RECORD, row)}
     form = PaidForm(request.POST or None, recharges=may_act)
     here = f"{url}?show={tab.name}"
     if "remind" in request.POST:
@@ -119,15 +114,14 @@ def _tabs(request, tabs, recharges, url, back, own=(), group=None):
     if request.method == "POST" and form.is_valid() and _mark_as_paid(request, form):
         return redirect(here)
     context = {"tabs": tabs, "tab": tab, "form": form, "may_act": may_act, "url": url, "back": back, "group": group}
-    context["own"] = own
-    context["bank_file"] = BankFileForm()
+    context |= {"page": page, "own": own, "bank_file": BankFileForm()}
     context["ticked"] = form["recharge"].value() or _ticked_at_first(request, may_act)
     return render(request, "ledger/recharges/owed.html", context)
 
 
 def _ticked_at_first(request, rows):
     """All `rows` (?all), or those of one shared invoice (?invoice=17)."""
-    return [row for row in rows if "all" in request.GET or str(row.invoice_id) == request.GET.get("invoice")]
+    return [str(row.pk) for row in rows if "all" in request.GET or str(row.invoice_id) == request.GET.get("invoice")]
 
 
 def _mark_as_paid(request, form):

@@ -1,6 +1,7 @@
 """Who owes what: the lists, paying several at once, reminders, small amounts, and recharges on paper."""
 
 import io
+import re
 from datetime import timedelta
 
 import pytest
@@ -11,9 +12,11 @@ from pypdf import PdfReader
 
 from clusters.models import School
 from common import dates
+from common.money import pounds
 from config.celery import app
 from ledger import actions
 from ledger.models import OwnCode, Payment, PaymentTerms, Recharge
+from ledger.recharges import views
 from ledger.recharges.actions import remind, set_terms
 from ledger.tasks import remind_of_late_payments
 from tests import factories
@@ -196,8 +199,25 @@ def test_queries_of_who_owes_what(seven, sign_in, costs):
     for _ in range(costs):
         seven.issued()
 
-    assert queries(sign_in(seven.heads[1]), reverse("ledger:owed")) == 5
-    assert queries(sign_in(seven.organiser), page("group_owed", seven.cluster)) == 4
+    assert queries(sign_in(seven.heads[1]), reverse("ledger:owed")) == 6
+    assert queries(sign_in(seven.organiser), page("group_owed", seven.cluster)) == 5
+
+
+def test_a_long_list_has_pages_and_its_figures_are_of_all(seven, sign_in, monkeypatch):
+    monkeypatch.setattr(views, "ROWS", 6)
+    first, second = seven.issued(), seven.issued()
+    first.recharges.update(due_on=timezone.localdate() - timedelta(days=3))
+    client, url = sign_in(seven.heads[0]), reverse("ledger:owed")
+
+    def ticked(**asked):
+        return {int(pk) for pk in re.findall(r'id="r(\d+)" checked', text(client.get(url, asked)))}
+
+    said, late = words(client.get(url)), sum(each.left_pence for each in first.recharges.all())
+    assert f"owed by 6 schools {pounds(sum(each.left_pence for each in Recharge.objects.all()))}" in said
+    assert f"of it is late {pounds(late)}" in said
+    assert ticked(all="") == {each.pk for each in first.recharges.all()}
+    assert ticked(all="", page=2) == ticked(invoice=second.pk) == {each.pk for each in second.recharges.all()}
+    assert ticked(invoice="9" * 30) == set()
 
 
 def test_schools_of_one_name_are_told_apart_by_their_towns(seven, sign_in):
