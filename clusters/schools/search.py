@@ -1,6 +1,9 @@
 """What somebody who looks for a school typed: a URN, a postcode or the beginning of one, or a name with its typos."""
 
 import re
+from difflib import get_close_matches
+
+from django.db.models import F, Func, TextField, Value
 
 CLOSE_ENOUGH = 0.45
 """Of the typed letters, in threes, so many must be in a school's names; pg_trgm's own limit forgives too little."""
@@ -11,6 +14,15 @@ COMMON = re.compile(
     "|SECONDARY|ST|THE|VA|VC"
 )
 """Words that the names of so many schools hold that they find none."""
+TELLING_NAMES = Func(
+    F("names"),
+    Value(rf"\m({COMMON.pattern})\M"),
+    Value(""),
+    Value("g"),
+    function="REGEXP_REPLACE",
+    output_field=TextField(),
+)
+"""A school's names without these words, or "Mary" and "Priory" would find every primary school."""
 
 
 def searchable(name):
@@ -21,6 +33,17 @@ def searchable(name):
 def telling(name):
     """`name` without the words that are COMMON."""
     return " ".join(word for word in re.findall(r"\w+", searchable(name)) if not COMMON.fullmatch(word))
+
+
+def without_slips(words):
+    """`words` without those that look like a COMMON word with a slip or cut short, unless no other is left: "OAK" for
+    "OAK PRIMRY" and "OAK PRIM"."""
+    common = COMMON.pattern.replace("S?", "").split("|")
+
+    def is_slip(word):
+        return get_close_matches(word, common, cutoff=0.85) or any(each.startswith(word) for each in common)
+
+    return " ".join(word for word in words.split() if not is_slip(word)) or words
 
 
 def postcode(typed):

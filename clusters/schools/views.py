@@ -12,6 +12,8 @@ from common.guards import public
 from common.pages import form_page
 from common.pagination import newest_first, page_of
 
+FOUND_AT_A_TIME = 10
+
 
 @public
 def school(request, pk):
@@ -27,7 +29,7 @@ def school(request, pk):
         "shows_people": request.user.has_perm(Permission.POST_VIEW, school),
     }
     if context["shows_people"]:
-        posts = list(school.posts.not_ended().select_related("user").order_by("user__name", "pk"))
+        posts = list(school.posts.not_ended().with_people())
         posts.sort(key=lambda post: job_rank(post.job))
         context["is_governor"] = any(post.user == request.user and post.has_term and post.is_held for post in posts)
         context["posts"] = [
@@ -70,5 +72,5 @@ def find(request):
     page = None
     if form.is_valid():
         found = School.objects.search(form.cleaned_data["q"]).select_related("authority")
-        page = page_of(found.with_clusters().with_successors(), request)
+        page = page_of(found.with_clusters().with_successors(), request, FOUND_AT_A_TIME)
     return render(request, "clusters/schools/find.html", {"form": form, "page": page})

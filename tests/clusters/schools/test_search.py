@@ -53,6 +53,18 @@ def test_finds_by_name_former_name_urn_and_postcode_with_typos(schools, typed, n
     assert (found and found.name) == name
 
 
+@pytest.mark.parametrize("find", [School.objects.search, School.objects.mentioned_in])
+def test_mary_does_not_find_every_primary_school(schools, find):
+    assert [school.name for school in find("St Mary")] == ["St Mary's CofE Primary School"]
+
+
+@pytest.mark.parametrize("typed", ["oak primry", "oak prim", "scholes"])
+def test_a_word_that_looks_like_a_common_one_does_no_harm(schools, typed):
+    school = factories.school("Scholes Oak Primary School")
+
+    assert School.objects.search(typed).first() == school
+
+
 def test_an_open_school_comes_before_a_closed_one_of_the_same_name(db):
     factories.school("Thames Primary School", urn=1, status="closed", closes_on="2020-08-31")
     factories.school("Thames Primary School", urn=2)
