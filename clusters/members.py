@@ -1,7 +1,9 @@
 """Who is in a group. Nobody is entered as a member: it follows from memberships and posts, day by day."""
 
 from collections import defaultdict
+from functools import reduce
 from itertools import chain
+from operator import or_
 
 from django.core.exceptions import NON_FIELD_ERRORS, PermissionDenied, ValidationError
 from django.db.models import Q
@@ -81,11 +83,22 @@ def one_of(schools, chosen):
 def seated_posts(group, day=None, *, schools=None):
     """{school: the posts that sit in `group` for it on `day` (today), head teachers first}, for `schools` or every
     member school, even one that has nobody. Posts that were offered and not accepted yet are among them."""
-    day = day or timezone.localdate()
-    found = {school: [] for school in (member_schools(group, day) if schools is None else schools)}
-    by_id = {school.pk: school for school in found}
-    posts = Post.objects.held_or_offered(day).filter(school__in=by_id, job__in=group.seats).select_related("user")
-    for post in sorted(posts.order_by("user__name", "pk"), key=lambda post: job_rank(post.job)):
+    schools = list(member_schools(group, day) if schools is None else schools)
+    posts = Post.objects.held_or_offered(day).filter(school__in=schools, job__in=group.seats)
+    return _by_school(posts.with_people(), schools)
+
+
+def seated_and_told(group, schools=None):
+    """`seated_posts(group)` and, as a list, `who_is_told(group)`. One query if its `schools` are known already."""
+    schools = list(member_schools(group) if schools is None else schools)
+    posts = Post.objects.held_or_offered().filter(reduce(or_, _ways_into([group], schools))).with_people()
+    told = dict.fromkeys(post.user for post in posts if post.has_holder and post.user.has_joined)
+    return _by_school([post for post in posts if post.school_id], schools), list(told)
+
+
+def _by_school(posts, schools):
+    found, by_id = {school: [] for school in schools}, {school.pk: school for school in schools}
+    for post in sorted(posts, key=lambda post: job_rank(post.job)):
         post.school = by_id[post.school_id]
         found[post.school].append(post)
     return found
@@ -115,7 +128,7 @@ def holders_of(jobs, schools):
     school where nobody does."""
     held = defaultdict(list)
     posts = Post.objects.current().accepted().filter(school__in=schools, job__in=jobs)
-    for post in posts.select_related("user").order_by("user__name", "pk"):
+    for post in posts.with_people():
         if post.user not in held[post.school_id]:
             held[post.school_id].append(post.user)
     return held
@@ -155,7 +168,7 @@ def officers_of(authority):
 def who_is_told(*groups):
     """Everybody who gets emails about any of `groups`: those who sit in it for a school, those with a post in it and,
     for a governor group, the authority's officers. Only people who joined, by name, each once."""
-    return _people_with(*_posts_in(groups))
+    return _people_with(*_ways_into(groups))
 
 
 def groups_left_with(post):
@@ -179,25 +192,29 @@ def people_near(group):
     """The people who may be given a post in `group`: those in it, and everybody who works at one of its schools. A
     working party or network also draws on the schools of the group that it is part of."""
     groups = [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]
-    staff = Post.objects.current().filter(school__in=schools_in(groups).order_by())
-    return _people_with(*_posts_in([group]), staff)
+    return _people_with(*_ways_into([group]), Q(school__in=schools_in(groups).order_by()))
 
 
-def _posts_in(groups):
-    """What puts people in `groups`. Several lists of posts and not one with an OR, which would use no index."""
-    posts, memberships, by_seats = Post.objects.current(), Membership.objects.current(), defaultdict(list)
-    yield posts.filter(group__in=groups)
+def _ways_into(groups, schools=None):
+    """Conditions under which a post puts somebody in `groups`. `schools`: their members, if they are known already."""
+    yield Q(group__in=groups)
+    by_seats = defaultdict(list)
     for group in groups:
         by_seats[tuple(group.seats)].append(group)
     for seats, those in by_seats.items():
-        yield posts.filter(school__in=memberships.filter(group__in=those).values("school"), job__in=seats)
+        if schools is None:
+            yield Q(school__in=Membership.objects.current().filter(group__in=those).values("school"), job__in=seats)
+        else:
+            yield Q(school__in=schools, job__in=seats)
     if authorities := {group.authority_id for group in groups if group.kind == Group.Kind.GOVERNORS}:
-        yield posts.filter(job=Job.OFFICER, authority__in=authorities)
+        yield Q(job=Job.OFFICER, authority__in=authorities)
 
 
-def _people_with(first, *others):
-    """The people with any of these posts who joined, by name, each once."""
-    ids = [posts.order_by().values("user") for posts in (first, *others)]
+def _people_with(*conditions):
+    """The people who joined and have a post today that meets any of `conditions`, by name, each once. An OR of
+    subqueries would use no index."""
+    posts = Post.objects.current().values("user")
+    ids = [posts.filter(condition) for condition in conditions]
     return User.objects.who_joined().filter(pk__in=ids[0].union(*ids[1:], all=True)).by_name()
 
 

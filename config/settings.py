@@ -155,6 +155,8 @@ CACHES = {
     "template_fragments": {"BACKEND": "accounts.sessions.ForgivingCache", **CACHE},
     "forms": {"BACKEND": "accounts.sessions.ForgivingCache", **CACHE},
     "notices": {"BACKEND": "accounts.sessions.ForgivingCache", **CACHE},
+    # Menus and other parts of base.html that change only with a release: each process draws them once.
+    "frame": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "OPTIONS": {"MAX_ENTRIES": 1000}},
 }
 
 CELERY_BROKER_URL = REDIS_URL.replace("unix://", "redis+socket://", 1)

@@ -48,9 +48,9 @@ def _holders(posts):
 def invited_to(meeting, schools=None):
     """Who is invited to `meeting` today, with whoever booked it while they may see it. `schools`: those of its group,
     where they are known already."""
-    invited = list(members.who_is_told(meeting.group))
+    posts, invited = members.seated_and_told(meeting.group, schools)
     booker = meeting.booked_by
     is_outside = booker.is_active and booker not in invited
     if is_outside and booker.has_perm(Permission.MEETING_VIEW, meeting.group):
         invited.append(booker)
-    return Invited(members.seated_posts(meeting.group, schools=schools), invited)
+    return Invited(posts, invited)

@@ -83,10 +83,10 @@ class SchoolRow:
 def rows_of(meeting, posts=None):
     """A row for every school that is in the group on the day, and any other that answered or came. `posts`: those that
     sit for each school, where they are known already."""
-    answers = {answer.school: answer for answer in meeting.answers.for_listing()}
-    attendance = {each.school: each for each in meeting.attendances.for_listing()} if meeting.has_begun else {}
     day = dates.in_london(meeting.starts_at).date() if meeting.has_begun else None
     posts = posts or members.seated_posts(meeting.group, day)
+    answers = _by_school(meeting.answers.select_related("given_by"), posts)
+    attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
     rows = []
     for school in dict.fromkeys([*posts, *answers, *attendance]):
         answer = answers.get(school)
@@ -94,6 +94,15 @@ def rows_of(meeting, posts=None):
         is_host = school.pk == meeting.host_school_id
         rows.append(SchoolRow(school, posts.get(school, []), current, attendance.get(school), is_host))
     return rows
+
+
+def _by_school(rows, known):
+    """{school: its row}. Of their schools, only those that aren't `known` are fetched."""
+    schools = {school.pk: school for school in known}
+    schools |= School.objects.in_bulk({row.school_id for row in rows} - schools.keys())
+    for row in rows:
+        row.school = schools[row.school_id]
+    return {row.school: row for row in sorted(rows, key=lambda row: row.school.name)}
 
 
 def by_answer(rows):

@@ -34,7 +34,7 @@ def _audits(user):
 def _help(user):
     """Help that another school asks for or offers, and texts of another school that may be right."""
     led = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    waiting = HelpOffer.objects.waiting().where(user, may=Permission.HELP_VIEW).for_guard() if led else ()
+    waiting = HelpOffer.objects.waiting().where(user, may=Permission.HELP_VIEW).for_listing() if led else ()
     for offer in waiting:
         asked, url = offer.request, offer.get_absolute_url()
         if offer.written_for:

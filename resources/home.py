@@ -10,6 +10,8 @@ from common.todo import AT_MOST, ToDo, soonest
 from ledger.models import SharedInvoice
 from resources.models import Booking, Contract, CoverRequest, SharingSchool
 
+OF_USE = ["starts_at", "used_quantity", "rate_unit", *school_names("school", "stated_for")]
+
 
 def waiting_for(user):
     """The first ToDos of `user`. Only those who lead a school or manage a group's money have any."""
@@ -52,10 +54,11 @@ def _cover(user):
 def _uses(user):
     """Bookings and cover that are over: how much was it? Then the other school confirms that."""
     schools = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    bookings = Booking.objects.to_agree(schools).select_related("resource__owner", "school", "stated_for")
-    for booking in bookings[:AT_MOST]:
+    bookings = Booking.objects.to_agree(schools).select_related("resource", "school", "stated_for")
+    for booking in bookings.only(*OF_USE, "resource__name")[:AT_MOST]:
         yield _use(booking, str(booking.resource), "resources:used", booking.school)
-    for cover in CoverRequest.objects.to_agree(schools).select_related("school", "lender", "stated_for")[:AT_MOST]:
+    requests = CoverRequest.objects.to_agree(schools).select_related("school", "lender", "stated_for")
+    for cover in requests.only(*OF_USE, *school_names("lender"))[:AT_MOST]:
         yield _use(cover, f"Cover at {cover.school.short_name}", "resources:confirm_cover", cover.lender)
 
 

@@ -2,10 +2,12 @@
 
 import gc
 import socket
+from unittest.mock import patch
 
 import pytest
 from django.core.cache import cache
 from django.db import transaction
+from django.db.models import Model
 from django.test import Client, override_settings
 
 from config.celery import app
@@ -38,6 +40,20 @@ def media_root(tmp_path_factory):
     folder = tmp_path_factory.getbasetemp() / "media"
     with override_settings(MEDIA_ROOT=folder):
         yield folder
+
+
+@pytest.fixture(scope="session", autouse=True)
+def no_column_is_forgotten():
+    """Fail where code reads a column that `only()` or `defer()` left out. Django would fetch it for each row."""
+    refresh = Model.refresh_from_db
+
+    def checked(row, *args, fields=None, **kwargs):
+        forgotten = row.get_deferred_fields().intersection(fields or ())
+        assert not forgotten, f"{type(row).__name__} was fetched without {forgotten}."
+        refresh(row, *args, fields=fields, **kwargs)
+
+    with patch.object(Model, "refresh_from_db", checked):
+        yield
 
 
 def pytest_collection_finish():

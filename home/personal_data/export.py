@@ -34,7 +34,8 @@ def data_of(user):
         if relation.field.name not in ABOUT_THEM:
             but = but | {each.name for each in meta.concrete_fields if isinstance(each, WRITTEN) and not each.choices}
         rows = relation.related_model.objects.filter(**{relation.field.name: user}).order_by("pk")
-        if values := [_values(row, but=but) for row in rows.select_related(*_named(meta))]:
+        rows = rows.select_related(*_named(meta)).prefetch_related(*_schools_of_named(meta))
+        if values := [_values(row, but=but) for row in rows]:
             found[f"{meta.verbose_name}: {relation.field.verbose_name}"] = values
     if certificates := Certificate.objects.filter(qualification__user=user).order_by("pk"):
         found["certificate files"] = [{"name": each.file_name, "address": each.link} for each in certificates]
@@ -44,6 +45,11 @@ def data_of(user):
 def _named(meta):
     """The columns of a model that lead to other rows. Other people are left out: these data aren't about them."""
     return [field.name for field in meta.concrete_fields if field.is_relation and field.related_model is not User]
+
+
+def _schools_of_named(meta):
+    """The paths to the schools of those rows, after which many of them are called."""
+    return [f"{name}__school" for name in _named(meta) if "school" in _named(meta.get_field(name).related_model._meta)]
 
 
 def _values(row, *, but):

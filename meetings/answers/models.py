@@ -11,9 +11,6 @@ FRESH = timedelta(minutes=10)
 
 
 class AnswerQuerySet(models.QuerySet):
-    def for_listing(self):
-        return self.select_related("school", "given_by").order_by("school__name", "school")
-
     def of(self, school):
         return self.filter(school=school)
 

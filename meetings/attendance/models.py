@@ -8,7 +8,7 @@ from django.utils import timezone
 
 class AttendanceQuerySet(models.QuerySet):
     def for_listing(self):
-        return self.select_related("school", "person", "recorded_by")
+        return self.select_related("school", "person")
 
 
 class Attendance(models.Model):

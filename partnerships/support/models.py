@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from clusters.schools.models import school_names
 from common import dates
 from common.wording import count
 
@@ -83,6 +84,12 @@ class HelpOfferQuerySet(ScopedQuerySet):
     def for_guard(self):
         related = ("request__group", "request__school", "request__asked_by", "school", "offered_by", "written_for")
         return super().for_guard().select_related(*related)
+
+    def for_listing(self):
+        """With the topic and the names of the schools."""
+        schools = ("request__school", "school", "written_for")
+        own = ("title", "offered_at", "request__theme", "request__asked_at", "request__group__slug")
+        return self.select_related("request__group", *schools).only(*own, *school_names(*schools))
 
     def locked(self, offer):
         """`offer` as it is now, locked with its request until the transaction ends."""

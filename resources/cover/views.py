@@ -7,6 +7,7 @@ from django.views.decorators.cache import never_cache
 from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
+from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.facts import facts
@@ -103,15 +104,15 @@ def _asked(schools):
 def cover_request(request, cover):
     """One request: when, where, who comes, what it cost."""
     schools = [] if cover.why_closed else could_help(cover)
-    nearest, own = asked(cover, schools), own_schools(request.user, cover.group)
+    nearest, own = asked(cover, schools), roles_of(request.user).budgets.get(cover.group_id, ())
     is_asker = cover.asked_by == request.user
     context = {
         "cover": cover,
         "facts": facts(cover),
         "asked": nearest,
         "others": len(schools) - len(nearest),
-        "may_accept": set(schools) & set(own),
-        "people": [] if cover.why_closed or cover.school not in own else SupplyPerson.objects.for_cover(cover),
+        "may_accept": any(school.pk in own for school in schools),
+        "people": [] if cover.why_closed or cover.school_id not in own else SupplyPerson.objects.for_cover(cover),
         "answers_for": cover.lender and cover.answers_for(request.user),
         "delivery": is_asker and Email.objects.about(cover).delivery(),
         "texts": is_asker and Text.objects.about(cover).delivery(),

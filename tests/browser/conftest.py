@@ -30,7 +30,8 @@ def chrome():
             "There is no Chromium here. Run: sudo apt-get install chromium"
         )
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program)
+        # No page stays open for long enough to gain from V8's optimising compilers.
+        browser = playwright.chromium.launch(executable_path=program, args=["--js-flags=--max-opt=1"])
         yield browser
         browser.close()
 

@@ -31,6 +31,17 @@ def test_a_successor_sits_there_from_the_day_the_post_passes(cast):
     assert seated(cast.cluster)[cast.moss_bank] == [successor]
 
 
+def test_seats_and_who_is_told_are_the_same_when_asked_together(cast):
+    factories.post(factories.person(joined_at=None, is_active=False), cast.moss_bank)
+    factories.post(factories.person(), cast.moss_bank, Job.GOVERNOR, accepted_at=None)
+    factories.post(factories.person(is_active=False), cast.brook_lane)
+    factories.post(factories.person(), cast.brook_lane, ends_on="2025-01-01")
+    factories.post(factories.person(), cast.governors, Job.CLERK)
+
+    for group in (cast.cluster, cast.governors, factories.cluster("Without schools")):
+        assert members.seated_and_told(group) == (members.seated_posts(group), list(members.who_is_told(group)))
+
+
 def test_somebody_who_has_not_joined_is_shown_and_not_told(cast):
     invited = factories.person(joined_at=None, is_active=False)
     factories.post(invited, cast.moss_bank)

@@ -7,6 +7,7 @@ from django import forms
 from django.core.paginator import Paginator
 from django.template import engines
 from django.test import RequestFactory
+from django.urls import resolve
 
 from tests.common.golden import example, shape
 
@@ -43,8 +44,10 @@ def test_phone_numbers_and_addresses_are_links():
 @pytest.mark.parametrize(("path", "marked"), [("/meetings/", "page"), ("/meetings/3/", "true"), ("/costs/", None)])
 def test_a_tab_is_marked_on_its_page_and_below(path, marked):
     template = engines["django"].from_string('{% tab "Meetings" "/meetings/" icon="calendar" %}')
+    request = RequestFactory().get(path)
+    request.resolver_match = resolve(path)
 
-    html = template.render({}, RequestFactory().get(path))
+    html = template.render({}, request)
 
     assert (f'aria-current="{marked}"' in html) if marked else ("aria-current" not in html)
 

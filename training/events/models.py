@@ -18,6 +18,7 @@ from clusters.models import Group, Membership, Post
 from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission, job_name
+from clusters.schools.models import school_names
 from common import dates
 from common.wording import listed, lower_first
 
@@ -50,7 +51,13 @@ class EventQuerySet(ScopedQuerySet):
         return self.filter(course__group__authority=authority)
 
     def for_listing(self):
-        return self.select_related("course__group", "session")
+        """With what a line of a list says."""
+        of_session = [f"session__{name}" for name in ("starts_at", "ends_at", "days", "room", "join_link")]
+        rows = self.select_related("course", "session__host_school")
+        return rows.only("course__title", *of_session, *school_names("session__host_school"))
+
+    def for_calendars(self):
+        return self.select_related("course__group", "session__host_school")
 
     def inviting(self, user):
         """Those to which one of the person's jobs at a school invites them."""

@@ -121,7 +121,7 @@ def events(request):
 @public
 def events_ics(request):
     """The same for calendar programs, which fetch it again and again."""
-    return _calendar(Event.objects.to_come().public().for_listing()[:50], "Events", "events")
+    return _calendar(Event.objects.to_come().public().for_calendars()[:50], "Events", "events")
 
 
 def _calendar(events, name, called):

@@ -76,7 +76,7 @@ class NamesForm(SharedForm, forms.Form):
         self._add_fields()
 
     def _add_fields(self):
-        posts = self.school.posts.current().select_related("user").order_by("user__name", "pk")
+        posts = self.school.posts.current().with_people()
         jobs, self.people = {}, {}
         for post in posts:
             jobs.setdefault(str(post.user_id), []).append(post.job_in_text)

@@ -4,6 +4,8 @@ from clusters.people import actions as people
 from clusters.permissions.table import Job
 from outbox import actions as outbox
 from tests import factories
+from tests.ledger.conftest import assemble
+from tests.pages import queries
 
 
 def test_nobody_downloads_a_link_that_lets_somebody_in(cast, sign_in):
@@ -38,3 +40,14 @@ def test_people_download_the_views_that_they_sent(cast, sign_in):
 
     assert "Not on a Monday" in sign_in(cast.member).get("/your-data.json").content.decode()
     assert "Not on a Monday" not in sign_in(cast.organiser).get("/your-data.json").content.decode()
+
+
+def test_more_shares_take_no_more_queries(db, sign_in):
+    seven = assemble()
+    seven.agreed()
+    client = sign_in(seven.organiser)
+    before = queries(client, "/your-data.json")
+
+    seven.agreed()
+
+    assert queries(client, "/your-data.json") == before

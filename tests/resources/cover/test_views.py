@@ -214,4 +214,4 @@ def test_the_pages_take_few_queries(cast, need, site_manager, sign_in, count):
     theirs = [page("cover_request", request), page("offer_cover", request), page("withdraw_cover", accepted)]
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 3]
-    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [7, 8, 4]
+    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 4]

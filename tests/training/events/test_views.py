@@ -12,7 +12,7 @@ from tests.pages import press, queries, send, text
 from tests.training.events.typed import EVENT, publish
 from training.costs.actions import BOOKED, places_by_school
 from training.events import actions
-from training.models import Course, Event
+from training.models import Course, Event, Session
 from training.tickets import actions as tickets
 
 
@@ -189,6 +189,7 @@ def test_its_cost_is_shared_by_the_schools_whose_people_came(cast, plan):
 @pytest.mark.parametrize("rows", [1, 5])
 def test_its_pages_take_few_queries(cast, client, sign_in, rows):
     events = [publish(cast.cluster, by=cast.organiser, title=f"Day {row}", is_public="on") for row in range(rows)]
+    Session.objects.update(host_school=cast.moss_bank)
     choices = list(events[0].items.all())[2:3]
     for _ in range(rows):
         tickets.book(events[0], choices, by=factories.person())
@@ -197,6 +198,7 @@ def test_its_pages_take_few_queries(cast, client, sign_in, rows):
 
     assert [queries(reader, page) for reader in (client, member, organiser)] == [3, 6, 8]
     assert [queries(client, reverse("training:events")), queries(organiser, guests)] == [1, 6]
+    assert queries(client, reverse("training:events_ics")) == 1
 
 
 def test_an_event_starts_in_the_future(plan, now):
