@@ -26,10 +26,22 @@ def assert_fits(page):
         assert_fits_here(page)
 
 
-def each_width(page):
+def assert_fits_with_large_text(page):
+    """The same on a desktop and a phone whose browser is set to text of twice the size."""
+    debugger = page.context.new_cdp_session(page)
+    debugger.send("Page.setFontSizes", {"fontSizes": {"standard": 32}})
+    try:
+        assert page.evaluate("getComputedStyle(document.documentElement).fontSize") == "32px"
+        for _ in each_width(page, (DESKTOP, PHONE)):
+            assert_fits_here(page)
+    finally:
+        debugger.send("Page.setFontSizes", {"fontSizes": {"standard": 16}})
+
+
+def each_width(page, widths=WIDTHS):
     """Give the window one width after the other, and its own again."""
     own = page.viewport_size
-    for width in WIDTHS:
+    for width in widths:
         page.set_viewport_size({"width": width, "height": 900})
         yield width
     page.set_viewport_size(own)
