@@ -1,13 +1,15 @@
-"""How many rows PostgreSQL reads for each kind of page that the demo's people reach by following links.
+"""Each kind of page that the demo's people reach by following links: which are slowest, and how many rows they read.
 
-Timing them all would take hours. A page that reads many more rows in a nation than in a borough grows with the country.
+Timing them all under load would take hours. A page that reads many more rows in a nation than in a borough grows with the country.
 """
 
 import re
+import time
 from html import unescape
 
 from django.db import connection, transaction
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 from django.urls import is_valid_path
 
 from accounts.models import User
@@ -16,12 +18,37 @@ PEOPLE = ("head", "sbm", "officer", "governor", "lead")
 LINK = re.compile(r'(?:href|hx-get)="(/[^"#]*)')
 MANY_ROWS = 10_000
 """So many take a few milliseconds."""
+SLOWEST = 15
 
 
 def run():
     """Open each kind of page as each person. Returns a function that opens them again and names those that grew."""
     borough = {person: dict(_follow_links(_signed_in(person))) for person in PEOPLE}
+    _name_the_slowest(borough)
     return lambda: _compare(borough)
+
+
+def _name_the_slowest(borough):
+    """Each kind of page for the person for whom it takes longest."""
+    found = {}
+    for person, pages in borough.items():
+        client = _signed_in(person)
+        for address in pages:
+            kind = is_valid_path(address.partition("?")[0]).view_name
+            timed = (*min(_timed(client, address) for _ in range(2)), person, address)
+            found[kind] = max(found.get(kind, timed), timed)
+    print(f"The slowest of {len(found)} kinds of pages and files, without a web server:")
+    for seconds, queries, person, address in sorted(found.values(), reverse=True)[:SLOWEST]:
+        print(f"{person:10}{address:60}{seconds * 1000:>7.0f} ms{queries:>6} queries", flush=True)
+    print()
+
+
+def _timed(client, address):
+    """(seconds, queries)."""
+    with CaptureQueriesContext(connection) as queries:
+        begun = time.perf_counter()
+        client.get(address).getvalue()
+        return time.perf_counter() - begun, len(queries)
 
 
 def _compare(borough):

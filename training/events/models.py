@@ -26,7 +26,7 @@ from common.wording import listed, lower_first
 class EventQuerySet(ScopedQuerySet):
     def for_guard(self):
         """With its session, and `taken`, the number of places that people have."""
-        related = ("course__group__authority", "course__commissioned_by", "session")
+        related = ("course__group__authority", "course__commissioned_by", "session__host_school")
         return super().for_guard().select_related(*related).annotate(taken=Count("session__places"))
 
     def find(self, pk):
