@@ -3,6 +3,8 @@
 .PHONY: help run test check check-static trials bench requirements sbom format
 
 python := .venv/bin/python
+# Many containers tell Python to keep no bytecode. Then each process that a test starts would compile the portal again.
+pytest := env -u PYTHONDONTWRITEBYTECODE $(python) -m pytest
 
 help: ## Show these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -13,7 +15,7 @@ run: ## Run the portal with its demo at http://localhost:8000 (PORT and HOST may
 
 test: ## Run the tests, the browser ones included
 	@python3 -m devtools.install --test
-	@exec $(python) -m pytest --numprocesses logical --maxprocesses 8 --dist worksteal --durations 10 -m "not trial"
+	@exec $(pytest) --numprocesses logical --maxprocesses 8 --dist worksteal --durations 10 -m "not trial"
 
 check: check-static test ## Prove it all: format, lint, layers, migrations, deployment, tests
 
@@ -21,9 +23,9 @@ check-static: ## The half of check that runs no test
 	@python3 -m devtools.install --test
 	@exec $(python) -m devtools.check
 
-trials: ## Let crowds in, replay long random histories, kill workers and brokers (TRIALS=small does less)
+trials: ## Walk whole years and every page in a browser, let crowds in, kill workers (TRIALS=small does less)
 	@python3 -m devtools.install --test
-	@TRIALS=$${TRIALS:-full} exec $(python) -m pytest --numprocesses 2 --dist worksteal -m trial --durations 10
+	@TRIALS=$${TRIALS:-full} exec $(pytest) --numprocesses 2 --dist worksteal -m trial --durations 10
 
 bench: ## Measure pages, the ledger, the outbox and the import
 	@python3 -m devtools.install --test

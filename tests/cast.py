@@ -175,9 +175,10 @@ class Cast:
 def assemble():
     """Put the cast on the stage."""
     ashworth, elsewhere = factories.authority(), factories.authority("802", "Elsewhere")
-    moss_bank = factories.school("Moss Bank Primary School", area=ashworth)
-    brook_lane = factories.school("Brook Lane Primary School", area=ashworth)
-    far_away = factories.school("Far Away Primary School", area=elsewhere)
+    moss_bank, brook_lane, far_away = School.objects.bulk_create(
+        factories.new_school(f"{name} Primary School", area=area)
+        for name, area in [("Moss Bank", ashworth), ("Brook Lane", ashworth), ("Far Away", elsewhere)]
+    )
     schools = (moss_bank, brook_lane)
     cluster = factories.cluster("North cluster", *schools, area=ashworth)
     governors = factories.governor_group("North governors", *schools, area=ashworth, matched_cluster=cluster)

@@ -21,9 +21,14 @@ def authority(code="801", name="Ashworth"):
     return LocalAuthority.objects.filter(code=code).first() or LocalAuthority.objects.create(code=code, name=name)
 
 
-def school(name=None, *, area=None, **fields):
+def school(name=None, **fields):
+    return _saved(new_school(name, **fields))
+
+
+def new_school(name=None, *, area=None, **fields):
+    """A `school` that is not saved yet."""
     number = next(_numbers)
-    return School.objects.create(
+    return School(
         **{
             "urn": 900000 + number,
             "authority": area or authority(),

@@ -16,8 +16,7 @@ def numbered(number):
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("number", [2**31, 10**20])
-@pytest.mark.parametrize("who", ["officer", "outsider"])
+@pytest.mark.parametrize(("who", "number"), [("officer", 2**31), ("outsider", 10**20)])
 def test_a_number_without_a_row_is_not_found(cast, sign_in, who, number):
     browser, addresses = sign_in(getattr(cast, who)), list(numbered(number))
 

@@ -14,11 +14,11 @@ from partnerships.fees import actions as fees
 from partnerships.models import FeeScheme, NeedsAudit
 from tests import factories
 from tests.browser import post_office
-from tests.browser.axe import PHONE, look
+from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, press, stay_and_click
 from tests.factories import PASSWORD
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 PRINCIPAL = "maya@college.example"
 
 
@@ -87,7 +87,7 @@ def agree_the_fee(page, mail, cast):
     fees.collect(cast.partnership, year=years.year_of(), seen_pence=60_000, by=cast.lead)
     email = mail.wait_for(PRINCIPAL, "Agree your share of “Fee for")
     page.goto(post_office.link_in(email, "/costs/"))
-    look(page)
+    assert_fits(page)
     press(page, "Agree £300.00")
 
     expect(page.get_by_role("main")).to_contain_text("The answer of East College is saved.")

@@ -12,10 +12,10 @@ from ledger.models import Recharge, Share, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree
 from tests import factories
-from tests.browser.axe import PHONE, look
+from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, press
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 
 COURSE = "IOSH Managing Safely"
 
@@ -72,7 +72,7 @@ def test_a_year_of_a_partnership(open_page, sign_in_page, partnership, sbm, time
 
 def add_the_invoice(page):
     page.goto("/costs/")
-    look(page)
+    assert_fits(page)
     press(page, "Add a shared invoice")
     page.get_by_label("What was bought").fill(COURSE)
     page.get_by_label("Supplier", exact=False).first.fill("Safety Training Ltd")
@@ -112,7 +112,7 @@ def issue_the_recharges(page):
 def pay_a_part(page):
     page.goto("/")
     follow(page, "Pay £420.00")
-    look(page)
+    assert_fits(page)
     press(page, "Record a payment")
     page.get_by_label("Amount paid").fill("200")
     page.get_by_label("reference").fill("JNL 12")

@@ -10,10 +10,10 @@ from meetings import actions
 from meetings.models import Meeting
 from outbox.models import Email
 from outbox.rendering import text_of
-from tests.browser.axe import PHONE, look
+from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, go_by, press, stay_and_click
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture
@@ -132,4 +132,4 @@ def find_the_decision(page):
     expect(page.get_by_role("heading", name="We share a speech therapist from April")).to_be_visible()
     for said in ["We need one before April", "Done", "Dropped: She comes to each school"]:
         expect(page.get_by_role("main")).to_contain_text(said)
-    look(page)
+    assert_fits(page)

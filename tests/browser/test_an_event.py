@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
-from tests.browser.axe import PHONE, assert_summary_links_focus, look
+from tests.browser.axe import PHONE, assert_fits, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press
 from tests.browser.post_office import calendar_in, link_in
 from training.feedback import actions as feedback
@@ -81,7 +81,7 @@ def book(page, mail):
     expect(page.get_by_text("Nearly done")).to_be_in_viewport()
 
     page.goto(link_in(mail.wait_for(PARENT, "Confirm your place"), "/answer/ticket/"))
-    look(page)
+    assert_fits(page)
     press(page, "Confirm my place")
     expect(page.get_by_role("main")).to_contain_text("You have a place")
     look(page)

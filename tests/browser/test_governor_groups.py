@@ -12,7 +12,7 @@ from meetings.models import Meeting
 from outbox.models import News
 from tests import factories
 from tests.browser import post_office
-from tests.browser.axe import PHONE, assert_summary_links_focus, look
+from tests.browser.axe import PHONE, assert_fits, assert_summary_links_focus, look
 from tests.browser.clicks import download, follow, go_by, press, stay_and_click
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -65,7 +65,7 @@ def a_stranger_asks(page, mail):
 def the_officer_talks(page, mail):
     email = mail.wait_for("officer@ashworth.example", "Request for a governor group")
     page.goto(post_office.link_in(email, "/requests/"))
-    look(page)
+    assert_fits(page)
     page.get_by_label("Your message").fill("Which schools support it?")
     press(page, "Write to A parent governor")
     page.go_back()
@@ -97,7 +97,7 @@ def the_officer_establishes(page, mail):
 
 def the_officer_invites(page):
     follow(page, "Invite representatives of Brook Lane Primary School")
-    look(page)
+    assert_fits(page)
     press(page, "Continue")
     look(page)
     page.locator("[name=governors_clerk_name]").fill("Clerk, Brook Lane")
@@ -158,7 +158,7 @@ def the_officer_records_who_came(page):
 def the_area_shows_it(page):
     page.goto("/area/801/")
     follow(page, "Governor groups", exact=True)
-    look(page)
+    assert_fits(page)
     expect(page.get_by_role("main")).to_contain_text("Clerk, Brook Lane, clerk to the governors")
     page.get_by_label("Group").select_option(label="South governors")
     press(page, "Show")

@@ -10,12 +10,12 @@ from playwright.sync_api import expect
 from clusters.permissions.table import Job
 from common import dates, school_days
 from tests import factories
-from tests.browser.axe import PHONE, look
+from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, press, stay_and_click
 from training import actions
 from training.models import Course, Session
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture
@@ -91,7 +91,7 @@ def name_two_people(page, course, first):
     press(page, "Save both places")
 
     expect(page.get_by_text("Going: Ray Tomlinson; Joan Field, deputy head.")).to_be_visible()
-    look(page)
+    assert_fits(page)
 
 
 def ask_for_help(page, school):

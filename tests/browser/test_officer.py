@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 
 from clusters.models import Group
 from tests import factories
-from tests.browser.axe import PHONE, assert_keyboard_reaches_everything, assert_summary_links_focus, look
+from tests.browser.axe import PHONE, assert_fits, assert_keyboard_reaches_everything, assert_summary_links_focus, look
 from tests.browser.clicks import press
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -34,7 +34,7 @@ def test_an_officer_makes_a_cluster_and_adds_schools(area, page, sign_in_page):
     page.goto(reverse("clusters:areas"))
     look(page)
     press(page, "Set up a cluster")
-    look(page)
+    assert_fits(page)
     press(page, "Set up the cluster")
     errors_lead_to_their_fields(page)
     look(page)

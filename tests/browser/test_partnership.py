@@ -9,7 +9,7 @@ from documents.models import Document
 from outbox.models import News
 from partnerships import years
 from tests import factories
-from tests.browser.axe import PHONE, assert_summary_links_focus, look
+from tests.browser.axe import PHONE, assert_fits, assert_summary_links_focus, look
 from tests.browser.clicks import download, follow, press, stay_and_click
 from tests.documents.files import EXE, PDF
 
@@ -91,7 +91,7 @@ def add_members(page, cast):
     for invitation in SchoolInvitation.objects.all():
         groups.accept(invitation, by=cast.member)
     press(page, "Add an organisation")
-    look(page)
+    assert_fits(page)
     page.get_by_label("Name of another organisation").fill("Ashworth Sixth Form College")
     page.get_by_label("What sort of organisation it is").select_option("College")
     press(page, "Add it")
@@ -157,10 +157,10 @@ def read_in_the_street(page):
         expect(main).to_contain_text(words)
     for words in ("Minutes of May", "Manage this group", "Partnership lead"):
         expect(main).not_to_contain_text(words)
-    look(page)
+    assert_fits(page)
     follow(page, "Constitution, questions and documents")
     expect(page.get_by_role("cell", name="£150")).to_be_visible()
-    look(page)
+    assert_fits(page)
     assert download(page, "Constitution (PDF").suggested_filename == "rules.pdf"
     follow(page, "Town partnership")
     follow(page, "Send a message to the organisers")

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from ledger.models import Payment, Recharge, SharedInvoice
-from tests.browser.axe import PHONE, look
+from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, go_by, press
 from tests.ledger.conftest import assemble
 
@@ -49,7 +49,7 @@ def test_sharing_a_course_takes_three_presses_and_agreeing_a_share_two(seven, ph
     expect(page.get_by_role("heading", name="First aid training")).to_be_visible()
     assert presses(page) == 3
     assert [share.net_pence for share in SharedInvoice.objects.get().shares.all()].count(214_29) == 4
-    look(page)
+    assert_fits(page)
 
     head = phone(seven.heads[1])
     go_by(head.locator("main").get_by_role("link", name=re.compile("^Check")).first)
@@ -77,7 +77,7 @@ def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven
 
     colleague = phone(seven.heads[0])
     go_by(colleague.locator("main").get_by_role("link", name=re.compile("^Confirm")).first)
-    look(colleague)
+    assert_fits(colleague)
     press(colleague, "Confirm", exact=True)
     expect(colleague.get_by_text("Confirmed: ")).to_be_visible()
     assert not Recharge.objects.unpaid().exists()
@@ -96,7 +96,7 @@ def test_payments_are_found_in_a_bank_file(seven, phone):
     page.get_by_label("Export from your bank").set_input_files(file)
     press(page, "Show the payments")
     expect(page.get_by_role("checkbox", checked=True)).to_have_count(2)
-    look(page)
+    assert_fits(page)
     press(page, "Mark as paid")
 
     expect(page.get_by_text("£357.15 is marked as paid")).to_be_visible()

@@ -12,7 +12,7 @@ from common import school_days
 from ledger.models import SharedInvoice
 from outbox.models import Email
 from tests import factories
-from tests.browser.axe import DESKTOP, PHONE, assert_summary_links_focus, look
+from tests.browser.axe import DESKTOP, PHONE, assert_fits, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press
 from training.models import Course, Place, Session
 
@@ -110,7 +110,7 @@ def open_for_places(page):
 def reserve(page, sbm):
     assert subjects_to(sbm) == [f"Reserve places: {CALLED}"]
     page.goto(Course.objects.get().get_absolute_url())
-    look(page)
+    assert_fits(page)
     follow(page, "Reserve now, name later")
     look(page)
     press(page, "Reserve")
@@ -170,7 +170,7 @@ def record_who_came(page):
     Session.objects.update(starts_at=past, ends_at=past + timedelta(hours=7))
     page.reload()
     follow(page, "Record who came")
-    look(page)
+    assert_fits(page)
     page.get_by_role("radio", name="Attended", exact=True).check()
     press(page, "Save")
 

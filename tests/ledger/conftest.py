@@ -3,14 +3,15 @@
 from dataclasses import dataclass
 
 import pytest
+from django.utils import timezone
 from hypothesis import HealthCheck, settings
 
 from accounts.models import User
-from clusters.models import Group, School
+from clusters.models import Group, Post, School
 from clusters.permissions.table import Job
 from ledger import actions
 from ledger.funds.actions import open_fund
-from ledger.models import Fund, SharedInvoice
+from ledger.models import Agreement, Fund, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares import actions as shares
 from tests import factories
@@ -63,7 +64,12 @@ class Seven:
         return invoice
 
     def issued(self, invoice=None, **fields):
-        return actions.issue(self.agreed(invoice, **fields), by=self.organiser)
+        """The same, issued. That the schools agreed is written in one go, and nobody is told of it."""
+        invoice = actions.ask(invoice or self.drafted(**fields), by=self.organiser)
+        unanswered = invoice.shares.needing_agreement().unanswered()
+        said = {"agreed_at": timezone.now(), "given_by": self.organiser}
+        Agreement.objects.bulk_create(Agreement(share=share, **said) for share in unanswered)
+        return actions.issue(invoice, by=self.organiser)
 
     def pay(self, recharge, reference="J1", confirmed_by=None):
         """Record that `recharge` was paid, and have somebody else confirm it."""
@@ -75,14 +81,16 @@ class Seven:
 
 
 def assemble():
-    schools = [factories.school(f"School {urn}", urn=urn) for urn in range(101, 108)]
-    heads = [factories.person(f"head@{school.urn}.example", f"Head teacher, {school}") for school in schools]
-    for head, school in zip(heads, schools, strict=True):
-        factories.post(head, school)
-    organiser = factories.person("sbm@cluster.example", "Cluster business manager")
-    cluster = factories.cluster("East cluster", *schools)
-    factories.post(organiser, cluster, "cluster_sbm")
-    factories.post(organiser, schools[0], Job.SBM)
+    area = factories.authority()
+    schools = School.objects.bulk_create(
+        factories.new_school(f"School {urn}", area=area, urn=urn) for urn in range(101, 108)
+    )
+    people = [factories.new_person(f"head@{school.urn}.example", f"Head teacher, {school}") for school in schools]
+    people.append(factories.new_person("sbm@cluster.example", "Cluster business manager"))
+    *heads, organiser = User.objects.bulk_create(people)
+    cluster = factories.cluster("East cluster", *schools, area=area)
+    posts = [*zip(heads, schools, strict=True), (organiser, cluster, Job.CLUSTER_SBM), (organiser, schools[0], Job.SBM)]
+    Post.objects.bulk_create(factories.new_post(*each) for each in posts)
     return Seven(cluster, schools, heads, organiser)
 
 

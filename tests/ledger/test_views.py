@@ -387,7 +387,8 @@ def test_queries_of_each_step(seven, sign_in, schools):
 
 
 def test_an_auditor_follows_a_decision_to_its_last_payment_on_one_page_and_in_one_file(seven, sign_in):
-    invoice = seven.issued(decision=factories.decision(seven.cluster, seven.organiser))
+    invoice = seven.agreed(decision=factories.decision(seven.cluster, seven.organiser))
+    invoice = actions.issue(invoice, by=seven.organiser)
     seven.pay(invoice.recharges.get(debtor_school=seven.schools[1]))
     correct(invoice, parts=dict.fromkeys(seven.schools[:6], 2), reason="One withdrew", by=seven.organiser)
     auditor = factories.person()
