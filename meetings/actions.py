@@ -10,7 +10,7 @@ from clusters import history, members
 from clusters.models import Group
 from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing
-from common.facts import Change, changes, in_words
+from common.facts import Change, changes, in_words, simple_fields
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
@@ -43,7 +43,7 @@ def repeat_for(groups, meeting, *, by):
     """
     _refuse_unless_open(meeting)
     agenda = [f"{item} {item.minutes} min" if item.minutes else str(item) for item in meeting.agenda.accepted()]
-    same = {name: getattr(meeting, name) for name in ("starts_at", "ends_at", "join_link")}
+    same = {name: getattr(meeting, name) for name in ("starts_at", "ends_at", *simple_fields(Meeting))}
     booked = []
     for group in sorted(groups, key=lambda group: group.pk):
         is_host_in_it = meeting.host_school in members.member_schools(group)

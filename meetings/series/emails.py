@@ -1,6 +1,7 @@
 """The email about a series."""
 
 from common import calendars
+from common.facts import facts
 from meetings.answers.links import answer_link, reply_address
 from meetings.calendars.events import event_of
 from meetings.invited import invited_to
@@ -35,4 +36,5 @@ def invitation(series, meetings, *, by):
         series=series,
         title=meetings[0].title,
         number=len(meetings),
+        facts=facts(meetings[0], but=("when", "where", "join_link")),
     )

@@ -7,6 +7,7 @@ from crispy_forms.layout import Row
 from django import forms
 from django.utils import timezone
 
+from common.facts import simple_fields
 from common.forms import DateField, FormLayout, LinesField, LinkField, TimeField
 from meetings.models import AgendaItem, Meeting
 from meetings.series.pattern import HALF_TERM, MONTH, WHICH, Pattern
@@ -19,7 +20,7 @@ class SeriesForm(forms.Form):
     """When, where and about what the meetings are. `schools` may host them."""
 
     helper = FormLayout(
-        "title", "which", "weekday", "each", "until", Row("start", "end"), "host", "join_link", "agenda"
+        "title", "which", "weekday", "each", "until", Row("start", "end"), "host", *simple_fields(Meeting), "agenda"
     )
     title = forms.CharField(max_length=Meeting._meta.get_field("title").max_length)
     which = forms.TypedChoiceField(label="Which week?", coerce=int, choices=list(WHICH.items()), initial=2)
@@ -40,7 +41,6 @@ class SeriesForm(forms.Form):
     start = TimeField(label="From", called="the start time")
     end = TimeField(label="To", called="the end time")
     host = forms.ChoiceField(label="Where?")
-    join_link = LinkField(label="Teams or Zoom link", required=False)
     agenda = LinesField(
         label="Agenda of every meeting",
         required=False,
@@ -52,6 +52,7 @@ class SeriesForm(forms.Form):
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
+        self.fields |= forms.fields_for_model(Meeting, simple_fields(Meeting), field_classes={"join_link": LinkField})
         self.schools = {str(school.pk): school for school in schools}
         hosts = [(pk, f"Always at {school.short_name}") for pk, school in self.schools.items()]
         self.fields["host"].choices = [(TURNS, "Schools take turns"), *hosts, (ONLINE, "Online")]

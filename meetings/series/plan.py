@@ -5,6 +5,7 @@ from datetime import datetime
 from django.utils import timezone
 
 from common import dates
+from common.facts import simple_fields
 from common.school_days import ONE_DAY
 from meetings.models import Meeting
 from meetings.series.forms import TURNS
@@ -46,5 +47,5 @@ class Plan:
             starts_at=starts_at,
             ends_at=ends_at,
             host_school=host,
-            join_link=self.typed["join_link"] or "",
+            **{name: self.typed[name] for name in simple_fields(Meeting)},
         )

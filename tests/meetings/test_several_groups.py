@@ -2,6 +2,7 @@
 
 from django.urls import reverse
 
+from meetings import actions
 from meetings.models import Meeting
 from tests import factories
 from tests.pages import hidden, send, text
@@ -28,6 +29,16 @@ def test_several_governor_groups_meet_at_the_same_time_and_place(cast, sign_in, 
     ]
     assert [(item.text, item.minutes) for each in booked for item in each.agenda.all()] == [("Safeguarding", 20)] * 2
     assert len(emails_to(cast.governor)) == 1
+
+
+def test_a_fact_that_is_added_to_meetings_goes_to_the_other_groups(cast, monkeypatch):
+    monkeypatch.setattr(Meeting, "FACTS", [*Meeting.FACTS, "cancel_reason"])  # stands for any further text
+    meeting = factories.meeting(cast.governors, cast.officer, cast.moss_bank, cancel_reason="Behind the gym")
+    meeting.refresh_from_db()
+
+    (other,) = actions.repeat_for([factories.governor_group("South", cast.moss_bank)], meeting, by=cast.officer)
+
+    assert other.cancel_reason == "Behind the gym"
 
 
 def test_there_may_be_no_other_group(cast, sign_in):

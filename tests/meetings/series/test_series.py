@@ -47,6 +47,18 @@ def test_the_dates_come_first_with_what_is_left_out_and_why(dates):
     assert not Meeting.objects.exists()
 
 
+def test_a_fact_that_is_added_to_meetings_is_asked_for_kept_and_sent(cast, terms, sign_in, emails_to, monkeypatch):
+    monkeypatch.setattr(Meeting, "FACTS", [*Meeting.FACTS, "place"])
+    client = sign_in(cast.organiser)
+    page = client.get(reverse("meetings:book_series", args=[cast.cluster.slug]))
+    assert "Room or place" in text(page)
+
+    confirm(client, press(client, page, start="1:30pm", end="3pm", place="Behind the gym"))
+
+    assert Meeting.objects.get().place == "Behind the gym"
+    assert "Room or place: Behind the gym" in emails_to(cast.member)[0].body
+
+
 def test_holidays_are_left_out():
     first_friday = Pattern(1, 4, MONTH)
 
