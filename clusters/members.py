@@ -85,13 +85,13 @@ def seated_posts(group, day=None, *, schools=None):
     member school, even one that has nobody. Posts that were offered and not accepted yet are among them."""
     schools = list(member_schools(group, day) if schools is None else schools)
     posts = Post.objects.held_or_offered(day).filter(school__in=schools, job__in=group.seats)
-    return _by_school(posts.with_people(), schools)
+    return _by_school(posts.by_name(), schools)
 
 
 def seated_and_told(group, schools=None):
     """`seated_posts(group)` and, as a list, `who_is_told(group)`. One query if its `schools` are known already."""
     schools = list(member_schools(group) if schools is None else schools)
-    posts = Post.objects.held_or_offered().filter(reduce(or_, _ways_into([group], schools))).with_people()
+    posts = Post.objects.held_or_offered().filter(reduce(or_, _ways_into([group], schools))).by_name()
     told = dict.fromkeys(post.user for post in posts if post.has_holder and post.user.has_joined)
     return _by_school([post for post in posts if post.school_id], schools), list(told)
 
@@ -128,7 +128,7 @@ def holders_of(jobs, schools):
     school where nobody does."""
     held = defaultdict(list)
     posts = Post.objects.current().accepted().filter(school__in=schools, job__in=jobs)
-    for post in posts.with_people():
+    for post in posts.by_name():
         if post.user not in held[post.school_id]:
             held[post.school_id].append(post.user)
     return held

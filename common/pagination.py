@@ -10,6 +10,11 @@ HIGHEST = 2**63 - 1
 """Above every key."""
 
 
+def id_in(text):
+    """The id that an address or a form names, or None."""
+    return int(text) if text.isdecimal() and len(text) < 19 else None
+
+
 def page_of(rows, request, size=ROWS):
     """The page of `rows` that the address asks for (`?page=2`); a number out of range gives the nearest page.
 
@@ -42,9 +47,9 @@ def newest_first(queryset, request, size=ROWS, *, is_scattered=False):
     `is_scattered`: no index has these rows in order, as when they are of several groups. Then they are sorted by an
     expression, or PostgreSQL would look for them by reading the whole table from its end.
     """
-    before = request.GET.get("before", "")
-    is_later = before.isdecimal() and len(before) < 19
+    before = id_in(request.GET.get("before", ""))
+    is_later = before is not None
     key = F("pk") + 0 if is_scattered else F("pk")
-    rows = list(queryset.filter(pk__lt=int(before) if is_later else HIGHEST).order_by(key.desc())[: size + 1])
+    rows = list(queryset.filter(pk__lt=before if is_later else HIGHEST).order_by(key.desc())[: size + 1])
     more = len(rows) > size
     return Slice(rows[:size], rows[size - 1].pk if more else None, is_later)

@@ -11,6 +11,7 @@ from ledger.models import SharedInvoice
 from resources.models import Booking, Contract, CoverRequest, SharingSchool
 
 OF_USE = ["starts_at", "used_quantity", "rate_unit", *school_names("school", "stated_for")]
+"""The columns that `_use` reads of a booking or of cover."""
 
 
 def waiting_for(user):

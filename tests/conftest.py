@@ -42,18 +42,18 @@ def media_root(tmp_path_factory):
         yield folder
 
 
-@pytest.fixture(scope="session", autouse=True)
+@pytest.fixture(autouse=True)
 def no_column_is_forgotten():
-    """Fail where code reads a column that `only()` or `defer()` left out. Django would fetch it for each row."""
-    refresh = Model.refresh_from_db
+    """Fail a test whose code read a column that `only()` or `defer()` left out. Django fetches it for each row."""
+    refresh, forgotten = Model.refresh_from_db, set()
 
-    def checked(row, *args, fields=None, **kwargs):
-        forgotten = row.get_deferred_fields().intersection(fields or ())
-        assert not forgotten, f"{type(row).__name__} was fetched without {forgotten}."
+    def watched(row, *args, fields=None, **kwargs):
+        forgotten.update(f"{row._meta.label}.{name}" for name in row.get_deferred_fields() & set(fields or ()))
         refresh(row, *args, fields=fields, **kwargs)
 
-    with patch.object(Model, "refresh_from_db", checked):
+    with patch.object(Model, "refresh_from_db", watched):
         yield
+    assert not forgotten
 
 
 def pytest_collection_finish():

@@ -132,9 +132,9 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         posts = self.current().accepted().filter(job=Job.CLUSTER_SBM, **groups).exclude(user=but)
         return posts.select_related("user", "group").order_by("group__name", "user__name", "pk")
 
-    def with_people(self):
-        """By name."""
-        return self.select_related("user").order_by("user__name", "pk")
+    def by_name(self):
+        """With their people, in the order of `User.objects.by_name()`."""
+        return self.select_related("user").order_by("user__name", "user__email", "pk")
 
     def for_listing(self):
         """With their people, by job and name."""

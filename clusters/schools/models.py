@@ -13,7 +13,7 @@ from django.urls import reverse
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
-from clusters.schools.search import TELLING_NAMES, postcode, searchable, telling, without_slips
+from clusters.schools.search import BARE_NAMES, postcode, searchable, words_to_find
 from common.wording import count, short_school_name
 
 
@@ -109,14 +109,14 @@ class SchoolQuerySet(ScopedQuerySet):
         thousands of schools share."""
         if typed.strip().isdecimal() or postcode(typed):
             return self.search(typed)
-        names = [Q(telling__contains=word) for word in telling(typed).split() if len(word) > 2]
-        return self.schools().alias(telling=TELLING_NAMES).filter(*names) if names else self.none()
+        names = [Q(bare_names__contains=word) for word in words_to_find(typed).split() if len(word) > 2]
+        return self.schools().alias(bare_names=BARE_NAMES).filter(*names) if names else self.none()
 
     def named_like(self, name):
         """Schools that have or had a name like `name`, the likeliest first; open before closed."""
-        whole, words = searchable(name), without_slips(telling(name))
-        found = self.schools().alias(telling=TELLING_NAMES)
-        found = found.filter(telling__trigram_word_similar=words) if words else found.filter(names__contains=whole)
+        whole, words = searchable(name), words_to_find(name)
+        found = self.schools().alias(bare_names=BARE_NAMES)
+        found = found.filter(bare_names__trigram_word_similar=words) if words else found.filter(names__contains=whole)
         likeness, whole_likeness = TrigramWordSimilarity(whole, "names"), TrigramSimilarity("names", whole)
         return found.order_by(likeness.desc(), CLOSED_LAST, whole_likeness.desc(), "name", "urn")
 
@@ -240,7 +240,7 @@ class School(models.Model):
         ordering = ["name", "urn"]
         indexes = [
             GinIndex(OpClass("names", "gin_trgm_ops"), name="school_names_trgm"),
-            GinIndex(OpClass(TELLING_NAMES, "gin_trgm_ops"), name="school_telling_names_trgm"),
+            GinIndex(OpClass(BARE_NAMES, "gin_trgm_ops"), name="school_bare_names_trgm"),
         ]
         constraints = [
             models.CheckConstraint(

@@ -14,15 +14,17 @@ COMMON = re.compile(
     "|SECONDARY|ST|THE|VA|VC"
 )
 """Words that the names of so many schools hold that they find none."""
-TELLING_NAMES = Func(
+EVERYWHERE = ["ACADEMY", "PRIMARY", "SCHOOL"]
+BARE_NAMES = Func(
     F("names"),
-    Value(rf"\m({COMMON.pattern})\M"),
+    Value(rf"\m({'|'.join(EVERYWHERE)})\M"),
     Value(""),
     Value("g"),
     function="REGEXP_REPLACE",
     output_field=TextField(),
 )
-"""A school's names without these words, or "Mary" and "Priory" would find every primary school."""
+"""A school's names without these three, or "Mary" and "Priory" would find every primary school. It has an index, so
+changing it takes a migration."""
 
 
 def searchable(name):
@@ -35,14 +37,14 @@ def telling(name):
     return " ".join(word for word in re.findall(r"\w+", searchable(name)) if not COMMON.fullmatch(word))
 
 
-def without_slips(words):
-    """`words` without those that look like a COMMON word with a slip or cut short, unless no other is left: "OAK" for
-    "OAK PRIMRY" and "OAK PRIM"."""
-    common = COMMON.pattern.replace("S?", "").split("|")
+def words_to_find(name):
+    """The `telling` words of `name`. Those that look like one of EVERYWHERE with a slip or cut short are left out too,
+    unless no other is left: "OAK" for "Oak Primry" and "Oak Prim"."""
 
     def is_slip(word):
-        return get_close_matches(word, common, cutoff=0.85) or any(each.startswith(word) for each in common)
+        return get_close_matches(word, EVERYWHERE, cutoff=0.85) or any(each.startswith(word) for each in EVERYWHERE)
 
+    words = telling(name)
     return " ".join(word for word in words.split() if not is_slip(word)) or words
 
 

@@ -29,7 +29,7 @@ def school(request, pk):
         "shows_people": request.user.has_perm(Permission.POST_VIEW, school),
     }
     if context["shows_people"]:
-        posts = list(school.posts.not_ended().with_people())
+        posts = list(school.posts.not_ended().by_name())
         posts.sort(key=lambda post: job_rank(post.job))
         context["is_governor"] = any(post.user == request.user and post.has_term and post.is_held for post in posts)
         context["posts"] = [

@@ -12,7 +12,12 @@ class PaidForm(forms.Form):
     """The ticked ones of `recharges`."""
 
     recharge = forms.ModelMultipleChoiceField(
-        None, widget=forms.CheckboxSelectMultiple, error_messages={"required": "Tick what was paid"}
+        None,
+        widget=forms.CheckboxSelectMultiple,
+        error_messages={
+            "required": "Tick what was paid",
+            "invalid_choice": "One of these isn’t to be paid any more. Check the list, then press again",
+        },
     )
     reference = forms.CharField(
         label="Journal or bank reference",

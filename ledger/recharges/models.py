@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.db import models
 from django.db.models import Case, Count, ExpressionWrapper, F, Max, Min, OuterRef, Q, Subquery, Sum, Value, When
-from django.db.models.functions import Abs, Coalesce, Sign
+from django.db.models.functions import Abs, Coalesce, NullIf, Sign
 from django.urls import reverse
 from django.utils import timezone
 
@@ -137,13 +137,15 @@ class RechargeQuerySet(ScopedQuerySet):
         """What should be paid first before the rest."""
         return self.for_listing().order_by(F("due_on").asc(nulls_last=True), "pk")
 
-    def for_ticking(self, *, first=""):
-        """The same, and the schools of one shared invoice by name, as one looks for them. Those of the shared invoice
-        with the id `first` come before all others."""
-        order = [F("due_on").asc(nulls_last=True), "invoice_id", "debtor_school__name", "creditor_school__name", "pk"]
-        if first.isdecimal():
-            order.insert(0, Case(When(invoice=first, then=0), default=1))
-        return self.for_listing().order_by(*order)
+    def for_ticking(self, first_invoice=None):
+        """The same, and the schools of one shared invoice by name, as one looks for them. Those of `first_invoice`, an
+        id, come before all others."""
+        names = [
+            Coalesce(NullIf(f"{school}__local_name", Value("")), f"{school}__name")
+            for school in ("debtor_school", "creditor_school")
+        ]
+        first = [Case(When(invoice=first_invoice, then=0), default=1)] if first_invoice else []
+        return self.for_listing().order_by(*first, F("due_on").asc(nulls_last=True), "invoice_id", *names, "pk")
 
     def locked(self, recharge):
         """`recharge` as it is now, locked until the transaction ends."""

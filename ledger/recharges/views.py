@@ -19,7 +19,7 @@ from common.exports import csv_response
 from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page
-from common.pagination import page_of
+from common.pagination import id_in, page_of
 from common.wording import count, listed
 from ledger.finance.files import file_of
 from ledger.models import PaymentTerms, Recharge
@@ -95,33 +95,36 @@ def group_owed(request, group):
 
 
 def _tabs(request, tabs, recharges, url, back, own=(), group=None):
-    """The chosen list. Its ticked recharges can be marked as paid, and late payers reminded."""
+    """The chosen list. Its ticked recharges can be marked as paid, and late payers reminded. The address may tick all
+    on a page (?all=1), or those of one shared invoice (?invoice=17)."""
     if not tabs[0].number and len(tabs) > 1 and tabs[1].number and "show" not in request.GET:
         tabs.reverse()
     if request.GET.get("show") == "paid":
         tabs.append(Tab("paid", "Paid", recharges.paid_lately()[:LATEST_PAID]))
     tab = next((tab for tab in tabs if tab.name == request.GET.get("show")), tabs[0])
     tab.is_current = True
-    rows = tab.recharges if tab.is_paid else tab.recharges.for_ticking(first=request.GET.get("invoice", ""))
-    page = page_of(rows, request, ROWS)
+    invoice = id_in(request.GET.get("invoice", ""))
+    page = page_of(tab.recharges if tab.is_paid else tab.recharges.for_ticking(invoice), request, ROWS)
     tell_apart(party for row in page for party in (row.payer, row.payee) if is_member(party))
-    may_act = {row for row in page if row.unrecorded_pence and request.user.has_perm(Permission.RECHARGE_RECORD, row)}
-    form = PaidForm(request.POST or None, recharges=may_act)
-    here = f"{url}?show={tab.name}"
+    # Not those of the page: when others are paid meanwhile, a recharge moves to the page before.
+    ids = map(id_in, request.POST.getlist("remind") or request.POST.getlist("recharge"))
+    chosen = _may_record(request.user, recharges.these(list(ids)).for_listing()) if request.POST else set()
+    form = PaidForm(request.POST or None, recharges=chosen)
+    here = f"{url}?show={tab.name}" + (f"&page={page.number}" if page.has_previous() else "")
     if "remind" in request.POST:
-        _remind(request, [row for row in may_act if str(row.pk) == request.POST["remind"]])
+        _remind(request, chosen)
         return redirect(here)
     if request.method == "POST" and form.is_valid() and _mark_as_paid(request, form):
         return redirect(here)
+    may_act, ticks_all = _may_record(request.user, page), request.GET.get("all") == str(page.number)
+    at_first = [str(row.pk) for row in may_act if ticks_all or row.invoice_id == invoice]
     context = {"tabs": tabs, "tab": tab, "form": form, "may_act": may_act, "url": url, "back": back, "group": group}
-    context |= {"page": page, "own": own, "bank_file": BankFileForm()}
-    context["ticked"] = form["recharge"].value() or _ticked_at_first(request, may_act)
+    context |= {"page": page, "own": own, "bank_file": BankFileForm(), "ticked": form["recharge"].value() or at_first}
     return render(request, "ledger/recharges/owed.html", context)
 
 
-def _ticked_at_first(request, rows):
-    """All `rows` (?all), or those of one shared invoice (?invoice=17)."""
-    return [str(row.pk) for row in rows if "all" in request.GET or str(row.invoice_id) == request.GET.get("invoice")]
+def _may_record(user, recharges):
+    return {each for each in recharges if each.unrecorded_pence and user.has_perm(Permission.RECHARGE_RECORD, each)}
 
 
 def _mark_as_paid(request, form):

@@ -100,7 +100,7 @@ def with_people(memberships):
     """The places of `memberships`, which `places` gave. One query."""
     memberships = list(memberships)
     at_school = {each.school_id: [] for each in memberships}
-    for post in Post.objects.held_or_offered().filter(school__in=at_school).with_people():
+    for post in Post.objects.held_or_offered().filter(school__in=at_school).by_name():
         at_school[post.school_id].append(post)
     return [
         Place(each, [post for post in at_school[each.school_id] if post.job in each.group.seats])

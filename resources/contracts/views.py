@@ -8,7 +8,6 @@ from django.urls import reverse
 from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
-from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.exports import amount, csv_response
@@ -40,7 +39,6 @@ def contract(request, contract):
     schools = list(contract.members.for_listing())
     inside = [member for member in schools if not member.is_over]
     alone, together = (sum(getattr(member, name) for member in inside) for name in ("alone_pence", "together_pence"))
-    led = roles_of(request.user).budgets.get(contract.group_id, set())
     context = {
         "contract": contract,
         "facts": facts(contract),
@@ -48,8 +46,8 @@ def contract(request, contract):
         "former_members": [member for member in schools if member.is_over],
         "saving": alone - together,
         "totals": [("Alone", alone, short_pounds(alone)), ("Together", together, short_pounds(together))],
-        "invoices": SharedInvoice.objects.about(label_of(contract)).order_by("-invoiced_on", "-pk"),
-        "may_join": not contract.is_over and led - {member.school_id for member in inside},
+        "invoices": SharedInvoice.objects.about(label_of(contract)).for_listing(),
+        "may_join": schools_that_could_join(contract, request.user),
         "trained_users": contract.trained_users.agreed(),
     }
     return render(request, "resources/contracts/detail.html", context)
@@ -204,12 +202,12 @@ def trained_user(request, entry):
         request,
         None,
         lambda _: actions.agree_to_help(entry, by=request.user) if is_asked else actions.remove_trained_user(entry),
-        title=f"Can you help others with {contract.title}?" if is_asked else f"Take {entry.person} off the list?",
+        title=f"Can you help others with {contract.title}?" if is_asked else f"Remove {entry.person} from the list?",
         lead=f"{entry.asked_by} says that you know it well." if is_asked else "",
         happens=[f"Schools in {contract.group} see your name and email address, until you stop it here"]
         if is_asked
         else ["Other schools no longer see that they can help"],
-        button="Yes, they can ask me" if is_asked else "Take off",
+        button="Yes, they can ask me" if is_asked else "Remove from the list",
         stops=not is_asked,
         instead=("No, thank you", lambda _: actions.remove_trained_user(entry), "You aren’t listed.")
         if is_asked

@@ -32,7 +32,7 @@ def candidates(cover, schools):
     schools = {school.pk: school for school in schools}
     held = certified(cover.qualification, cover.first_day, cover.last_day)
     posts = Post.objects.on(cover.last_day).filter(school__in=schools, user__in=held.values("user"))
-    users = [(post.school_id, post.user) for post in posts.with_people()]
+    users = [(post.school_id, post.user) for post in posts.by_name()]
     names = held.filter(school__in=schools, user=None).order_by("name", "pk").values_list("school", "name")
     found = [Candidate(schools[school], user, str(user)) for school, user in users]
     return list(dict.fromkeys([*found, *(Candidate(schools[school], None, name) for school, name in names)]))

@@ -1,9 +1,11 @@
 """The components are drawn as GOV.UK's own examples are."""
 
+import re
 from datetime import UTC, datetime
 
 import pytest
 from django import forms
+from django.core.cache import caches
 from django.core.paginator import Paginator
 from django.template import engines
 from django.test import RequestFactory
@@ -50,6 +52,17 @@ def test_a_tab_is_marked_on_its_page_and_below(path, marked):
     html = template.render({}, request)
 
     assert (f'aria-current="{marked}"' in html) if marked else ("aria-current" not in html)
+
+
+def test_menus_are_drawn_once_and_still_fit_the_page_and_the_person(cast, sign_in):
+    caches["frame"].clear()
+    officer, member = sign_in(cast.officer), sign_in(cast.member)
+
+    def marked(address):
+        return re.findall(r'<li><a href="([^"]*)" aria-current', member.get(address).content.decode())
+
+    assert [marked(address) for address in ("/nowhere/", "/", "/costs/", "/nowhere/")] == [[], ["/"], ["/costs/"], []]
+    assert ["Your area" in person.get("/cookies/").content.decode() for person in (officer, member)] == [True, False]
 
 
 def test_details():

@@ -76,7 +76,7 @@ class NamesForm(SharedForm, forms.Form):
         self._add_fields()
 
     def _add_fields(self):
-        posts = self.school.posts.current().with_people()
+        posts = self.school.posts.current().by_name()
         jobs, self.people = {}, {}
         for post in posts:
             jobs.setdefault(str(post.user_id), []).append(post.job_in_text)

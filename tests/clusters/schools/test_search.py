@@ -35,6 +35,7 @@ def schools(db):
         ("St. Mary’s C of E", "St Mary's CofE Primary School"),
         ("Thomas a Becket", "St Thomas à Becket Primary School"),
         ("hiltop school", "Sharples School"),
+        ("juniors", "Eagley Junior School"),
         (" 105174 ", "Lostock Primary School"),
         ("bl64ps", "Lostock Primary School"),
         ("BL6", "Lostock Primary School"),
@@ -54,8 +55,9 @@ def test_finds_by_name_former_name_urn_and_postcode_with_typos(schools, typed, n
 
 
 @pytest.mark.parametrize("find", [School.objects.search, School.objects.mentioned_in])
-def test_mary_does_not_find_every_primary_school(schools, find):
-    assert [school.name for school in find("St Mary")] == ["St Mary's CofE Primary School"]
+@pytest.mark.parametrize("typed", ["St Mary", "st marys cof e", "st mary prim"])
+def test_mary_does_not_find_every_primary_school(schools, find, typed):
+    assert [school.name for school in find(typed)] == ["St Mary's CofE Primary School"]
 
 
 @pytest.mark.parametrize("typed", ["oak primry", "oak prim", "scholes"])
@@ -135,7 +137,7 @@ def test_reads_an_index_and_never_the_whole_table(db):
     )
     with connection.cursor() as cursor:
         # What autovacuum does in real life: entries that still wait outside the index make it look expensive.
-        cursor.execute("SELECT gin_clean_pending_list('school_names_trgm')")
+        cursor.execute("SELECT gin_clean_pending_list('school_bare_names_trgm')")
         cursor.execute("ANALYZE clusters_school")
 
     typed = ["Alder Hill 1052", "Lostock", "123456", "BL3 4AX", "BL3"]

@@ -187,7 +187,7 @@ def test_the_payments_of_one_shared_invoice_are_ticked_at_first(seven, sign_in):
     first, _ = seven.issued(), seven.issued()
     client, url = sign_in(seven.organiser), page("group_owed", seven.cluster)
 
-    assert [text(client.get(url, query)).count(" checked") for query in ({}, {"invoice": first.pk}, {"all": ""})] == [
+    assert [text(client.get(url, query)).count(" checked") for query in ({}, {"invoice": first.pk}, {"all": 1})] == [
         0,
         6,
         12,
@@ -215,9 +215,19 @@ def test_a_long_list_has_pages_and_its_figures_are_of_all(seven, sign_in, monkey
     said, late = words(client.get(url)), sum(each.left_pence for each in first.recharges.all())
     assert f"owed by 6 schools {pounds(sum(each.left_pence for each in Recharge.objects.all()))}" in said
     assert f"of it is late {pounds(late)}" in said
-    assert ticked(all="") == {each.pk for each in first.recharges.all()}
-    assert ticked(all="", page=2) == ticked(invoice=second.pk) == {each.pk for each in second.recharges.all()}
-    assert ticked(invoice="9" * 30) == set()
+    assert ticked(all=1) == {each.pk for each in first.recharges.all()}
+    assert ticked(all=2, page=2) == ticked(invoice=second.pk) == {each.pk for each in second.recharges.all()}
+    assert ticked(all=1, page=2) == ticked(invoice="9" * 5000) == set()
+
+
+def test_what_has_moved_to_another_page_is_still_marked_as_paid(seven, sign_in, monkeypatch):
+    monkeypatch.setattr(views, "ROWS", 4)
+    recharge = seven.issued().recharges.for_ticking().first()
+
+    response = sign_in(seven.heads[0]).post(f"{reverse('ledger:owed')}?page=2", {"recharge": recharge.pk, **PAID})
+
+    assert Payment.objects.get().recharge == recharge
+    assert response.url.endswith("&page=2")
 
 
 def test_schools_of_one_name_are_told_apart_by_their_towns(seven, sign_in):

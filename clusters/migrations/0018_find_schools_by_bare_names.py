@@ -1,4 +1,4 @@
-"""Finding a school by the words of its name that few others have."""
+"""Finding a school by its names without the words that nearly all have."""
 
 import django.contrib.postgres.indexes
 from django.db import migrations, models
@@ -16,9 +16,7 @@ class Migration(migrations.Migration):
                 django.contrib.postgres.indexes.OpClass(
                     models.Func(
                         models.F("names"),
-                        models.Value(
-                            "\\m(ACADEMY|AND|C|CATHOLIC|CE|CHURCH|COFE|COMMUNITY|E|ENGLAND|HIGH|INFANTS?|JUNIOR|OF|PRIMARY|RC|ROMAN|SAINT|SCHOOLS?|SECONDARY|ST|THE|VA|VC)\\M"
-                        ),
+                        models.Value("\\m(ACADEMY|PRIMARY|SCHOOL)\\M"),
                         models.Value(""),
                         models.Value("g"),
                         function="REGEXP_REPLACE",
@@ -26,7 +24,7 @@ class Migration(migrations.Migration):
                     ),
                     "gin_trgm_ops",
                 ),
-                name="school_telling_names_trgm",
+                name="school_bare_names_trgm",
             ),
         ),
     ]
