@@ -1,6 +1,7 @@
 """Each kind of page that the demo's people reach by following links: which are slowest, and how many rows they read.
 
-Timing them all under load would take hours. A page that reads many more rows in a nation than in a borough grows with the country.
+Timing them all under load would take hours. A page that reads many more rows in a nation than in a borough grows
+with the country.
 """
 
 import re

@@ -100,9 +100,9 @@ def form_page(
     return render(request, template, page)
 
 
-def press(request, act, done):
+def press(request, act, done=""):
     """Call `act()` for a button that leads back to its page, and say there what is `done`, a sentence or a function of
-    what `act` returned, or why it's refused."""
+    what `act` returned, or why it's refused. Where the page itself shows what is done, `done` is left out."""
     try:
         result = act()
     except ValidationError as refusal:

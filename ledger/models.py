@@ -54,10 +54,6 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
     def issued(self):
         return self.filter(issued_at__isnull=False)
 
-    def issued_in(self, year):
-        """Those issued from the day `year.starts_on` until before `year.ends_on`."""
-        return self.filter(posting_on__gte=year.starts_on, posting_on__lt=year.ends_on)
-
     def not_cancelled(self):
         """Those that are neither withdrawn nor cancelled, and no credit notes."""
         return self.filter(withdrawn_at__isnull=True, cancels__isnull=True, credit_note__isnull=True)

@@ -1,13 +1,12 @@
 """What a panel reads, and how it decides."""
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import form_page
+from common.pages import form_page, press
 from funding.models import Budget, FundingRequest, PanelMember
 from funding.panel import actions
 from funding.panel.forms import BACK, DecideForm, InterestForm, PanelForm, RemarkForm, VoteForm
@@ -85,13 +84,10 @@ def vote(request, asks):
     """Vote, or record how somebody in the room votes."""
     form = VoteForm(request.POST)
     if form.is_valid():
-        said = form.cleaned_data
-        try:
-            actions.vote(
-                asks, person=said["person"], is_for=said["answer"] == "for", score=said["score"], by=request.user
-            )
-        except ValidationError as refusal:
-            messages.error(request, refusal.messages[0])
+        person, answer, score = (form.cleaned_data[name] for name in ("person", "answer", "score"))
+        press(request, lambda: actions.vote(asks, person=person, is_for=answer == "for", score=score, by=request.user))
+    else:
+        messages.error(request, "That vote couldn’t be read. Please vote again.")
     return redirect(f"{asks.get_absolute_url()}#votes")
 
 

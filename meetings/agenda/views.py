@@ -1,7 +1,5 @@
 """Pages that prepare a meeting: its agenda, its papers, and what schools that can't come think."""
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.http import FileResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.text import slugify
@@ -10,7 +8,7 @@ from django.views.decorators.cache import never_cache
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
-from common.pages import form_page
+from common.pages import form_page, press
 from documents.views import download
 from meetings.agenda import actions
 from meetings.agenda.forms import ChangeItemForm, ItemForm, ViewsForm
@@ -49,16 +47,15 @@ def arrange(request, meeting):
     pressed = request.POST.get("accept") or request.POST.get("put_off")
     if pressed and pressed.isdecimal():
         item = get_object_or_404(meeting.agenda, pk=pressed)
-        try:
-            if "accept" in request.POST:
-                actions.accept(item, by=request.user)
-            else:
-                following = actions.put_off(item, by=request.user)
-                where = f"on the agenda of {following.when}" if following else "waiting for the next meeting"
-                messages.success(request, f"“{item}” is now {where}.")
-        except ValidationError as refusal:
-            messages.error(request, refusal.messages[0])
+        if "accept" in request.POST:
+            press(request, lambda: actions.accept(item, by=request.user))
+        else:
+            press(request, lambda: actions.put_off(item, by=request.user), lambda following: _put_off(item, following))
     return redirect(f"{meeting.get_absolute_url()}#agenda")
+
+
+def _put_off(item, following):
+    return f"“{item}” is now {f'on the agenda of {following.when}' if following else 'waiting for the next meeting'}."
 
 
 @requires(Permission.MEETING_MOVE, on=AgendaItem)

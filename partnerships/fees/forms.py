@@ -22,7 +22,7 @@ class FeeSchemeForm(SharedForm, forms.ModelForm):
         label="For each organisation",
         required=False,
         at_most=MOST_PENCE,
-        help_text="Those where nobody has joined yet are left out, because nobody there can agree",
+        help_text="Those that haven’t signed up yet are left out, because nobody there can agree",
     )
     marks_optional = False
 

@@ -28,6 +28,12 @@ def test_the_chair_records_votes_and_the_decision_and_goes_on_to_the_next(money,
     assert "£1,000 awarded" in text(sign_in(cast.member).get(first.get_absolute_url()))
 
 
+def test_a_vote_that_cannot_be_read_is_not_dropped_in_silence(money, cast, sign_in):
+    page = sign_in(cast.of_cluster.chair).post(f"/funding/requests/{money.request().pk}/vote/", follow=True)
+
+    assert "That vote couldn’t be read" in text(page)
+
+
 def test_only_the_panel_sees_who_voted_how(money, cast, sign_in):
     request = money.request()
     money.sits(cast.organiser, cast.brook_lane)
