@@ -5,6 +5,8 @@
 python := .venv/bin/python
 # Many containers tell Python to keep no bytecode. Then each process that a test starts would compile the portal again.
 pytest := env -u PYTHONDONTWRITEBYTECODE $(python) -m pytest
+# Some trials measure how long people wait, so no browser runs beside them.
+trials := TRIALS=$${TRIALS:-full} exec $(pytest) --numprocesses 2 --dist worksteal --durations 10
 
 help: ## Show these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -25,7 +27,8 @@ check-static: ## The half of check that runs no test
 
 trials: ## Walk whole years and every page in a browser, let crowds in, kill workers (TRIALS=small does less)
 	@python3 -m devtools.install --test
-	@TRIALS=$${TRIALS:-full} exec $(pytest) --numprocesses 2 --dist worksteal -m trial --durations 10
+	@$(trials) -m "trial and browser"
+	@$(trials) -m "trial and not browser"
 
 bench: ## Measure pages, the ledger, the outbox and the import
 	@python3 -m devtools.install --test
