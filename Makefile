@@ -28,7 +28,8 @@ check-static: ## The half of check that runs no test
 trials: ## Walk whole years and every page in a browser, let crowds in, kill workers (TRIALS=small does less)
 	@python3 -m devtools.install --test
 	@$(trials) -m "trial and browser"
-	@$(trials) -m "trial and not browser"
+	@$(trials) -m "trial and not browser and not alone"
+	@$(trials) -m alone --numprocesses 0
 
 bench: ## Measure pages, the ledger, the outbox and the import
 	@python3 -m devtools.install --test

@@ -102,7 +102,7 @@ def _pages(port, cookies, officers):
     yield Page("school", f"/schools/{school.pk}/", str(school.urn), cookies=cookies)
     yield Page("meeting", f"/meetings/{meeting.pk}/", meeting.title, cookies=cookies)
     yield Page("find a school", "/find-a-school/?q=moss+bank", "Primary", cookies=cookies)
-    yield Page("find a school, St Mary", "/find-a-school/?q=st+mary", "Mary", cookies=cookies)
+    yield Page("find a school, St Mary", "/find-a-school/?q=st+mary", "schools found", cookies=cookies)
     yield Page("search", "/search/?q=training", "<mark>", cookies=cookies)
     yield Page("booking form", booking, "Book a meeting", cookies=cookies)
     yield Page("feed of 50 meetings", f"/calendar/{CalendarAddress.objects.add(head)}.ics", "BEGIN:VCALENDAR")

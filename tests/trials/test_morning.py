@@ -17,6 +17,7 @@ from tests.trials.field import answers
 
 pytestmark = [
     pytest.mark.trial,
+    pytest.mark.alone,
     pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed"),
 ]
 AT_WORK, LATECOMERS = 8, 100
