@@ -144,6 +144,12 @@ def budget_holders(schools):
     return list(dict.fromkeys(chain(*holders_of(BUDGET_HOLDERS, schools).values())))
 
 
+def with_budget_holders(schools):
+    """The ids of those of `schools` that have a head teacher or business manager who joined."""
+    posts = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS)
+    return set(posts.values_list("school", flat=True))
+
+
 def budget_holders_by_school(schools):
     """[(school, its head teachers and business managers who joined)], in the order of `schools`."""
     held = holders_of(BUDGET_HOLDERS, schools)

@@ -44,7 +44,7 @@ def page_of(school, user):
         "to_do": person.to_do_of(user),
         "waiting": sum(map(meetings.is_waiting, ahead.values())),
         "diary": diary[: person.DATES * 2],
-        "decisions": Decision.objects.recent_for(user, *groups).select_related("meeting__group")[:DECISIONS],
+        "decisions": Decision.objects.recent_for(user, *groups).with_groups()[:DECISIONS],
         "recharges": Recharge.objects.unpaid().payable_by([school]).for_listing(),
         "shares": Share.objects.asked().of_school(school).for_listing(),
         "documents": papers.latest(),

@@ -65,7 +65,7 @@ def _member(user, areas):
     may_read, is_governor = WHO_MAY[Permission.MEETING_VIEW], roles_of(user).anywhere({Role.GOVERNOR})
     # Governors also read what the cluster shares with their group; nobody else is looked up for it.
     roles = roles_for(user, may_read) if is_governor else roles_of(user)
-    decisions = Decision.objects.recent_in(roles.places_with("group", may_read)).select_related("meeting__group")
+    decisions = Decision.objects.recent_in(roles.places_with("group", may_read)).with_groups()
     waiting = sum(meetings.home.is_waiting(replies) for replies in ahead.values())
     return {
         "greeting": greeting(user),
@@ -79,7 +79,7 @@ def _member(user, areas):
             for name, permission in STARTS.items()
         },
         "change_of_term": _weeks_ahead(user).next_change,
-        "decisions": decisions.only("text", "meeting__starts_at", "meeting__group__name")[:DECISIONS],
+        "decisions": decisions[:DECISIONS],
         "groups": groups[:GROUPS],
         "has_more_groups": len(groups) > GROUPS,
         "reads_accounts": not groups and roles_for(user, {Role.AUDITOR}).anywhere({Role.AUDITOR}),

@@ -104,9 +104,11 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
         shares = Prefetch("shares", Share.objects.with_answers())
         return self.select_related("group", "credit_note", "decision__meeting__group").prefetch_related(shares)
 
+    def latest_first(self):
+        return self.order_by("-invoiced_on", "-pk")
+
     def for_listing(self):
-        """The latest first."""
-        return self.select_related("group", "credit_note").order_by("-invoiced_on", "-pk")
+        return self.select_related("group", "credit_note").latest_first()
 
     def for_table(self):
         """With no more than what a table of many says."""

@@ -6,6 +6,7 @@ from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.permissions.people import people_with
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Permission
 from clusters.schools.models import in_number, tell_apart
 from common import dates
@@ -164,8 +165,8 @@ class Overview:
         if not self.invoice.is_asked or self.invoice.why_closed:
             return ""
         waiting = [share.school for share in self.shares if share.awaits_school]
-        people = members.budget_holders_by_school(waiting) if waiting else []
-        others = [school for school, leaders in people if leaders and self.user not in leaders]
+        led = members.with_budget_holders(waiting) - set(roles_of(self.user).places_with("school", BUDGET_HOLDERS))
+        others = [school for school in waiting if school.pk in led]
         return in_number(others) if others else ""
 
     @cached_property

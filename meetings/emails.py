@@ -46,7 +46,8 @@ def reminder(meeting, *, to):
 
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):
     """Send a `template`, by default to everyone invited, also to whoever did it: the meeting goes into calendars."""
-    invited, event = invited or invited_to(meeting), event_of(meeting)
+    agenda = meeting.agenda.accepted()
+    invited, event = invited or invited_to(meeting), event_of(meeting, agenda)
     rows = rows_of(meeting, None if meeting.has_begun else invited.posts)
     to = invited.people if to is None else to
     followups = Followup.objects.open_in(meeting.group, to)
@@ -79,7 +80,7 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", **conte
         day=dates.in_london(meeting.starts_at).date(),
         meeting=meeting,
         facts=facts(meeting),
-        agenda=meeting.agenda.accepted(),
+        agenda=agenda,
         choices=choices(meeting),
         by_calendar=bool(settings.REPLY_ADDRESS),
         coming=_coming([str(row.who or row.school) for row in by_answer(rows)["yes"]]),

@@ -76,7 +76,7 @@ def detail(request, meeting):
         "after": left_behind(meeting, request.user) if meeting.has_begun else None,
     }
     if may_move:
-        context["undelivered"] = Email.objects.about(*meeting.invited_by).failed().for_listing()
+        context["undelivered"] = Email.objects.about(*meeting.invited_by).failed().in_short()
         context["may_invite"] = roles_of(request.user).may_in_several_groups(Permission.MEETING_SCHEDULE)
     return render(request, "meetings/detail.html", context)
 

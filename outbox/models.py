@@ -42,6 +42,11 @@ class EmailQuerySet(OutgoingQuerySet):
         since = refused.filter(pk__gt=Coalesce(Subquery(newest_sent), 0))
         return since.order_by().values("address").distinct().count() >= TOO_MANY
 
+    def in_short(self):
+        """Newest first, with only whom each is for and its subject."""
+        named = ("address", "subject", "recipient__name", "recipient__email")
+        return self.select_related("recipient").only(*named).order_by("-pk")
+
     def for_listing(self):
         """Newest first, without the texts."""
         return self.select_related("recipient").defer("body", "attachments").order_by("-pk")

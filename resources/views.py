@@ -37,7 +37,7 @@ def list_(request):
     groups = Group.objects.where(user, may=Permission.RESOURCE_BOOK).active()
     school = next(iter(schools), None)
     form = FindForm(request.GET, groups=groups, school=school)
-    page = free = warnings = None
+    page = free = warnings = day = None
     if form.is_valid():
         wanted = form.cleaned_data.copy()
         day, part = wanted.pop("day"), wanted.pop("part")
@@ -54,6 +54,8 @@ def list_(request):
     context = {
         "form": form,
         "page": page,
+        "day": day and day.isoformat(),
+        "decision": request.GET.get("decision"),
         "free": free,
         "warnings": warnings,
         "kinds": SEVERAL.items(),

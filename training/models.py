@@ -52,7 +52,9 @@ class CourseQuerySet(ScopedQuerySet):
         return super().for_guard().select_related(*related).with_numbers()
 
     def for_listing(self):
-        return self.select_related("group").with_numbers()
+        """With what a line of a list says."""
+        own = ("title", "minimum", "maximum", "opened_at", "confirmed_at", "cancelled_at")
+        return self.select_related("group").only(*own, "group__name").with_numbers()
 
     def with_numbers(self):
         """With `held` and `waiting`, the numbers of places, and `begins_at` and `ends_at` of its sessions."""

@@ -5,13 +5,14 @@ from common.facts import facts
 from common.links import absolute
 
 
-def event_of(meeting):
-    """The event of `meeting`. Needs its group, host school and agenda."""
+def event_of(meeting, agenda=None):
+    """The event of `meeting`. Needs its group and host school, and its `agenda` unless that is given."""
     title, group, host = meeting.title, str(meeting.group), meeting.host_school
     address = [host.street, host.town, host.postcode] if host else []
     said = [f"Cancelled: {meeting.cancel_reason}"] if meeting.cancelled_at else []
     said += [f"{fact.label}: {fact.value}" for fact in facts(meeting, but=("when", "where"))]
-    planned = [item for item in meeting.agenda.all() if item.is_accepted and not item.is_unplanned]  # fetched at once
+    agenda = meeting.agenda.all() if agenda is None else agenda  # a feed fetches those of all meetings at once
+    planned = [item for item in agenda if item.is_accepted and not item.is_unplanned]
     said += [f"{number}. {item}" for number, item in enumerate(planned, start=1)]
     return calendars.event(
         meeting,

@@ -43,10 +43,14 @@ class DecisionQuerySet(ScopedQuerySet):
         return self.recent_in([group.pk for group in groups if user.has_perm(Permission.MEETING_VIEW, group)])
 
     def recent_in(self, groups):
-        """Those of the last 12 months of `groups` (their ids), the latest first."""
+        """Those of the last 12 months of `groups` (their ids), the latest first, each with its text and day."""
         since = timezone.now() - timedelta(days=366)
         recent = self.announced().filter(meeting__group__in=groups, meeting__starts_at__gt=since)
-        return recent.select_related("meeting").order_by("-meeting__starts_at", "pk")
+        return recent.select_related("meeting").only("text", "meeting__starts_at").order_by("-meeting__starts_at", "pk")
+
+    def with_groups(self):
+        """With the name of its group too."""
+        return self.select_related("meeting__group").only("text", "meeting__starts_at", "meeting__group__name")
 
     def of_group_since(self, group, day):
         """Those that members of `group` can read since `day`, the latest first."""

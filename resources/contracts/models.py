@@ -15,6 +15,7 @@ from clusters.models import Group, Membership, Post
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from clusters.schools.models import school_names
 from common.money import pounds
 from resources.prices import Vat
 
@@ -273,6 +274,7 @@ class TrainedUserQuerySet(ScopedQuerySet):
         posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
         inside = Membership.objects.current().filter(group=OuterRef("contract__group"), school=OuterRef("school"))
         found = self.filter(Exists(posts), Exists(inside), agreed_at__isnull=False).select_related("person", "school")
+        found = found.only("contract", "person__name", "person__email", *school_names("school"))
         return found.order_by("school__name", "school__urn", "person__name", "pk")
 
     def of_person(self, user):

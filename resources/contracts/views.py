@@ -8,6 +8,7 @@ from django.urls import reverse
 from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
+from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.exports import amount, csv_response
@@ -39,6 +40,8 @@ def contract(request, contract):
     schools = list(contract.members.for_listing())
     inside = [member for member in schools if not member.is_over]
     alone, together = (sum(getattr(member, name) for member in inside) for name in ("alone_pence", "together_pence"))
+    outside = roles_of(request.user).budgets.get(contract.group_id, set()) - {member.school_id for member in inside}
+    invoices = SharedInvoice.objects.about(label_of(contract)).latest_first()
     context = {
         "contract": contract,
         "facts": facts(contract),
@@ -46,8 +49,8 @@ def contract(request, contract):
         "former_members": [member for member in schools if member.is_over],
         "saving": alone - together,
         "totals": [("Alone", alone, short_pounds(alone)), ("Together", together, short_pounds(together))],
-        "invoices": SharedInvoice.objects.about(label_of(contract)).for_listing(),
-        "may_join": schools_that_could_join(contract, request.user),
+        "invoices": invoices.only("title", "net_pence", "vat_pence"),
+        "may_join": outside and not contract.is_over,
         "trained_users": contract.trained_users.agreed(),
     }
     return render(request, "resources/contracts/detail.html", context)

@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters.models import Membership, Post, School
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from clusters.schools.models import school_names
 from common.wording import listed
 from resources.cover.models import Weekday, Work
 
@@ -41,7 +42,8 @@ class SupplyPersonQuerySet(ScopedQuerySet):
     def for_cover(self, cover):
         """Those of other schools whom the school that needs `cover` can ask itself."""
         people = self.of_group(cover.group).agreed().who_do(cover.work).on(cover.first_day)
-        return people.exclude(school=cover.school)
+        named = ("skills", "days", "person__name", "person__email", *school_names("school"))
+        return people.exclude(school=cover.school_id).only(*named)
 
     def asked_by_schools(self, schools):
         """Those whom `schools` asked and who haven't answered."""
