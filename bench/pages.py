@@ -96,7 +96,7 @@ def _pages(port, cookies, officers):
     yield Page("home: to do", reverse("to_do"), cookies=cookies, target=6)
     yield Page("home: dates", reverse("dates"), cookies=cookies, target=6)
     yield Page("front page", "/")
-    yield Page("grouping model", "/grouping-model/")
+    yield Page("clusters and schools", "/grouping-model/")
     yield Page("find a school, public", "/find-a-school/?q=moss+bank")
     yield Page("cluster", f"/groups/{group.slug}/", str(group), cookies=cookies)
     yield Page("school", f"/schools/{school.pk}/", str(school.urn), cookies=cookies)

@@ -141,7 +141,7 @@ class ClosingForm(forms.Form):
 
 
 @dataclass(frozen=True)
-class Line:
+class PastedLine:
     """What a pasted line says: the school it names for certain, or else the reason and the schools it may mean."""
 
     text: str
@@ -175,7 +175,7 @@ def school_meant(line, answers):
 
 
 def read_lines(authority, text, *, most=MOST_LINES):
-    """The Lines of a pasted `text`, each once. A line names a school for certain if it holds its URN and no other name,
+    """The PastedLines of `text`, each once. A line names a school for certain if it holds its URN and no other name,
     or a name (present, local or former) or a part of one that exactly one open school of the authority has. One line
     more than `most` is read, so that the form can refuse too many."""
     lines = dict.fromkeys(filter(None, (" ".join(line.split()) for line in text.replace("\0", "").splitlines())))
@@ -194,15 +194,19 @@ def read_lines(authority, text, *, most=MOST_LINES):
         school = by_number.get(urn[0]) if urn else None
         if school and school.is_closed:
             successors = [link.successor for link in school.followed_by if link.successor]
-            return Line(line, None, f"{school} is closed", [each for each in successors if not each.is_closed])
+            return PastedLine(line, None, f"{school} is closed", [each for each in successors if not each.is_closed])
         if school:
             is_certain = not name or name in _names_of(school) or school in called(name)
-            return Line(line, school) if is_certain else Line(line, None, "This URN is another school’s", [school])
+            return (
+                PastedLine(line, school)
+                if is_certain
+                else PastedLine(line, None, "This URN is another school’s", [school])
+            )
         same = by_name.get(name) or called(name)
         if len(same) == 1 and not urn:
-            return Line(line, same[0])
+            return PastedLine(line, same[0])
         problem = f"{len(same)} schools have this name" if same else "No school matches exactly"
-        return Line(line, None, problem, same or like(name))
+        return PastedLine(line, None, problem, same or like(name))
 
     def called(name):
         """The schools with the words of `name`, such as "low fold", in one of theirs."""

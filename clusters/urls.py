@@ -25,8 +25,9 @@ urlpatterns = [
     path("account/invitation/", people.join, name="join"),
     path("account/invitation/<str:token>/", people.open_invitation, name="open_invitation"),
     path("your-interests/", interests.declare, name="declare"),
-    path("grouping-model/", maps.grouping_model, name="grouping_model"),
-    path("grouping-model-<slug:code>.csv", maps.grouping_model_csv, name="grouping_model_csv"),
+    # Councils link to these addresses, and deploy/portal asks for the first, also of older releases.
+    path("grouping-model/", maps.clusters_and_schools, name="clusters_and_schools"),
+    path("grouping-model-<slug:code>.csv", maps.clusters_and_schools_csv, name="clusters_and_schools_csv"),
     path("find-a-school/", schools.find, name="find"),
     path("area/", area.areas, name="areas"),
     path("area/<slug:code>/", area.area, name="area"),

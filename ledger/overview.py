@@ -23,7 +23,7 @@ STATES = {"Paid": "yes", "Cancelled": "away", "Late": "wait", "To be confirmed":
 
 
 @dataclass
-class Line:
+class ShareLine:
     """A school's share with how it stands, in words and as a kind of state."""
 
     share: Share
@@ -66,7 +66,7 @@ class Overview:
             says, kind = self._standing(share, owed.get(share.school_id), may_answer)
             cost = cost_of(share)
             now = self.shares_now[share.school].cost if share.school in self.shares_now else cost
-            found.append(Line(share, says, kind, is_own, may_answer, self._sign * cost, self._sign * now))
+            found.append(ShareLine(share, says, kind, is_own, may_answer, self._sign * cost, self._sign * now))
         return sorted(found, key=lambda line: not line.is_own)
 
     @property

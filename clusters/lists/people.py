@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 
 from accounts.models import User
-from clusters.forms import Line, read_lines
+from clusters.forms import PastedLine, read_lines
 from clusters.models import School
 from clusters.permissions.table import SCHOOL_JOBS, Job
 
@@ -47,7 +47,7 @@ class Person:
     name: str
     email: str
     job: str
-    line: Line
+    line: PastedLine
     said: dict[str, str]
 
     @property
@@ -116,7 +116,7 @@ def people_of(rows, kinds, authority, job):
             name=row.get("name") or f"{row.get('first', '')} {row.get('last', '')}".strip(),
             email=User.objects.normalize_email(row.get("email", "")),
             job=jobs.get(ACTING.sub("", said), "") if (said := row.get("job", "").lower()) else job,
-            line=lines.get(text) or Line(text or f"row {number}", problem="No school is given"),
+            line=lines.get(text) or PastedLine(text or f"row {number}", problem="No school is given"),
             said=row,
         )
         for (number, row), text in zip(found, texts, strict=True)

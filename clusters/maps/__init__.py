@@ -1,1 +1,1 @@
-"""The map of an area and the grouping model."""
+"""The map of an area, and its list of clusters and schools."""

@@ -34,7 +34,7 @@ def front(request):
 
 
 @public
-def grouping_model(request):
+def clusters_and_schools(request):
     """Which groups there are and which schools are in each, as a page that prints well. Visitors share one copy, which
     is made anew every five minutes; people who are signed in see the groups as they are now."""
     form = AreaForm(request)
@@ -42,11 +42,11 @@ def grouping_model(request):
         return redirect("clusters:reorganised", code=form.ended.code)
     groups = SimpleLazyObject(lambda: grouping.groups_of(form.authority) if form.authority else [])
     context = {"form": form, "authority": form.authority, "groups": groups, "today": timezone.localdate()}
-    return render(request, "clusters/maps/grouping_model.html", context)
+    return render(request, "clusters/maps/clusters_and_schools.html", context)
 
 
 @public
-def grouping_model_csv(request, code):
+def clusters_and_schools_csv(request, code):
     """The same as a table for a spreadsheet."""
     authority = get_object_or_404(LocalAuthority, code=code)
     if authority.ended_on:

@@ -104,7 +104,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
     def unanswered_in_groups_of(self, authority, since):
         """Those in groups of `authority` that were offered before `since` and wait for an answer, the oldest first."""
         rows = self.offered().filter(group__authority=authority, offered_at__lte=since)
-        return rows.prefetch_related("group", "user").order_by("offered_at")
+        return rows.select_related("group", "user").order_by("offered_at")
 
     def for_guard(self):
         """With the person and the place, which every page about one of them names."""

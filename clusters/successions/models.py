@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from clusters.schools.models import school_names
 
 
 class SuccessionQuerySet(ScopedQuerySet):
@@ -31,7 +32,8 @@ class SuccessionQuerySet(ScopedQuerySet):
     def about(self, school):
         """Those from and to `school`, with both schools. Another authority's file says nothing of whom it follows."""
         own = Q(successor=school, predecessor__authority=school.authority_id)
-        return self.filter(Q(predecessor=school) | own).prefetch_related("predecessor", "successor")
+        links = self.filter(Q(predecessor=school) | own).select_related("predecessor", "successor")
+        return links.only("successor_urn", *school_names("predecessor", "successor"))
 
     def for_listing(self):
         return self.select_related("predecessor__authority", "successor__authority").order_by("predecessor__name", "pk")

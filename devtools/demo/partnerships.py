@@ -53,7 +53,7 @@ def build(made, *, officer):
     made[partnership.name] = found(partnership, made, schools, organisers=[990008, 990003], by=officer)
     with on(school_day(-70)):
         partnerships.manage(partnership, [made[name] for name in PRIMARY], by=officer)
-        _put_grouping_model_on_file(partnership)
+        _file_clusters_and_schools(partnership)
         answer_questions(partnership, QUESTIONS)
 
 
@@ -106,13 +106,13 @@ def first_organiser(partnership):
     return partnership.posts.filter(job=Job.ORGANISER).order_by("pk").first().user
 
 
-def _put_grouping_model_on_file(partnership):
+def _file_clusters_and_schools(partnership):
     """As it stands today, so that later versions show what changed."""
     text = io.StringIO()
     csv.writer(text).writerows([grouping.HEADER, *grouping.rows(partnership.authority)])
     put_on_file(
         partnership,
-        "grouping-model.csv",
+        "clusters-and-schools.csv",
         text.getvalue(),
         title="Clusters and schools",
         kind=Document.Kind.GROUPING,

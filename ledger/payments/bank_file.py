@@ -30,7 +30,7 @@ NO_COLUMNS = "The file needs a column for the date and one for the amount, each 
 
 
 @dataclass(frozen=True)
-class Line:
+class BankLine:
     """Money that came in or, if negative, went out."""
 
     day: date
@@ -42,7 +42,7 @@ class Line:
 
 
 def read(file):
-    """The Lines of an uploaded `file`. Raises ValidationError, and names the line that can't be read."""
+    """The BankLines of an uploaded `file`. Raises ValidationError, and names the line that can't be read."""
     for rows in tables_of(file):
         if lines := _lines(rows):
             return lines
@@ -50,7 +50,7 @@ def read(file):
 
 
 def _lines(rows):
-    """The Lines of a table; None if it has no columns for days and amounts."""
+    """The BankLines of a table; None if it has no columns for days and amounts."""
     columns, lines = None, []
     for number, row in enumerate(rows, start=1):
         if len(lines) == MOST_LINES:
@@ -80,7 +80,7 @@ def _more_exact(kinds):
 
 
 def _line(row, columns, number):
-    """The Line that `row` says; None for an empty one, a subtotal and the like."""
+    """The BankLine that `row` says; None for an empty one, a subtotal and the like."""
     cells = dict(enumerate(row))
     written = cells.get(columns["day"][0])
     if not re.search(r"\d", str(written or "")):
@@ -92,7 +92,7 @@ def _line(row, columns, number):
         raise ValidationError(f"Line {number}: “{written}” is no date that we can read. Write it like 14/01/2027")
     said = [" ".join(str(cells[each]).split()) for each in columns["text"] if cells.get(each)]
     reference = " ".join(dict.fromkeys(said)) or f"Bank, {day:%d/%m/%Y}"
-    return Line(day, pence, reference[:80].strip(), " ".join(str(cell) for cell in row if cell))
+    return BankLine(day, pence, reference[:80].strip(), " ".join(str(cell) for cell in row if cell))
 
 
 def _amount(cells, columns, number):

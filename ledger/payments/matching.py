@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from common import dates
 from ledger.models import Payment, Recharge
-from ledger.payments.bank_file import Line
+from ledger.payments.bank_file import BankLine
 
 SALT = "ledger.payments.matching"
 ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "community", "england", "federation"}
@@ -24,7 +24,7 @@ ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "p
 class Match:
     """`line` pays `pence` of `recharge`."""
 
-    line: Line
+    line: BankLine
     recharge: Recharge
     other: object
     """The school, partner or fund on the other side."""

@@ -10,7 +10,7 @@ from meetings.answers.models import Answer
 
 
 @dataclass(frozen=True)
-class Line:
+class AgendaLine:
     item: AgendaItem
     school: School | None
     """Of whoever brings it."""
@@ -44,7 +44,7 @@ class Agenda:
     def _line(self, item):
         may_change = self._may_arrange or item.brought_by_id == self._reader.pk
         views = [(view, self._from(view.school)) for view in item.views.all()]
-        return Line(item, self._schools.get(item.brought_by_id), may_change and self._meeting.is_open, views)
+        return AgendaLine(item, self._schools.get(item.brought_by_id), may_change and self._meeting.is_open, views)
 
     def _from(self, school):
         answer = self._answers.get(school.pk)

@@ -29,7 +29,7 @@ JUST_NOW = 120  # seconds
 
 
 @dataclass
-class Line:
+class DraftLine:
     """A decision or an action that is being written or changed. A new one has no `row` yet."""
 
     name: str
@@ -61,7 +61,7 @@ class Line:
 
 
 def line_of(meeting, name, sent=None):
-    """The Line that `name` says, as it was `sent`; None if there is none."""
+    """The DraftLine that `name` says, as it was `sent`; None if there is none."""
     said = LINE.fullmatch(name)
     item = said and meeting.agenda.accepted().filter(pk=said["item"]).first()
     if not item:
@@ -70,8 +70,8 @@ def line_of(meeting, name, sent=None):
     rows = meeting.decisions if said["kind"] == "decision" else meeting.followups
     row = get_object_or_404(rows, pk=said["row"]) if said["row"] else None
     if said["kind"] == "decision":
-        return Line(name, item, row, DecisionForm(sent, instance=row))
-    return Line(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))
+        return DraftLine(name, item, row, DecisionForm(sent, instance=row))
+    return DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))
 
 
 def note_down(meeting, user):

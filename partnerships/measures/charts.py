@@ -67,7 +67,7 @@ def _text(measure, figure):
 
 
 @dataclass
-class Line:
+class ChartLine:
     """One line of a chart: `pieces`, which break where a year has no value, and a mark for each value."""
 
     name: str
@@ -120,7 +120,7 @@ class Chart:
         points = {year: f"{x} {self._y(values[year])}" for year, x in self.x.items() if year in values}
         runs = [list(run) for has_value, run in groupby(self.x, key=points.__contains__) if has_value]
         shape = SHAPES[number % len(SHAPES)]
-        return Line(
+        return ChartLine(
             name=line.name,
             colour=COLOURS[number % len(COLOURS)],
             shape=shape,

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from ledger.models import Payment, Recharge
 from ledger.payments.actions import confirm, undo
-from ledger.payments.bank_file import Line
+from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
 from tests.ledger.pages import words
 from tests.pages import queries, text
@@ -27,7 +27,7 @@ def recharges(seven):
 
 def found(recharges, *lines):
     """(place of the recharge, pence, whether it is certain) of each match of lines (text, pence)."""
-    lines = [Line(date(2026, 1, 14), pence, said, said) for said, pence in lines]
+    lines = [BankLine(date(2026, 1, 14), pence, said, said) for said, pence in lines]
     return [(recharges.index(each.recharge), each.pence, not each.doubt) for each in match(lines, recharges)]
 
 
@@ -53,8 +53,8 @@ def test_a_line_pays_what_its_reference_or_its_school_and_amount_say(recharges, 
 
 def test_only_an_amount_is_doubtful_and_so_is_what_went_back(recharges):
     assert found(recharges[:1], ("BACS 17", 178_58)) == [(0, 178_58, False)]
-    returned = Line(date(2026, 1, 16), -178_58, "Returned", "Returned")
-    paid = Line(date(2026, 1, 14), 178_58, "St Aidans", "St Aidans")
+    returned = BankLine(date(2026, 1, 16), -178_58, "Returned", "Returned")
+    paid = BankLine(date(2026, 1, 14), 178_58, "St Aidans", "St Aidans")
     assert [each.doubt for each in match([paid, returned], recharges)] == [
         "The same amount went back on 16 January 2026"
     ]

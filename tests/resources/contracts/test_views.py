@@ -79,6 +79,15 @@ def test_a_school_joins_and_leaves_once_it_has_read_what_it_pays(cast, contract,
     assert "until Thursday 31 December 2026" in text(confirm(client, checked))
 
 
+def test_joining_is_offered_to_whoever_leads_a_school_that_is_not_in_it(cast, contract, member, sign_in):
+    def is_offered(user):
+        return page("join_contract", contract) in text(sign_in(user).get(page("contract", contract)))
+
+    assert is_offered(cast.lender)
+    assert not is_offered(cast.sbm)
+    assert not is_offered(cast.of_cluster.chair)
+
+
 def test_the_file_has_each_schools_prices(cast, contract, member, sign_in):
     response = sign_in(cast.sbm).get(page("contract_csv", contract))
 
@@ -98,5 +107,5 @@ def test_the_pages_take_few_queries(cast, contract, member, draft, join, sign_in
     theirs = [page(name, cast.cluster) for name in ("contracts", "record_contract")]
     theirs += [page(name, contract) for name in ("change_contract", "join_contract")]
 
-    assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 7, 4]
+    assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 6, 4]
     assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 4, 4]
