@@ -13,6 +13,8 @@ from common.pages import form_page
 from common.pagination import newest_first, page_of
 
 FOUND_AT_A_TIME = 10
+MOST_FOUND = 100
+"""Over a thousand schools are called St Mary’s, and nobody pages through them."""
 
 
 @public
@@ -69,8 +71,11 @@ def rename_school(request, school):
 def find(request):
     """A box to type in, and below it the schools that fit."""
     form = FindForm(request.GET if "q" in request.GET else None)
-    page = None
+    context = {"form": form, "page": None}
     if form.is_valid():
-        found = School.objects.search(form.cleaned_data["q"]).select_related("authority")
-        page = page_of(found.with_clusters().with_successors(), request, FOUND_AT_A_TIME)
-    return render(request, "clusters/schools/find.html", {"form": form, "page": page})
+        ids = list(School.objects.search(form.cleaned_data["q"]).values_list("pk", flat=True)[: MOST_FOUND + 1])
+        page = page_of(ids[:MOST_FOUND], request, FOUND_AT_A_TIME)
+        schools = School.objects.select_related("authority").with_clusters().with_successors().in_bulk(page.object_list)
+        page.object_list = [schools[pk] for pk in page.object_list]
+        context |= {"page": page, "has_more": len(ids) > MOST_FOUND}
+    return render(request, "clusters/schools/find.html", context)

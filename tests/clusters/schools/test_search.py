@@ -108,13 +108,28 @@ def test_the_page_says_what_to_do_next(client, db, typed, says):
     assert says not in text(client.get(FIND))
 
 
+def test_of_very_many_the_likeliest_hundred_show(client, db):
+    area = factories.authority()
+    names = [f"St Mary’s Catholic Primary School {number}" for number in range(100)]
+    School.objects.bulk_create(School(urn=urn, authority=area, name=name) for urn, name in enumerate(names, 500_000))
+    assert ">100 schools found" in text(client.get(FIND, {"q": "St Mary"}))
+    likeliest = factories.school("St Mary’s", area=area)
+
+    first, last = (client.get(FIND, {"q": "St Mary", "page": number}) for number in (1, 11))
+
+    assert "More than 100 schools found" in text(first)
+    assert "search for its postcode" in text(first)
+    assert first.context["page"][0] == likeliest
+    assert (last.context["page"].number, len(last.context["page"])) == (10, 10)
+
+
 @pytest.mark.parametrize("rows", [1, 5])
 def test_the_page_takes_few_queries(sign_in, cast, rows):
     for number in range(rows):
         school = factories.school(f"Alder Vale {number}", status="closed")
         Succession.objects.create(predecessor=school, successor=cast.moss_bank, successor_urn=cast.moss_bank.urn)
 
-    assert queries(sign_in(cast.member), f"{FIND}?q=Alder+Vale") == 6
+    assert queries(sign_in(cast.member), f"{FIND}?q=Alder+Vale") == 7
 
 
 @pytest.mark.trial
