@@ -17,11 +17,11 @@ def run():
         Email(address=f"head{number}@demo.example", template="bench", subject="An email of the bench", body="Hello")
         for number in range(EMAILS)
     )
-    began = time.perf_counter()
+    number, began = Email.objects.due().count(), time.perf_counter()  # with those of the demo and of the bookings
     # A mail server would be measured too; this backend takes every message at once.
     with override_settings(EMAIL_BACKEND="django.core.mail.backends.dummy.EmailBackend"):
         while Email.objects.due().exists():
             deliver()
-    rate = EMAILS / (time.perf_counter() - began)
-    print(f"\nOutbox: {EMAILS:,} emails, {rate:,.0f} a second in one process; target {TARGET}: ", end="")
+    rate = number / (time.perf_counter() - began)
+    print(f"\nOutbox: {number:,} emails, {rate:,.0f} a second in one process; target {TARGET}: ", end="")
     print("met" if rate >= TARGET else "NOT met")

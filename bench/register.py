@@ -7,6 +7,7 @@ import tempfile
 import time
 from pathlib import Path
 
+from clusters.models import School
 from tests.register_files import write_many
 
 ROWS = 20_000
@@ -19,6 +20,7 @@ MEASURED += "print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024)"
 
 def run():
     """Import the file twice, each time in a process of its own, and print what it took."""
+    last = School.objects.latest("pk")
     with tempfile.TemporaryDirectory() as folder:
         path = write_many(Path(folder) / "edubasealldata20261101.csv", ROWS)
         print(f"\nRegister: {ROWS:,} rows, {path.stat().st_size / 1e6:.1f} MB")
@@ -26,6 +28,7 @@ def run():
             seconds, megabytes = _measure(path)
             verdict = "within" if seconds < MOST_SECONDS and megabytes < MOST_MEGABYTES else "OVER"
             print(f"  {what}: {seconds:.1f} s, {ROWS / seconds:,.0f} rows/s, {megabytes} MB ({verdict} the target)")
+    School.objects.filter(pk__gt=last.pk).delete()  # or the nation would have them on top of its own
 
 
 def _measure(path):
