@@ -25,7 +25,7 @@ urlpatterns = [
     path("account/invitation/", people.join, name="join"),
     path("account/invitation/<str:token>/", people.open_invitation, name="open_invitation"),
     path("your-interests/", interests.declare, name="declare"),
-    # Councils link to these addresses, and deploy/portal asks for the first, also of older releases.
+    # This address must stay: deploy/portal opens it to check a release, and older releases have no other.
     path("grouping-model/", maps.clusters_and_schools, name="clusters_and_schools"),
     path("grouping-model-<slug:code>.csv", maps.clusters_and_schools_csv, name="clusters_and_schools_csv"),
     path("find-a-school/", schools.find, name="find"),

@@ -43,7 +43,7 @@ class EmailQuerySet(OutgoingQuerySet):
         return since.order_by().values("address").distinct().count() >= TOO_MANY
 
     def in_short(self):
-        """Newest first, with only whom each is for and its subject."""
+        """Newest first, with only the recipient and the subject."""
         named = ("address", "subject", "recipient__name", "recipient__email")
         return self.select_related("recipient").only(*named).order_by("-pk")
 

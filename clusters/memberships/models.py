@@ -51,7 +51,7 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.select_related("school__authority").order_by("school__name", "school__urn", "pk")
 
     def with_groups(self):
-        """With what names the groups of one school; the latest first among those of one name."""
+        """With the name and kind of each group of one school; the latest first among those of one name."""
         of_group = [f"group__{column}" for column in ("name", "slug", "kind", "phase", "state", "closed_at")]
         rows = self.select_related("group").only("school", "starts_on", "ends_on", *of_group)
         return rows.order_by("group__name", "group_id", "-starts_on")

@@ -14,7 +14,7 @@ from common.pagination import newest_first, page_of
 
 FOUND_AT_A_TIME = 10
 MOST_FOUND = 100
-"""Over a thousand schools are called St Mary’s, and nobody pages through them."""
+"""Hundreds of schools are called St Mary’s, and nobody pages through them."""
 
 
 @public

@@ -49,7 +49,7 @@ class DecisionQuerySet(ScopedQuerySet):
         return recent.select_related("meeting").only("text", "meeting__starts_at").order_by("-meeting__starts_at", "pk")
 
     def with_groups(self):
-        """With the name of its group too."""
+        """Each with its text, its day and the name of its group."""
         return self.select_related("meeting__group").only("text", "meeting__starts_at", "meeting__group__name")
 
     def of_group_since(self, group, day):

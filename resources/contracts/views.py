@@ -8,7 +8,6 @@ from django.urls import reverse
 from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
-from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.exports import amount, csv_response
@@ -40,7 +39,6 @@ def contract(request, contract):
     schools = list(contract.members.for_listing())
     inside = [member for member in schools if not member.is_over]
     alone, together = (sum(getattr(member, name) for member in inside) for name in ("alone_pence", "together_pence"))
-    outside = roles_of(request.user).budgets.get(contract.group_id, set()) - {member.school_id for member in inside}
     invoices = SharedInvoice.objects.about(label_of(contract)).latest_first()
     context = {
         "contract": contract,
@@ -50,7 +48,7 @@ def contract(request, contract):
         "saving": alone - together,
         "totals": [("Alone", alone, short_pounds(alone)), ("Together", together, short_pounds(together))],
         "invoices": invoices.only("title", "net_pence", "vat_pence"),
-        "may_join": outside and not contract.is_over,
+        "may_join": schools_that_could_join(contract, request.user).exists(),
         "trained_users": contract.trained_users.agreed(),
     }
     return render(request, "resources/contracts/detail.html", context)

@@ -107,5 +107,5 @@ def test_the_pages_take_few_queries(cast, contract, member, draft, join, sign_in
     theirs = [page(name, cast.cluster) for name in ("contracts", "record_contract")]
     theirs += [page(name, contract) for name in ("change_contract", "join_contract")]
 
-    assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 6, 4]
+    assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 7, 4]
     assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 4, 4]
