@@ -13,13 +13,13 @@ from clusters.schools.models import school_names
 from common.diary import Entry
 from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
-from training.models import Course, Place, Session
+from training.models import Course, Event, Place, Session
 
 AHEAD = timedelta(days=7)
 """How long before the decision date a course is shown."""
 
-GOING = "Going"
-"""The state of a session in which the person has a place."""
+HOSTING, GOING, WAITING, INVITED = "Hosting", "Going", "On the waiting list", "You can book"
+"""What a diary says of a session."""
 
 
 def waiting_for(user):
@@ -30,25 +30,33 @@ def waiting_for(user):
 def diary(user):
     """An Entry for each day of the next sessions in which the person has a place, or that their school hosts, and for
     each event for which they can book."""
-    sessions = Session.objects.in_diary_of(user)
+    states, hosts = _states_of(user), roles_of(user).places_with("school", BUDGET_HOLDERS)
+    sessions = Session.objects.in_diary(list(states), hosts=hosts).prefetch_related("course__other_groups")
+    own = ("uid", "starts_at", "ends_at", "days", "room", "event__session")
     of_course = ("course__title", "course__commissioned_by", "course__group__authority")
-    sessions = sessions.prefetch_related("course__other_groups")
-    for session in sessions.only(
-        "uid", "starts_at", "ends_at", "days", "room", *of_course, *school_names("host_school")
-    )[:AT_MOST]:
+    for session in sessions.only(*own, *of_course, *school_names("host_school"))[:AT_MOST]:
         may_see = user.has_perm(Permission.COURSE_VIEW, session.course)
         url = session.get_absolute_url() if may_see else reverse("training:list")
-        if session.is_event:
+        if hasattr(session, "event"):
             url = reverse("training:event", args=[session.course_id])
-        if session.host_school_id in roles_of(user).places_with("school", BUDGET_HOLDERS):
-            state, kind = "Hosting", "yes"
-        elif session.is_going:
-            state, kind = GOING, "yes"
-        else:
-            state, kind = "On the waiting list" if session.is_waiting else "You can book", "info"
+        state = HOSTING if session.host_school_id in hosts else states[session.pk]
+        kind = "yes" if state in (HOSTING, GOING) else "info"
         for day in session.each_day():
             if not day.has_begun:
                 yield Entry(str(session.course), url, day.starts_at, day.in_short, state, kind)
+
+
+def _states_of(user):
+    """{session's id: what the diary says of it} where the person is invited, waits for a place or has one."""
+    now = timezone.now()
+    events = Event.objects.published().inviting(user).filter(session__ends_at__gt=now)
+    tickets = user.tickets.confirmed().filter(event__session__ends_at__gt=now)
+    places = Place.objects.of_person(user).held().filter(session__ends_at__gt=now).order_by()
+    return {
+        **dict.fromkeys(events.values_list("session", flat=True), INVITED),
+        **{session: GOING if place else WAITING for session, place in tickets.values_list("event__session", "place")},
+        **dict.fromkeys(places.values_list("session", flat=True), GOING),
+    }
 
 
 def from_decision(decision, user):

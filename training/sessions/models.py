@@ -9,12 +9,10 @@ from django.db import models
 from django.db.models import Count, Exists, F, OuterRef, Q
 from django.utils import timezone
 
-from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
 from common.wording import count
-from training.events.models import Event
 from training.places.models import Place
 
 SOON_AFTER = timedelta(days=7)
@@ -46,25 +44,11 @@ class SessionQuerySet(ScopedQuerySet):
     def begun(self):
         return self.not_cancelled().filter(starts_at__lte=timezone.now())
 
-    def in_diary_of(self, user):
-        """Sessions that aren't over in which `user` has a place, events for which they have a ticket or are invited,
-        and what is at a school that they lead, the next one first. Each says whether it `is_event`, and whether the
-        person `is_going` or `is_waiting` for a place."""
-        ahead = {"session__ends_at__gt": timezone.now()}
-        places = Place.objects.of_person(user).held().order_by().filter(**ahead).values_list("session", flat=True)
-        events = Event.objects.published().inviting(user).filter(**ahead).values_list("session", flat=True)
-        tickets = user.tickets.confirmed().filter(event__session__ends_at__gt=timezone.now())
-        theirs = Q(pk__in=set(places.union(events, tickets.values_list("event__session", flat=True), all=True)))
-        if schools := roles_of(user).places_with("school", BUDGET_HOLDERS):
-            theirs |= Q(host_school__in=schools)
-        theirs = self.not_cancelled().filter(theirs, ends_at__gt=timezone.now(), course__cancelled_at__isnull=True)
-        tickets = tickets.filter(event__session=OuterRef("pk"))
-        theirs = theirs.annotate(
-            is_going=Exists(places.filter(session=OuterRef("pk"))) | Exists(tickets.exclude(place=None)),
-            is_waiting=Exists(tickets.filter(place=None)),
-            is_event=Exists(Event.objects.filter(session=OuterRef("pk"))),
-        )
-        return theirs.select_related("course__group", "host_school").order_by("starts_at", "pk")
+    def in_diary(self, ids, *, hosts):
+        """Those with these `ids` and those at the schools `hosts` that aren't over or cancelled, the next one first."""
+        theirs = self.not_cancelled().filter(Q(pk__in=ids) | Q(host_school__in=hosts))
+        theirs = theirs.filter(ends_at__gt=timezone.now(), course__cancelled_at__isnull=True)
+        return theirs.select_related("course__group", "host_school", "event").order_by("starts_at", "pk")
 
     def to_ask_how_it_was(self):
         """Those that ended on a day before today, of which nobody was asked yet."""
