@@ -15,6 +15,7 @@ from tests.browser.clicks import follow, go_by, press, stay_and_click
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
+@pytest.mark.trial
 def test_schools_share_a_minibus(open_page, sign_in_page, mail, cast):
     owner = sign_in_page(open_page(), cast.lender)
     borrower = sign_in_page(open_page(), cast.sbm)

@@ -112,6 +112,7 @@ def there(cast):
     }
 
 
+@pytest.mark.trial
 @pytest.mark.parametrize("who", PAGES)
 def test_each_page_at_any_width_and_by_keyboard(there, cast, open_page, sign_in_page, who):
     page = open_page(NARROWEST)

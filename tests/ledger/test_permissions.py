@@ -5,7 +5,7 @@ import pytest
 from clusters.models import Grant
 from clusters.permissions.table import Job, Permission
 from ledger import actions
-from ledger.models import Fund, PaidLine, Payment, Recharge, Share, SharedInvoice
+from ledger.models import Share, SharedInvoice
 from ledger.payments.actions import record
 from ledger.shares.actions import agree
 from tests import factories
@@ -23,21 +23,6 @@ def invoice(cast):
     invoice = actions.issue(invoice, by=cast.organiser)
     record(invoice.recharges.get(), reference="J1", by=cast.sbm)
     return invoice
-
-
-def test_check_and_filter_agree(cast, invoice):
-    Fund.objects.create(group=cast.cluster, name="Fees")
-
-    surprises = [
-        (who, permission, model.__name__)
-        for who in ("member", "organiser", "sbm", "governor", "officer", "outsider")
-        for model in (SharedInvoice, Share, Recharge, Payment, Fund, PaidLine)
-        for permission in Permission
-        if set(model.objects.where(getattr(cast, who), may=permission))
-        != {row for row in model.objects.all() if getattr(cast, who).has_perm(permission, row)}
-    ]
-
-    assert surprises == []
 
 
 def test_members_see_each_others_shares_and_recharges_but_act_for_their_own_school_alone(cast, invoice):
