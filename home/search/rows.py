@@ -91,7 +91,7 @@ WITH meeting AS MATERIALIZED (
         NULL, u.id, 1, to_tsvector('english', concat_ws(' ', u.name, job.name, s.name, g.name))
     FROM clusters_post p JOIN accounts_user u ON u.id = p.user_id
     LEFT JOIN clusters_school s ON s.id = p.school_id
-    LEFT JOIN unnest(%(jobs)s, %(job_names)s) AS known (job, name)
+    LEFT JOIN unnest(%(jobs)s::text[], %(job_names)s::text[]) AS known (job, name)
         ON known.job = coalesce(s.kind, 'school') || ' ' || p.job
     CROSS JOIN LATERAL (SELECT coalesce(known.name, p.job) AS name) AS job
     LEFT JOIN clusters_group g ON g.id = p.group_id AND g.id = ANY(%(people)s)
