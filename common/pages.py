@@ -102,13 +102,20 @@ def form_page(
 
 def press(request, act, done=""):
     """Call `act()` for a button that leads back to its page, and say there what is `done`, a sentence or a function of
-    what `act` returned, or why it's refused. Where the page itself shows what is done, `done` is left out."""
-    try:
+    what `act` returned, or why it's refused; return whether it was done. Where the page itself shows what is done,
+    `done` is left out. If `act` would add something again at a second press, the form must send a `form_key`."""
+
+    def answer():
         result = act()
+        return request.path, done(result) if callable(done) else done
+
+    try:
+        _, message = _once(request, answer)
     except ValidationError as refusal:
         messages.error(request, refusal.messages[0])
-    else:
-        messages.success(request, done(result) if callable(done) else done)
+        return False
+    messages.success(request, message)
+    return True
 
 
 def answered_before(request):

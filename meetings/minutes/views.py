@@ -1,6 +1,7 @@
 """Pages of minutes: to write them, to read them, to correct and agree them."""
 
-from django.contrib import messages
+import secrets
+
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -11,7 +12,7 @@ from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates, pdf
-from common.pages import form_page
+from common.pages import form_page, press
 from meetings.invited import invited_to
 from meetings.minutes import actions, printed, reading, writing
 from meetings.minutes.drafts import why_not_written
@@ -284,16 +285,15 @@ def notes_from_word(request, meeting):
     """Take notes over that were written elsewhere. What looks like a decision or an action waits to be confirmed."""
     items, people = meeting.agenda.accepted(), members.who_is_told(meeting.group)
     page = {"meeting": meeting, "refusal": why_not_written(meeting) or ("" if items else NO_ITEMS)}
+    page["form_key"] = secrets.token_urlsafe()
     if "found-TOTAL_FORMS" in request.POST:
         found = FoundFormSet(request.POST, prefix="found", form_kwargs={"items": items, "people": people})
         notes = ReadNoteFormSet(request.POST, prefix="notes", form_kwargs={"items": items})
         if found.is_valid() and notes.is_valid():
-            try:
-                texts = {form.cleaned_data["item"]: form.cleaned_data["text"] for form in notes}
-                actions.take_over(meeting, texts, [form.wanted for form in found if form.wanted], by=request.user)
+            texts = {form.cleaned_data["item"]: form.cleaned_data["text"] for form in notes}
+            wanted = [form.wanted for form in found if form.wanted]
+            if press(request, lambda: actions.take_over(meeting, texts, wanted, by=request.user)):
                 return redirect("meetings:write_minutes", meeting.pk)
-            except ValidationError as refusal:
-                messages.error(request, refusal.messages[0])
         return render(request, "meetings/minutes/found.html", page | {"forms": [found, notes]})
     form = PasteForm(request.POST or None, request.FILES or None)
     if form.is_valid() and not page["refusal"]:

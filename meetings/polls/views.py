@@ -1,7 +1,5 @@
 """Answer a poll, on the portal or from an email without signing in, and choose its date."""
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -70,15 +68,14 @@ def _answer(request, poll, school, person, *, url):
     """The page on which each press saves. It also takes a suggestion of another date."""
     if "answer" in request.POST and not poll.why_closed:
         dates = [each for each in poll.dates.offered() if request.POST.get("date") in ("all", str(each.pk))]
-        if not dates:
-            return redirect(url)
-        try:
+
+        def save():
             for date in dates:
                 actions.answer(date, school, choice=request.POST["answer"], by=person)
-        except ValidationError as refusal:
-            messages.error(request, refusal.messages[0])
+
+        if not dates or not press(request, save):
             return redirect(url)
-        return redirect(f"{url}{'&' if '?' in url else '?'}saved={date.pk}#date-{date.pk}")
+        return redirect(f"{url}{'&' if '?' in url else '?'}saved={dates[-1].pk}#date-{dates[-1].pk}")
     question = Question(poll, school, person)
     times = [(slot.date.starts_at, slot.date.ends_at) for slot in question.slots]
     return form_page(

@@ -1,7 +1,5 @@
 """A person's ticket, by the link in their email; and who comes, for the organisers."""
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -9,7 +7,7 @@ from django.views.decorators.cache import never_cache
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
-from common.pages import answered_before, form_page
+from common.pages import answered_before, form_page, press
 from training.models import Event, Ticket
 from training.tickets import actions
 from training.tickets.forms import TicketForm
@@ -89,12 +87,8 @@ def guests(request, event):
     everybody = event.tickets.by_name()
     ticket = _numbered(request.POST.get("come") or request.POST.get("undo"), everybody)
     if ticket and event.is_today_or_over:
-        try:
-            actions.check_in(ticket, has_come="come" in request.POST, by=request.user)
-        except ValidationError as refusal:
-            messages.error(request, refusal.messages[0])
-            return redirect(request.get_full_path())
-        return redirect(f"{request.get_full_path()}#ticket-{ticket.pk}")
+        is_done = press(request, lambda: actions.check_in(ticket, has_come="come" in request.POST, by=request.user))
+        return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
     typed = request.GET.get("q", "").strip()
     context = {
         "event": event,

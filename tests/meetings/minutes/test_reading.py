@@ -66,7 +66,9 @@ def test_what_was_found_is_put_right_before_it_is_added(cast, sign_in, begun):
     missing = press(client, found)
     assert "Tom spoke." in text(missing)
     assert not begun.decisions.exists()
-    press(client, missing, **{"found-2-owner": cast.organiser.pk})
+    for _ in range(2):  # a second press adds nothing
+        added = press(client, missing, **{"found-2-owner": cast.organiser.pk})
+        assert added.redirect_chain == [(reverse("meetings:write_minutes", args=[begun.pk]), 302)]
 
     assert begun.agenda.first().note.text == "Priya asked why.\nTom spoke."
     assert [str(decision) for decision in begun.decisions.all()] == ["We share a therapist."]
