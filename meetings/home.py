@@ -50,7 +50,7 @@ def questions(user, meetings):
     `meetings`: as `next_meetings` gives them."""
 
     def is_just_given(answer):
-        return answer and answer.given_by_id == user.pk and answer.is_fresh
+        return answer and answer.was_just_given_by(user)
 
     waiting = [meeting for meeting, replies in meetings.items() if is_waiting(replies)][:CARDS]
     others = {meeting: replies for meeting, replies in meetings.items() if meeting.booked_by_id != user.pk}

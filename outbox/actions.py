@@ -110,8 +110,9 @@ def tell(line, *, to, about, by=None):
 
 
 def take_back(line, *, about):
-    """Remove `line` about the row `about` from the summaries that haven't gone out."""
-    News.objects.filter(about=label_of(about), line=line[:500]).delete()
+    """Remove `line` about the row `about` from the summaries that haven't gone out; return whether one had it."""
+    removed, _ = News.objects.filter(about=label_of(about), line=line[:500]).delete()
+    return removed > 0
 
 
 def withdraw(*, about):

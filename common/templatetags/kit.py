@@ -183,13 +183,13 @@ def _lengths(yes, no, wait):
 
 
 @register.inclusion_tag("kit/answers.html")
-def answers(url, options, about, given=None, name="answer"):
+def answers(url, options, about, given=None, name="answer", has_focus=False):
     """A button for each answer; pressing one is enough. `about` names the thing for screen readers.
 
     `options`: (value, label, kind) in the order yes, maybe, no.
     """
     buttons = [(value, label, kind, ANSWER_ICONS[kind]) for value, label, kind in options]
-    return {"url": url, "buttons": buttons, "about": about, "given": given, "name": name}
+    return {"url": url, "buttons": buttons, "about": about, "given": given, "name": name, "has_focus": has_focus}
 
 
 @register.simple_tag

@@ -1,4 +1,4 @@
-"""Answer an invitation for a school."""
+"""Answer an invitation for a school, and undo it."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -50,3 +50,23 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         history.record(text, by=by, group=meeting.group, about=meeting)
         emails.answered(given, by=by)
     return given
+
+
+@transaction.atomic
+def undo(meeting, school, *, by):
+    """Remove what `by` has just answered for `school`, which is then asked again.
+
+    Raises ValidationError once the meeting has begun or was cancelled, after some minutes, and for a colleague's
+    answer.
+    """
+    meeting = Meeting.objects.locked(meeting)
+    if meeting.why_closed:
+        raise ValidationError(meeting.why_closed)
+    given = meeting.answers.up_to_date().of(school).first()
+    if not given:
+        return  # a second press
+    if not given.was_just_given_by(by):
+        raise ValidationError(f"It’s too late to undo this: {given}. You can still change the answer.")
+    given.delete()
+    history.record(f"took back the answer to “{meeting}”: {given}", by=by, group=meeting.group, about=meeting)
+    emails.undone(given, by=by)

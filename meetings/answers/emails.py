@@ -10,6 +10,13 @@ def answered(answer, *, by):
     _tell(str(answer), answer.meeting, by=by)
 
 
+def undone(answer, *, by):
+    """Take the answer out of their summary. If they may have read one of the school's, tell them that it has none."""
+    was_unread = outbox.take_back(str(answer), about=answer.meeting)
+    if not was_unread or answer.version > 1:
+        _tell(f"{answer.school.short_name} took back its answer", answer.meeting, by=by)
+
+
 def undecided(question):
     """Tell them that a school may come: that is no answer yet."""
     _tell(f"{question.school.short_name} may come", question.meeting, by=question.person)

@@ -72,3 +72,6 @@ class Answer(models.Model):
     def is_fresh(self):
         """Whether it was given in the last few minutes, so that pages still show it where it was asked for."""
         return timezone.now() - self.given_at < FRESH
+
+    def was_just_given_by(self, user):
+        return self.is_fresh and self.given_by_id == user.pk

@@ -53,6 +53,10 @@ class Question:
         return is_coming and bool(self.meeting.where and self.meeting.join_link)
 
     @property
+    def may_undo(self):
+        return bool(self.answer) and self.answer.was_just_given_by(self.person)
+
+    @property
     def roll(self):
         """Who is coming, for the row of schools."""
         return roll_of(self.answers)

@@ -2,7 +2,6 @@
 
 import copy
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.utils.http import url_has_allowed_host_and_scheme
@@ -12,7 +11,7 @@ from django_htmx.http import HttpResponseClientRefresh
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public, signed_in
-from common.pages import form_page
+from common.pages import form_page, press
 from common.wording import count
 from meetings.answers import actions
 from meetings.answers.forms import AwayForm, SubstituteForm
@@ -29,12 +28,8 @@ from meetings.polls.home import waiting_for as polls_waiting_for
 def answer(request, meeting):
     """Save the answer whose button was pressed for the school ?school=, and return to the page ?next=."""
     question, back = _asked(request, meeting)
-    if question and request.method == "POST":
-        try:
-            _press(request, question)
-        except ValidationError as refusal:
-            messages.error(request, refusal.messages[0])
-            return HttpResponseClientRefresh() if request.htmx else redirect(back.partition("#")[0])
+    if question and request.method == "POST" and not press(request, lambda: _save(request, question)):
+        return HttpResponseClientRefresh() if request.htmx else redirect(back.partition("#")[0])
     return redirect(back)
 
 
@@ -93,7 +88,7 @@ def answer_by_email(request, token):
         return closed(request, question)
     if request.method == "POST":
         try:
-            _press(request, question)
+            _save(request, question)
             return redirect("meetings:answered", token)
         except ValidationError as error:
             question, refusal = read_link(token), error.messages[0]
@@ -149,11 +144,14 @@ def _asked(request, meeting):
     return question, f"{page}#{question.id}" if question else page
 
 
-def _press(request, question):
-    """Save the answer whose button was pressed. Raises ValidationError if it can't be (any more)."""
+def _save(request, question):
+    """Save the answer whose button was pressed, or undo it. Raises ValidationError if it can't be (any more)."""
     version = str(question.meeting.schedule_version)
     if request.GET.get("asked", version) != version:
         raise ValidationError(actions.MOVED_MEANWHILE)
+    if "undo" in request.POST:
+        actions.undo(question.meeting, question.school, by=question.person)
+        return
     pressed = {"choice": request.POST.get("answer"), "is_online": "is_online" in request.POST}
     actions.answer(question.meeting, question.school, **pressed, by=question.person)
 

@@ -47,6 +47,11 @@ def test_one_press_answers_in_place_and_keeps_the_focus(open_page, sign_in_page,
     assert page.title().startswith("Home" if is_home else str(meeting))
     look(page)
 
+    stay_and_click(page.get_by_role("button", name="Undo your answer"))
+    expect(coming).to_be_focused()
+    assert page.evaluate("window.isStillThisPage")
+    assert not Answer.objects.exists()
+
 
 def test_without_scripts_the_same_press_leads_back_to_the_card(open_page, sign_in_page, cast, meeting):
     page = sign_in_page(open_page(390, java_script_enabled=False), cast.member)

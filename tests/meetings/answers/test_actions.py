@@ -1,6 +1,6 @@
 """Answering for a school, by one of its people and by two at once."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -9,7 +9,7 @@ from clusters.models import HistoryLine
 from clusters.permissions.table import Profile
 from common.editing import Overtaken
 from meetings import actions
-from meetings.answers.actions import answer
+from meetings.answers.actions import answer, undo
 from meetings.answers.questions import choices
 from meetings.models import Answer
 from outbox.models import News
@@ -101,3 +101,46 @@ def test_of_two_colleagues_who_saw_no_answer_the_first_is_kept(cast, meeting):
 
     assert {type(outcome) for outcome in outcomes} == {Answer, Overtaken}
     assert Answer.objects.get(school=cast.moss_bank).version == 1
+
+
+def test_an_answer_that_is_undone_leaves_only_its_history(cast, meeting):
+    answer(meeting, cast.moss_bank, choice=CANT_COME, by=cast.member)
+
+    for _ in range(2):  # a second press
+        undo(meeting, cast.moss_bank, by=cast.member)
+
+    assert not meeting.answers.of(cast.moss_bank).exists()
+    assert news() == []
+    assert HistoryLine.objects.filter(text__startswith="took back the answer").count() == 1
+
+
+def test_the_booker_is_told_of_an_undone_answer_that_they_have_read(cast, meeting):
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+    News.objects.all().delete()  # the summary went out
+
+    undo(meeting, cast.moss_bank, by=cast.member)
+
+    assert news() == [(cast.organiser, "Moss Bank took back its answer")]
+
+
+@pytest.mark.parametrize(("who", "minutes"), [("sbm", 0), ("member", 11)])
+def test_only_ones_own_answer_is_undone_and_only_for_some_minutes(cast, meeting, now, who, minutes):
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+    now.shift(timedelta(minutes=minutes))
+
+    with pytest.raises(ValidationError, match="too late to undo"):
+        undo(meeting, cast.moss_bank, by=getattr(cast, who))
+
+    assert meeting.answers.of(cast.moss_bank).exists()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_undoing_never_removes_what_a_colleague_answers_at_once(cast, meeting):
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+
+    at_once(
+        lambda: undo(meeting, cast.moss_bank, by=cast.member),
+        lambda: answer(meeting, cast.moss_bank, choice=CANT_COME, by=cast.sbm),
+    )
+
+    assert meeting.answers.of(cast.moss_bank).get().given_by == cast.sbm

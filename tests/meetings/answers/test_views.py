@@ -65,6 +65,16 @@ def test_colleagues_read_who_answered_for_their_school(cast, sign_in, meeting):
     page = text(sign_in(cast.member).get(meeting.get_absolute_url()))
 
     assert "Moss Bank is coming on Thursday 14 January. Business manager, Moss Bank answered." in page
+    assert "Undo" not in page
+
+
+def test_on_the_home_page_what_waits_stands_above_what_was_answered(cast, sign_in, meeting):
+    factories.poll(cast.cluster, cast.organiser, "2027-02-01", "2027-02-02", title="Spring meeting")
+    answer(meeting, cast.moss_bank, choice="coming", by=cast.member)
+
+    page = text(sign_in(cast.member).get("/"))
+
+    assert page.index("Spring meeting") < page.index("You’re coming") < page.index("Undo your answer")
 
 
 @pytest.mark.parametrize(("next_", "leads_to"), [("/", "/"), ("//evil.example/", "/meetings/")])
@@ -84,7 +94,7 @@ def test_whoever_sends_somebody_may_name_them(cast, sign_in, meeting):
     saved = press(client, client.get(meeting.get_absolute_url()), "sending")
     assert "You’re sending someone on" in text(saved)
 
-    named = client.post(addresses(saved)[1], {"substitute": "Kasia Nowak"}, follow=True)
+    named = client.post(addresses(saved)[-1], {"substitute": "Kasia Nowak"}, follow=True)
 
     assert "You’re sending Kasia Nowak on" in text(named)
     assert "Moss Bank, for Head teacher, Moss Bank" in text(named)
@@ -96,10 +106,10 @@ def test_of_two_colleagues_who_write_at_once_nothing_is_lost(cast, sign_in, meet
     page = client.get(meeting.get_absolute_url())
     answer(meeting, cast.moss_bank, choice="sending", substitute="Theirs", by=cast.sbm)
 
-    shown = client.post(addresses(page)[1], hidden(page) | {"substitute": "Mine"})
+    shown = client.post(addresses(page)[-1], hidden(page) | {"substitute": "Mine"})
 
     assert "Somebody else changed this while you had it open" in text(shown)
-    client.post(addresses(page)[1], hidden(shown) | {"substitute": "Mine", "keep_substitute": "yours"})
+    client.post(addresses(page)[-1], hidden(shown) | {"substitute": "Mine", "keep_substitute": "yours"})
     assert Answer.objects.get(school=cast.moss_bank).substitute == "Mine"
 
 
