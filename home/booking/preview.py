@@ -13,7 +13,7 @@ from clusters.models import School
 from clusters.schools.models import in_number
 from common.school_days import ONE_DAY, weekdays
 from common.templatetags.kit import MOST_MARKS
-from common.wording import count
+from common.wording import count, listed
 from home.booking.availability import Availability
 from home.booking.forms import OTHER, moments
 from meetings import actions, clashes
@@ -45,6 +45,8 @@ class Day:
     number: int | None
     is_chosen: bool
     why_closed: str
+    mostly_closed: int
+    """How many schools are closed, if that is most of them."""
     free: int
     times: list
     """When the meeting would start and end on this day; empty without its times."""
@@ -112,6 +114,7 @@ class Preview:
                         next(numbers) if day.on >= today else None,
                         day.on in self.days and not is_typed,
                         day.why_closed,
+                        len(day.closed) if len(day.closed) > len(self.schools) / 2 else 0,
                         len(self._availability.free_on(day.on, self.form.times)),
                         moments(day.on, self.form.times or []),
                     )
@@ -161,6 +164,13 @@ class Preview:
     def free(self):
         """The schools that are free then."""
         return self._availability.free_on(self.day, self.form.times) if self.day else self.schools
+
+    @cached_property
+    def who_is_closed(self):
+        """ "6 schools closed: INSET", where any is on a day that is chosen."""
+        closed = [[why[day] for day in self.days if day in why] for why in self._availability.closed.values()]
+        reasons = dict.fromkeys(itertools.chain(*closed))
+        return f"{count(sum(map(bool, closed)), 'school')} closed: {listed(list(reasons)[:2])}" if reasons else ""
 
     @cached_property
     def day_for_all(self):

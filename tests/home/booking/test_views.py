@@ -42,6 +42,17 @@ def test_the_first_day_after_holidays_is_not_proposed(cast, sign_in, booking):
     assert str(sign_in(cast.organiser).get(booking).context["preview"].day) == "2026-12-02"
 
 
+def test_closed_schools_are_named_in_the_month_and_beside_the_button(cast, sign_in, booking):
+    client, closed = sign_in(cast.organiser), (cast.moss_bank, cast.ferndale)
+    ClosedDay.objects.bulk_create(ClosedDay(school=school, day="2027-01-04", reason="INSET") for school in closed)
+
+    inset, usual = (press(client, client.get(booking), day) for day in ("2027-01-04", "2027-01-05"))
+
+    assert "<small>2 closed</small>" in text(usual)
+    assert "2 schools closed: INSET" in text(inset).partition('id="sum-more"')[2]
+    assert "closed" not in text(usual).partition('id="sum-more"')[2]
+
+
 def test_it_is_booked_as_filled_in_by_londons_clocks(cast, sign_in, booking):
     client = sign_in(cast.organiser)
     typed = {"time": "other", "start": "2", "end": "3:30pm", "host_school": "", "place": "Hall"}
