@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from clusters import actions as groups
 from common.school_days import first_of_year, year_in_words, year_of
-from devtools.demo.lookup import day, heads, holder, on, school, school_day
+from devtools.demo.lookup import heads, holder, on, school, school_day
 from devtools.demo.people import PRIMARY
 from funding import actions as budgets
 from funding.models import Budget, CostLine, FundingRequest, Round
@@ -120,7 +120,7 @@ def build(made, *, officer):
             panel.decide(request, outcome=outcome, reason=why, by=chair)
     with on(school_day(-18)):
         payments.pay(budget, by=officer)
-    with on(day(-1)):
+    with on(school_day(-1)):
         for each in NEXT:
             _ask(budget, each)
 

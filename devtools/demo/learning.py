@@ -8,6 +8,7 @@ from django.core.files.base import ContentFile
 
 from clusters.models import Group, School
 from clusters.permissions.table import Job
+from common.school_days import first_of_year
 from devtools.demo.lookup import heads, holder, on, school, school_day, schools
 from devtools.demo.partnerships import found
 from devtools.demo.people import SECONDARY
@@ -129,7 +130,8 @@ def build(made, *, officer, password):
         partnerships.manage(partnership, [made["Secondary cluster"]], by=officer)
         for title, lines in PROGRESS.items():
             _measure(partnership, title, lines, lead)
-    _priorities(partnership, lead)
+    with on(max(school_day(-40), first_of_year())):
+        _priorities(partnership, lead)
     with on(school_day(-12)):
         for story in STORIES:
             _tell(partnership, *story)

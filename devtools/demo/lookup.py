@@ -58,6 +58,12 @@ def school_day(number):
     return ahead[number - 1] if number > 0 else past[number - 1]
 
 
+def school_day_from(first):
+    """The first school day from the day `first` on."""
+    past, ahead = _school_days_around(day(0))
+    return next(each for each in past + ahead if each >= first)
+
+
 def last_june():
     """The number, for `school_day`, of the last school day in June that is three weeks ago or longer."""
     past, _ = _school_days_around(day(0))

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from common import dates
-from common.school_days import next_weekday
+from devtools.demo.lookup import school_day_from
 from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
 from meetings.minutes import actions
@@ -88,4 +88,4 @@ def _owner(meeting, place):
 
 
 def _due(meeting):
-    return next_weekday(dates.in_london(meeting.starts_at).date() + timedelta(days=20))
+    return school_day_from(dates.in_london(meeting.starts_at).date() + timedelta(days=20))

@@ -3,11 +3,13 @@
 Days are school days from today.
 """
 
+from datetime import timedelta
+
 from devtools.demo import catholic
-from devtools.demo.lookup import heads, holder, on, organiser, school, school_day, schools
+from devtools.demo.lookup import day, heads, holder, on, organiser, school, school_day, school_day_from, schools
 from devtools.demo.minutes import THERAPIST
 from ledger import actions
-from ledger.models import SharedInvoice
+from ledger.models import PaymentTerms, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares import actions as shares
 from meetings.models import Decision
@@ -62,14 +64,20 @@ def _payer(recharge):
 def _issued(group):
     """Moss Bank paid the therapist on whom a meeting decided, and owes its share of the visits."""
     decided = Decision.objects.get(text=THERAPIST)
-    therapist = _draft(
-        group, "Speech therapist, autumn term", 2_450_00, 0, payer=990001, ago=26, agreed=22, decision=decided
-    )
-    with on(school_day(-14)):
-        actions.issue(therapist, by=organiser(group))
-    phonics = _draft(group, "Phonics screening visits", 630_00, 126_00, payer=990002, ago=24, agreed=20)
-    with on(school_day(-12)):
-        actions.issue(phonics, by=organiser(group))
+    _issue(group, "Speech therapist, autumn term", 2_450_00, 0, payer=990001, about=-14, decision=decided)
+    _issue(group, "Phonics screening visits", 630_00, 126_00, payer=990002, about=-12)
+
+
+def _issue(group, *invoice, about, **more):
+    """Issue a shared invoice on the school day nearest to `about` from which its recharges fall due on a school day,
+    and if possible on one to come."""
+    to_pay = timedelta(days=PaymentTerms.of(group).days_to_pay)
+    due = {number: school_day(number) + to_pay for number in range(-40, 0)}
+    suitable = [number for number, last in due.items() if last == school_day_from(last)]
+    issued = min(suitable, key=lambda number: (due[number] < day(0), abs(number - about)))
+    drafted = _draft(group, *invoice, ago=12 - issued, agreed=8 - issued, **more)
+    with on(school_day(issued)):
+        actions.issue(drafted, by=organiser(group))
 
 
 def _cancelled(group):

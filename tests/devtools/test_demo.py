@@ -2,8 +2,10 @@
 
 import io
 from collections import Counter
+from datetime import UTC, datetime
 
 import pytest
+import time_machine
 from django.apps import apps
 from django.core.management import CommandError, call_command
 from django.db import transaction
@@ -18,9 +20,9 @@ from common import dates
 from devtools import demo
 from home.area import areas_of
 from home.person import to_do_of
-from ledger.models import SharedInvoice, with_status
+from ledger.models import Recharge, SharedInvoice, with_status
 from meetings import home
-from meetings.models import Meeting
+from meetings.models import Followup, Meeting
 from meetings.terms import closures
 from partnerships.models import NeedsAudit
 from resources.models import Booking, CoverRequest
@@ -28,6 +30,8 @@ from training.models import Course, Session
 
 pytestmark = pytest.mark.django_db
 PASS_PHRASE = "a pass phrase for the demo"
+IN_THE_HOLIDAYS = datetime(2026, 12, 28, 11, tzinfo=UTC)
+"""What waits differs by season: in August most of it is overdue. test_run.py loads the demo on the real day."""
 OURS = ("accounts", "outbox", "clusters", "ledger", "partnerships", "resources", "meetings", "training", "funding")
 
 
@@ -36,7 +40,8 @@ def loaded(django_db_setup, django_db_blocker, tmp_path_factory):
     """What the command said when it loaded the demo, which is there for all tests of this file."""
     said = io.StringIO()
     media = tmp_path_factory.mktemp("media")
-    with pytest.MonkeyPatch.context() as patch, django_db_blocker.unblock(), transaction.atomic():
+    today = time_machine.travel(IN_THE_HOLIDAYS)
+    with today, pytest.MonkeyPatch.context() as patch, django_db_blocker.unblock(), transaction.atomic():
         patch.setenv("DEMO_PASSWORD", PASS_PHRASE)
         with override_settings(DEBUG=True, MEDIA_ROOT=media):
             call_command("demo", stdout=said)
@@ -128,11 +133,15 @@ def test_meetings_wait_for_the_answer_of_each(loaded, name):
     assert to_answer_by(name) == MEETINGS[name]
 
 
-def test_nothing_is_booked_or_decided_on_a_day_without_school(loaded):
+def test_nothing_is_booked_decided_or_due_on_a_day_without_school(loaded):
     booked = (model.objects.values_list("starts_at", flat=True) for model in (Meeting, Session, Booking, CoverRequest))
     days = {dates.in_london(moment).date() for moments in booked for moment in moments}
+    by_hand = Recharge.objects.filter(invoice__title__in=["Speech therapist, autumn term", "Phonics screening visits"])
     days.update(
-        Course.objects.values_list("decide_on", flat=True), NeedsAudit.objects.values_list("closes_on", flat=True)
+        Course.objects.values_list("decide_on", flat=True),
+        NeedsAudit.objects.values_list("closes_on", flat=True),
+        Followup.objects.values_list("due_on", flat=True),
+        by_hand.values_list("due_on", flat=True),
     )
     closed = set().union(*closures.by_school(School.objects.schools(), min(days), max(days)).values())
 
