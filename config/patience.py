@@ -32,7 +32,7 @@ def wait(driver, connection):
     is_silent.clear()
 
 
-def wait_no_longer():
+def limit_waiting():
     """Give up on a database that doesn't answer, everywhere in this process."""
     driver = db.connection.Database
     if hasattr(driver, "extensions"):

@@ -8,4 +8,4 @@ from config import patience
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
 application = get_wsgi_application()
-patience.wait_no_longer()
+patience.limit_waiting()

@@ -8,10 +8,16 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+from django.db import connection
 
 from tests.trials.field import ask
 
-pytestmark = pytest.mark.trial
+pytestmark = [
+    pytest.mark.trial,
+    pytest.mark.skipif(
+        not hasattr(connection.Database, "extensions"), reason="psycopg 3 waits for the database: see docs/adr/0035."
+    ),
+]
 PAGE = "/find-a-school/?q=moss"
 
 
