@@ -254,12 +254,17 @@ def groups_joined_since(day):
 
 
 def job_titles(people, schools=()):
-    """{person's id: "Head teacher, Moss Bank Primary School"}: what anybody may read of a person in place of the name.
-    A job at one of `schools` goes before one at another school, and that before one at an authority."""
+    """{person's id: "Head teacher, Moss Bank Primary School"}: what anybody may read in place of the name."""
+    return {person: str(post) for person, post in main_posts(people, schools).items()}
+
+
+def main_posts(people, schools=()):
+    """{person's id: the post by which they are known}. One at one of `schools` goes before one at another school, and
+    that before one at an authority."""
     posts = Post.objects.current().filter(user__in=people, group=None).select_related("school", "authority")
     posts = posts.only("user", "job", "group", "authority__name", *school_names("school")).order_by("starts_on", "pk")
     posts = sorted(posts, key=lambda post: (not post.school, post.school not in schools))
-    return {post.user_id: str(post) for post in reversed(posts)}
+    return {post.user_id: post for post in reversed(posts)}
 
 
 def job_title_of(person):

@@ -261,10 +261,10 @@ class Group(models.Model):
 
     @property
     def full_kind(self):
-        """ "Cluster, primary", "Governor group", "Governor group, proposed" or "Partnership"."""
+        """ "Primary cluster", "Governor group", "Proposed governor group" or "Partnership"."""
         state = "" if self.state == self.State.ESTABLISHED else self.get_state_display()
-        detail = self.get_phase_display() or state
-        return f"{self.get_kind_display()}, {detail.lower()}" if detail else self.get_kind_display()
+        detail = "All-phase" if self.phase == self.Phase.ALL else self.get_phase_display() or state
+        return f"{detail} {self.get_kind_display().lower()}" if detail else self.get_kind_display()
 
     @property
     def is_cluster(self):

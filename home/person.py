@@ -147,7 +147,9 @@ def to_do_of(user):
 
 
 def _more(to_do):
-    """ "4 more, the next by Thursday 14 January"."""
+    """ "4 more: the next is due by Thursday 14 January"."""
     number = "More to do" if len(to_do) == todo.AT_MOST else f"{len(to_do) - TO_DO} more"
     following = to_do[TO_DO].due_in_words if len(to_do) > TO_DO else ""
-    return f"{number}, the next {following}" if following else number
+    if not following:
+        return number
+    return f"{number}: the next {following if following.startswith('was') else f'is due {following}'}"

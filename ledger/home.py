@@ -42,7 +42,7 @@ def _to_agree(user):
     shares = Share.objects.where(user, may=Permission.SHARE_AGREE).asked().to_answer().for_listing()
     for share in shares.only("net_pence", "vat_pence", "school__type", *OF_INVOICE, *school_names("school"))[:AT_MOST]:
         invoice = share.invoice
-        text, detail = f"{invoice}: {pounds(cost_of(share))}", f"Share of {share.school.short_name}"
+        text, detail = f"{invoice}: {pounds(cost_of(share))}", f"Share for {share.school.short_name}"
         yield ToDo(text, detail, "Check", invoice.get_absolute_url(), invoice.answer_by, invoice.group)
 
 
@@ -92,6 +92,6 @@ def _late(user):
 def _to_confirm(user):
     """Payments that somebody else recorded, and that this person is asked about."""
     for payment in asked_to_confirm(user)[:AT_MOST]:
-        text = f"{payment.amount} from {name_of(payment.payer)} to {name_of(payment.payee)}"
-        detail, url = f"Paid for {payment.recharge.invoice}?", reverse("ledger:to_confirm")
+        text = f"Has {name_of(payment.payer)} paid {name_of(payment.payee)} {payment.amount}?"
+        detail, url = str(payment.recharge.invoice), reverse("ledger:to_confirm")
         yield ToDo(text, detail, "Confirm", url, about=payment.payer, since=payment.recorded_at)

@@ -6,9 +6,22 @@ from html.parser import HTMLParser
 
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import LocalAuthority
+
 HIDDEN = re.compile(r'<input type="hidden" name="(?P<name>[^"]+)" value="(?P<value>[^"]*)"')
+
+
+def pages_in(app):
+    """A function that gives the address of a row's page in `app`: `page("cancel", meeting)`."""
+
+    def page(name, row):
+        key = row.code if isinstance(row, LocalAuthority) else getattr(row, "slug", row.pk)
+        return reverse(name if name == "end_post" else f"{app}:{name}", args=[key])  # that one spans all apps
+
+    return page
 
 
 def text(response):

@@ -102,7 +102,7 @@ class SessionForm(forms.ModelForm):
 
     class Meta:
         model = Session
-        fields = ["host_school", "room", "join_link", "capacity"]
+        fields = ["host_school", "room", *simple_fields(Session), "capacity"]
         field_classes = {"join_link": LinkField}
         widgets = {"capacity": FIGURES}
         error_messages = {"capacity": {"required": "Enter how many people there is room for"}}

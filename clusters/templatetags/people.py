@@ -14,7 +14,7 @@ def who_runs_it(context, group, schools=()):
     to write to them. A job at one of `schools` is named before others. Two queries."""
     user = context["request"].user
     posts = list(group.posts.held_or_offered().for_listing())
-    titles = members.job_titles([post.user_id for post in posts], schools)
+    jobs = members.main_posts([post.user_id for post in posts], schools)
     organisers = [post for post in posts if post.job == Job.ORGANISER and post.has_holder]
     may_invite = user.has_perm(Permission.GROUP_INVITE_PEOPLE, group)
     return {
@@ -22,7 +22,7 @@ def who_runs_it(context, group, schools=()):
         "group": group,
         "shows_people": user.has_perm(Permission.GROUP_SEE_PEOPLE, group),
         "may_invite": may_invite,
-        "posts": [(post, titles.get(post.user_id, ""), may_invite and post.may_be_changed_by(user)) for post in posts],
-        "organisers": list(dict.fromkeys(titles.get(post.user_id, post.job_name) for post in organisers)),
+        "posts": [(post, jobs.get(post.user_id), may_invite and post.may_be_changed_by(user)) for post in posts],
+        "organisers": list(dict.fromkeys(str(jobs.get(post.user_id, post.job_name)) for post in organisers)),
         "is_short_of_organisers": len(organisers) < members.ENOUGH_ORGANISERS,
     }

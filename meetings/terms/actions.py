@@ -62,6 +62,6 @@ def set_closed_days(school, closed, *, before=(), by):
     ClosedDay.objects.bulk_create(ClosedDay(school=school, day=day, reason=why) for day, why in new.items())
     told = [f"closed on {each}" for each in in_a_row(new)]
     told += [f"open on {each.when}" for each in in_a_row(opened)]
-    history.record(f"changed when the school is closed: {'; '.join(told)}", by=by, school=school)
+    history.record(f"changed the closed days: {'; '.join(told)}", by=by, school=school)
     holidays = by_school([school], min(opened), max(opened))[school.pk] if opened else {}
     return {day: why for day, why in new.items() if day not in saved}, [day for day in opened if day not in holidays]

@@ -18,7 +18,7 @@ def terms(request, authority):
         request,
         TermsForm(request.POST or None, request.FILES or None),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
-        title=f"Term dates of {authority}",
+        title=f"Term dates for {authority}",
         lead="Whoever books a meeting is warned when schools are closed.",
         check=lambda form: _understood(form, authority),
         done="The term dates are saved.",

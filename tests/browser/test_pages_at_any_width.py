@@ -52,7 +52,7 @@ PAGES = {  # who opens it: {address: (heading, (role and name of what it is ther
         ),
     },
     "officer": {
-        "/area/801/terms/": ("Term dates of Ashworth", ("button", "Continue")),
+        "/area/801/terms/": ("Term dates for Ashworth", ("button", "Continue")),
         "/area/801/successions/": ("Academy conversions and mergers", ("link", "{old}")),
         "/area/successions/{succession.pk}/": ("Which school follows {old}?", ("button", "Confirm")),
         "/groups/{closed.slug}/reopen/": ("Open Closed cluster again", ("button", "Open the group again")),

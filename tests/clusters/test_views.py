@@ -7,14 +7,12 @@ from clusters import actions, history, members
 from clusters.models import Group, Membership, SchoolInvitation
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import confirm, queries, send, text, today_in
+from tests.pages import confirm, pages_in, queries, send, text, today_in
 
 CLUSTER = {"name": "South cluster", "phase": "primary", "area": "Horwich", "seats": ["head"], "profile": "informal"}
 
 
-def at(name, place):
-    """The page `name` of a group or an authority."""
-    return reverse(f"clusters:{name}", args=[getattr(place, "slug", None) or place.code])
+at = pages_in("clusters")
 
 
 @pytest.fixture

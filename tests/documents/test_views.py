@@ -7,7 +7,7 @@ from documents import actions
 from documents.models import Document
 from tests import factories
 from tests.documents.files import EXE, PDF, checked, upload
-from tests.pages import queries, send, text
+from tests.pages import pages_in, queries, send, text
 
 
 @pytest.fixture
@@ -21,8 +21,7 @@ def organiser(cast, sign_in):
     return sign_in(cast.organiser)
 
 
-def page(name, document):
-    return reverse(f"documents:{name}", args=[document.pk])
+page = pages_in("documents")
 
 
 def content(response):

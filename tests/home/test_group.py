@@ -49,7 +49,7 @@ def test_a_member_sees_people_by_post_the_next_meeting_and_history(cast, sign_in
 
     for seen in ("Head teacher, Moss Bank, ", "Spring meeting", "Book a meeting", "What happened"):
         assert seen in shown
-    assert "Somebody in person<small>Organiser<br>Head teacher, Brook Lane Primary School" in shown
+    assert "Somebody in person<small>Organiser, Brook Lane</small>" in shown
     assert "Site manager" not in shown
 
 

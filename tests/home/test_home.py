@@ -241,7 +241,7 @@ def test_three_things_are_to_do_at_first_and_the_others_wait_behind_a_link(cast,
 
     page = text(sign_in(cast.member).get("/"))
 
-    first, _, others = page.partition("2 more, the next by")
+    first, _, others = page.partition("2 more: the next is due by")
     assert first.count("<h3>Will you be organiser of") == 3
     assert others.count("<h3>Will you be organiser of") == 2
 

@@ -3,17 +3,12 @@
 import re
 from datetime import timedelta
 
-from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Group
 from ledger.models import SharedInvoice
-from tests.pages import text
+from tests.pages import pages_in, text
 
-
-def page(name, row):
-    """The address of the page `name` of `row`."""
-    return reverse(f"ledger:{name}", kwargs={"slug": row.slug} if isinstance(row, Group) else {"pk": row.pk})
+page = pages_in("ledger")
 
 
 def words(response):

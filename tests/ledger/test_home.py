@@ -29,7 +29,7 @@ def test_a_school_has_to_agree_its_share_by_a_day(seven):
 
     share = share_of(invoice, seven.schools[1])
     assert thing.text == f"IOSH Managing Safely: {pounds(share.net_pence)}"
-    assert thing.detail == "Share of The Heights"
+    assert thing.detail == "Share for The Heights"
     assert (thing.due, thing.url) == (date(2099, 7, 1), invoice.get_absolute_url())
     agree(share, by=seven.heads[1])
     assert waiting(seven.heads[1]) == []
@@ -63,7 +63,7 @@ def test_a_school_pays_and_the_other_side_confirms(seven):
     payment = payments.record(recharge, reference="JNL 1", by=seven.heads[1])
 
     assert waiting(seven.heads[1]) == []
-    assert waiting(seven.heads[0]) == [(f"{paid} from School 102 to School 101", "Paid for IOSH Managing Safely?")]
+    assert waiting(seven.heads[0]) == [(f"Has School 102 paid School 101 {paid}?", "IOSH Managing Safely")]
     payments.confirm(payment, by=seven.heads[0])
     assert waiting(seven.heads[0]) == []
     actions.cancel(recharge.invoice, reason="Wrong supplier", by=seven.organiser)
@@ -79,8 +79,8 @@ def test_a_payment_into_a_fund_is_confirmed_by_those_who_manage_it_but_not_by_th
 
     payments.record(second, reference="JNL 2", by=seven.heads[1])
 
-    text = f"{pounds(second.payable_pence)} from School 102 to {fee.into_fund}"
-    assert waiting(seven.organiser) == [(text, "Paid for IOSH Managing Safely?")]
+    text = f"Has School 102 paid {fee.into_fund} {pounds(second.payable_pence)}?"
+    assert waiting(seven.organiser) == [(text, "IOSH Managing Safely")]
 
 
 def test_outsiders_have_nothing_to_do(seven, cast):

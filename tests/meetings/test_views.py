@@ -11,11 +11,9 @@ from meetings import actions
 from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting
 from tests import factories
-from tests.pages import send, text
+from tests.pages import pages_in, send, text
 
-
-def page(name, meeting):
-    return reverse(f"meetings:{name}", args=[meeting.pk])
+page = pages_in("meetings")
 
 
 def addresses(meeting):

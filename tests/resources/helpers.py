@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.urls import reverse
 
 from clusters.models import Qualification
+from tests.pages import pages_in
 
 
 def at(day, hour):
@@ -14,9 +14,7 @@ def at(day, hour):
     return datetime(2027, 1, day, int(hour), round(hour % 1 * 60), tzinfo=UTC)
 
 
-def page(name, row):
-    """The address of the page `name` of `row`, which may be a group."""
-    return reverse(f"resources:{name}", args=[getattr(row, "slug", row.pk)])
+page = pages_in("resources")
 
 
 def boxes(name, text):

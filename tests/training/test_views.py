@@ -12,15 +12,13 @@ from clusters.models import Qualification
 from common.facts import simple_fields
 from meetings.terms.models import ClosedDay
 from tests import factories
-from tests.pages import confirm, hidden, send, text
+from tests.pages import confirm, hidden, pages_in, send, text
 from tests.training.changing import change, fresh, name
 from training import actions
 from training.models import Course, Session
 from training.places import actions as places
 
-
-def page(name, row):
-    return reverse(f"training:{name}", args=[row.pk])
+page = pages_in("training")
 
 
 @pytest.fixture

@@ -7,6 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from ledger.models import Payment, Recharge, SharedInvoice
+from tests.pages import pages_in
 
 LATER = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2099"}
 
@@ -16,8 +17,7 @@ def words(response):
     return " ".join(re.sub(r"<[^>]+>", " ", response.content.decode()).split())
 
 
-def page(name, row):
-    return reverse(f"ledger:{name}", kwargs={"pk": row.pk})
+page = pages_in("ledger")
 
 
 def invoice(amounts, payer, **typed):

@@ -10,11 +10,9 @@ from django.utils import timezone
 from clusters.models import Post, Qualification
 from outbox.models import Email
 from tests import factories
-from tests.pages import send, text, today_in
+from tests.pages import pages_in, send, text, today_in
 
-
-def at(name, row):
-    return reverse(name if name == "end_post" else f"clusters:{name}", args=[getattr(row, "slug", row.pk)])
+at = pages_in("clusters")
 
 
 def invite(browser, place, person, job, **typed):

@@ -35,8 +35,8 @@ def test_clusters_come_first_by_phase_and_closed_groups_not_at_all(cast):
     found = [(name, group.full_kind) for name, group in groups(cast).items()]
 
     assert found == [
-        ("North cluster", "Cluster, primary"),
-        ("Academic board", "Cluster, secondary"),
+        ("North cluster", "Primary cluster"),
+        ("Academic board", "Secondary cluster"),
         ("North governors", "Governor group"),
         ("A learning partnership", "Partnership"),
         ("A round table", "Network"),

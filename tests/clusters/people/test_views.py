@@ -12,11 +12,9 @@ from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
 from tests.clusters.people.conftest import NEW
-from tests.pages import confirm, queries, send, text, today_in
+from tests.pages import confirm, pages_in, queries, send, text, today_in
 
-
-def at(name, row):
-    return reverse(name if name == "end_post" else f"clusters:{name}", kwargs={"pk": row.pk})
+at = pages_in("clusters")
 
 
 def filled(**fields):

@@ -8,7 +8,7 @@ from clusters.permissions.table import GOVERNORS
 from outbox.models import Email
 from tests import factories
 from tests.clusters.requests.conftest import STRANGER, WHY
-from tests.pages import queries, send, text
+from tests.pages import pages_in, queries, send, text
 
 pytestmark = pytest.mark.usefixtures("no_earlier_attempts")
 
@@ -18,8 +18,7 @@ def page(south):
     return reverse("clusters:request_group", kwargs={"slug": south.slug})
 
 
-def at(name, asked):
-    return reverse(f"clusters:{name}", kwargs={"pk": asked.pk})
+at = pages_in("clusters")
 
 
 def test_a_stranger_asks_and_gets_an_email_and_so_do_the_officers(cast, client, south, page):

@@ -8,15 +8,14 @@ from clusters import history
 from clusters.models import HistoryLine, School, Succession
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import hidden, queries, text
+from tests.pages import hidden, pages_in, queries, text
 
 
 def page_of(client, school):
     return text(client.get(school.get_absolute_url()))
 
 
-def at(name, row):
-    return reverse(name if name == "end_post" else f"clusters:{name}", kwargs={"pk": row.pk})
+at = pages_in("clusters")
 
 
 def change(school, **fields):

@@ -15,11 +15,9 @@ from tests import factories
 from tests.documents.files import docx, upload
 from tests.documents.files import pdf as pdf_with
 from tests.meetings.changing import lines
-from tests.pages import press, send, text
+from tests.pages import pages_in, press, send, text
 
-
-def page(name, row):
-    return reverse(f"meetings:{name}", args=[row.pk])
+page = pages_in("meetings")
 
 
 def pdf_of(*paragraphs):

@@ -58,7 +58,7 @@ def test_two_people_change_closed_days_and_nothing_is_lost(cast):
     assert dict(ClosedDay.objects.values_list("day", "reason")) == {SECOND: "boiler", date(2027, 5, 6): "polling day"}
     lines = HistoryLine.objects.filter(school=school).order_by("pk").values_list("text", flat=True)
     assert list(lines) == [
-        "changed when the school is closed: closed on Monday 4 January, INSET",
-        "changed when the school is closed: closed on Friday 12 February, boiler; open on Monday 4 January",
-        "changed when the school is closed: closed on Thursday 6 May, polling day",
+        "changed the closed days: closed on Monday 4 January, INSET",
+        "changed the closed days: closed on Friday 12 February, boiler; open on Monday 4 January",
+        "changed the closed days: closed on Thursday 6 May, polling day",
     ]

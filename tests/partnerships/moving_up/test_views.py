@@ -1,16 +1,13 @@
 """Two schools see together to the pupils who move from one to the other."""
 
 import pytest
-from django.urls import reverse
 
 from clusters.permissions.table import Job
 from partnerships.models import Move
 from tests import factories
-from tests.pages import press, send, text
+from tests.pages import pages_in, press, send, text
 
-
-def at(name, row):
-    return reverse(f"partnerships:{name}", args=[getattr(row, "slug", None) or row.pk])
+at = pages_in("partnerships")
 
 
 @pytest.fixture

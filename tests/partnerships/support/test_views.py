@@ -9,11 +9,9 @@ from outbox.models import Email
 from partnerships.models import HelpOffer, HelpRequest, Story
 from partnerships.support.models import OPEN_FOR
 from tests import factories
-from tests.pages import confirm, press, queries, send, text, today_in
+from tests.pages import confirm, pages_in, press, queries, send, text, today_in
 
-
-def at(name, row):
-    return reverse(f"partnerships:{name}", args=[getattr(row, "slug", None) or row.pk])
+at = pages_in("partnerships")
 
 
 @pytest.fixture

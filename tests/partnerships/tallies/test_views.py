@@ -1,16 +1,13 @@
 """Numbers that schools count together, without a word about a child."""
 
 import pytest
-from django.urls import reverse
 
 from clusters.permissions.table import Job
 from common.school_days import year_of
 from tests import factories
-from tests.pages import press, send, text
+from tests.pages import pages_in, press, send, text
 
-
-def at(name, group):
-    return reverse(f"partnerships:{name}", args=[group.slug])
+at = pages_in("partnerships")
 
 
 @pytest.fixture

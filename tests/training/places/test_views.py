@@ -7,16 +7,14 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import hidden, press, send, text
+from tests.pages import hidden, pages_in, press, send, text
 from tests.together import at_once
 from tests.training.changing import fresh, name, numbers
 from training import actions as courses
 from training.places import actions
 from training.places.models import Place
 
-
-def page(name, row):
-    return reverse(f"training:{name}", args=[row.pk])
+page = pages_in("training")
 
 
 def test_reserving_says_what_it_costs_and_then_what_came_of_it(cast, course, reserve, sign_in):

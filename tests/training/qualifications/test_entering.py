@@ -11,7 +11,7 @@ from home.personal_data.actions import erase
 from home.personal_data.export import data_of
 from outbox.models import Email
 from tests import factories
-from tests.pages import press, send, text
+from tests.pages import pages_in, press, send, text
 from tests.resources.helpers import boxes
 from training import tasks
 from training.models import Certificate
@@ -32,8 +32,7 @@ def entered(cast, add, sign_in, django_capture_on_commit_callbacks):
     return Qualification.objects.get()
 
 
-def at(name, qualification):
-    return reverse(f"training:{name}", args=[qualification.pk])
+at = pages_in("training")
 
 
 def test_a_school_enters_what_its_staff_have_and_everybody_is_reminded(cast, entered, sign_in):
