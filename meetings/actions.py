@@ -211,6 +211,7 @@ def _count_in(meeting, person):
 def _keep_answer(meeting, school, choice, *, by):
     """Save what `school` answers, in place of what it answered before."""
     given = {"schedule_version": meeting.schedule_version, "choice": choice, "given_by": by, "given_at": timezone.now()}
+    given["is_first"] = False  # nobody pressed an answer, so there is none to undo
     Answer.objects.bulk_create(
         [Answer(meeting=meeting, school_id=school, **given)],
         update_conflicts=True,

@@ -68,14 +68,16 @@ def _issued(group):
     _issue(group, "Phonics screening visits", 630_00, 126_00, payer=990002, about=-12)
 
 
-def _issue(group, *invoice, about, **more):
+def _issue(group, *invoice, about, decision=None, **more):
     """Issue a shared invoice on the school day nearest to `about` from which its recharges fall due on a school day,
-    and if possible on one to come."""
+    and if possible on one to come. It is added 12 school days before, and after its `decision`."""
     to_pay = timedelta(days=PaymentTerms.of(group).days_to_pay)
     due = {number: school_day(number) + to_pay for number in range(-40, 0)}
     suitable = [number for number, last in due.items() if last == school_day_from(last)]
-    issued = min(suitable, key=lambda number: (due[number] < day(0), abs(number - about)))
-    drafted = _draft(group, *invoice, ago=12 - issued, agreed=8 - issued, **more)
+    if decision:
+        suitable = [number for number in suitable if school_day(number - 12) > decision.meeting.starts_at.date()]
+    issued = min(suitable, key=lambda number: (due[number] < day(0), abs(number - about)), default=-2)
+    drafted = _draft(group, *invoice, ago=12 - issued, agreed=8 - issued, decision=decision, **more)
     with on(school_day(issued)):
         actions.issue(drafted, by=organiser(group))
 

@@ -37,6 +37,8 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
     if at and given.pk and given.given_at > at:
         return given
     former = (given.schedule_version, str(given))
+    is_same_again = given.may_be_undone_by(by) and given.choice == choice  # a second press, or a detail more
+    given.is_first = is_same_again or given.schedule_version != meeting.schedule_version
     given.schedule_version, given.choice = meeting.schedule_version, choice
     is_online = given.is_online if is_online is None else is_online
     given.is_online = is_online and choice == Answer.Choice.COMING
@@ -56,8 +58,8 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
 def undo(meeting, school, *, by):
     """Remove what `by` has just answered for `school`, which is then asked again.
 
-    Raises ValidationError once the meeting has begun or was cancelled, after some minutes, and for a colleague's
-    answer.
+    Raises ValidationError once the meeting has begun or was cancelled, after some minutes, and for an answer that is
+    a colleague's or replaced another.
     """
     meeting = Meeting.objects.locked(meeting)
     if meeting.why_closed:
@@ -65,7 +67,9 @@ def undo(meeting, school, *, by):
     given = meeting.answers.up_to_date().of(school).first()
     if not given:
         return  # a second press
-    if not given.was_just_given_by(by):
+    if given.given_by != by:
+        raise ValidationError(f"{given.given_by} has answered since: {given}. You can still change the answer.")
+    if not given.may_be_undone_by(by):
         raise ValidationError(f"It’s too late to undo this: {given}. You can still change the answer.")
     given.delete()
     history.record(f"took back the answer to “{meeting}”: {given}", by=by, group=meeting.group, about=meeting)

@@ -11,9 +11,8 @@ def answered(answer, *, by):
 
 
 def undone(answer, *, by):
-    """Take the answer out of their summary. If they may have read one of the school's, tell them that it has none."""
-    was_unread = outbox.take_back(str(answer), about=answer.meeting)
-    if not was_unread or answer.version > 1:
+    """Take the answer out of their summary. If they may still read one of the school's, say that it has none."""
+    if not outbox.take_back(str(answer), about=answer.meeting) or answer.version > 1:
         _tell(f"{answer.school.short_name} took back its answer", answer.meeting, by=by)
 
 

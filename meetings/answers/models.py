@@ -38,6 +38,8 @@ class Answer(models.Model):
     choice = models.CharField(max_length=10, choices=Choice)
     is_online = models.BooleanField("joining online", default=False)
     substitute = models.CharField("who are you sending?", max_length=120, blank=True)
+    is_first = models.BooleanField(default=False, db_default=False, editable=False)
+    """Whether somebody gave it while the school was being asked, so that it replaced no answer that counted."""
     given_by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.PROTECT, related_name="meeting_answers")
     given_at = models.DateTimeField(default=timezone.now, editable=False)
 
@@ -75,3 +77,7 @@ class Answer(models.Model):
 
     def was_just_given_by(self, user):
         return self.is_fresh and self.given_by_id == user.pk
+
+    def may_be_undone_by(self, user):
+        """Undoing never loses an earlier answer. Any other can be changed back."""
+        return self.is_first and self.was_just_given_by(user)

@@ -54,7 +54,7 @@ class Question:
 
     @property
     def may_undo(self):
-        return bool(self.answer) and self.answer.was_just_given_by(self.person)
+        return bool(self.answer) and self.answer.may_be_undone_by(self.person)
 
     @property
     def roll(self):

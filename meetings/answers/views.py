@@ -26,9 +26,16 @@ from meetings.polls.home import waiting_for as polls_waiting_for
 
 @requires(Permission.MEETING_ANSWER, on=Meeting)
 def answer(request, meeting):
-    """Save the answer whose button was pressed for the school ?school=, and return to the page ?next=."""
+    """Save the answer whose button was pressed for the school ?school=, or undo it, and return to the page ?next=."""
     question, back = _asked(request, meeting)
-    if question and request.method == "POST" and not press(request, lambda: _save(request, question)):
+
+    def act():
+        if "undo" in request.POST:
+            actions.undo(meeting, question.school, by=request.user)
+        else:
+            _save(request, question)
+
+    if question and request.method == "POST" and not press(request, act):
         return HttpResponseClientRefresh() if request.htmx else redirect(back.partition("#")[0])
     return redirect(back)
 
@@ -145,13 +152,10 @@ def _asked(request, meeting):
 
 
 def _save(request, question):
-    """Save the answer whose button was pressed, or undo it. Raises ValidationError if it can't be (any more)."""
+    """Save the answer whose button was pressed. Raises ValidationError if it can't be (any more)."""
     version = str(question.meeting.schedule_version)
     if request.GET.get("asked", version) != version:
         raise ValidationError(actions.MOVED_MEANWHILE)
-    if "undo" in request.POST:
-        actions.undo(question.meeting, question.school, by=question.person)
-        return
     pressed = {"choice": request.POST.get("answer"), "is_online": "is_online" in request.POST}
     actions.answer(question.meeting, question.school, **pressed, by=question.person)
 

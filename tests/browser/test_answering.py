@@ -33,6 +33,10 @@ def test_one_press_answers_in_place_and_keeps_the_focus(open_page, sign_in_page,
 
     coming = page.get_by_role("button", name="Coming", exact=True)
     expect(coming).to_be_in_viewport()
+    stay_and_click(page.get_by_role("button", name="Can’t come"))
+    stay_and_click(page.get_by_role("button", name="Undo your answer"))
+    expect(coming).to_be_focused()
+    assert not Answer.objects.exists()
     stay_and_click(coming)
 
     expect(page.get_by_role("status")).to_contain_text("You’re coming")
@@ -46,11 +50,6 @@ def test_one_press_answers_in_place_and_keeps_the_focus(open_page, sign_in_page,
     expect(page.get_by_role("status")).to_contain_text("You can’t come")
     assert page.title().startswith("Home" if is_home else str(meeting))
     look(page)
-
-    stay_and_click(page.get_by_role("button", name="Undo your answer"))
-    expect(coming).to_be_focused()
-    assert page.evaluate("window.isStillThisPage")
-    assert not Answer.objects.exists()
 
 
 def test_without_scripts_the_same_press_leads_back_to_the_card(open_page, sign_in_page, cast, meeting):

@@ -123,15 +123,36 @@ def test_the_booker_is_told_of_an_undone_answer_that_they_have_read(cast, meetin
     assert news() == [(cast.organiser, "Moss Bank took back its answer")]
 
 
-@pytest.mark.parametrize(("who", "minutes"), [("sbm", 0), ("member", 11)])
-def test_only_ones_own_answer_is_undone_and_only_for_some_minutes(cast, meeting, now, who, minutes):
+@pytest.mark.parametrize(("who", "minutes", "said"), [("sbm", 0, "has answered since"), ("member", 11, "too late")])
+def test_only_ones_own_answer_is_undone_and_only_for_some_minutes(cast, meeting, now, who, minutes, said):
     answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
     now.shift(timedelta(minutes=minutes))
 
-    with pytest.raises(ValidationError, match="too late to undo"):
+    with pytest.raises(ValidationError, match=said):
         undo(meeting, cast.moss_bank, by=getattr(cast, who))
 
     assert meeting.answers.of(cast.moss_bank).exists()
+
+
+def test_an_answer_that_replaced_another_or_came_with_booking_is_not_undone(cast, meeting):
+    answer(meeting, cast.moss_bank, choice=SENDING, by=cast.sbm)
+    answer(meeting, cast.moss_bank, choice=CANT_COME, by=cast.member)
+
+    for school, person in (cast.moss_bank, cast.member), (cast.brook_lane, cast.organiser):
+        with pytest.raises(ValidationError, match="too late"):
+            undo(meeting, school, by=person)
+
+
+def test_after_a_move_the_new_answer_is_undone_but_not_that_of_whoever_moved_it(cast, meeting):
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+    move(meeting, by=cast.member)
+    meeting.refresh_from_db()
+    answer(meeting, cast.brook_lane, choice=CANT_COME, by=cast.organiser)
+
+    undo(meeting, cast.brook_lane, by=cast.organiser)
+
+    (kept,) = meeting.answers.all()
+    assert (kept.given_by, kept.may_be_undone_by(cast.member)) == (cast.member, False)
 
 
 @pytest.mark.django_db(transaction=True)

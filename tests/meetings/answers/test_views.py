@@ -204,6 +204,14 @@ def test_the_answer_chosen_in_the_email_is_sent_by_one_press_without_signing_in(
     assert client.get(meeting.get_absolute_url()).status_code == 302
 
 
+def test_the_link_of_an_email_undoes_nothing(cast, client, meeting, link):
+    client.post(link, {"answer": "coming"})
+
+    client.post(link, {"undo": ""})
+
+    assert meeting.answers.of(cast.moss_bank).exists()
+
+
 @pytest.mark.parametrize("method", ["get", "head", "options"])
 def test_a_scanner_that_opens_every_link_answers_nothing(cast, client, link, method):
     for path in (f"{link}?answer=coming", f"{link}done/"):
