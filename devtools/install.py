@@ -22,6 +22,8 @@ CHECKOUT_ID = hashlib.sha256(str(CHECKOUT).encode()).hexdigest()[:12]
 # checkout below /root.
 HOME = Path("/var/lib") / f"portal-{CHECKOUT_ID}" if os.getuid() == 0 else LOCAL / "services"
 
+# What servers run. It takes a quarter less time than a Python that pyenv has compiled, so .venv prefers it.
+DEBIAN_PYTHON = "/usr/bin/python3.11"
 POSTGRESQL, VALKEY, NODE = "postgresql-18.6", "valkey-server-9.1.0", "nodejs-24.16.0"
 
 TO_SERVE = ["requirements.txt"]
@@ -87,11 +89,12 @@ def make_venv():
     """Make .venv, unless there is one that works."""
     if works(PYTHON, "-c", "import pip"):
         return
-    if not works(sys.executable, "-c", "import ensurepip, venv"):
+    able = [python for python in (DEBIAN_PYTHON, sys.executable) if works(python, "-c", "import ensurepip, venv")]
+    if not able:
         apt_install("python3-venv")
     print("Making a virtual environment in .venv.", flush=True)
     shutil.rmtree(VENV, ignore_errors=True)
-    run([sys.executable, "-m", "venv", VENV], "The virtual environment could not be made.")
+    run([able[0] if able else sys.executable, "-m", "venv", VENV], "The virtual environment could not be made.")
 
 
 def find_chromium():
