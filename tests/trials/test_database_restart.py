@@ -18,10 +18,9 @@ def test_a_database_that_is_killed_again_and_again_doubles_no_email(own_field, d
     own_field.start_beat()
 
     for _ in range(kills):
-        sent = own_field.states()["sent"]
-        own_field.wait(
-            lambda sent=sent: own_field.states()["sent"] >= sent + emails // (kills + 1), 90, "emails to flow"
-        )
+        # Half of each kill's share: more go out until it strikes, and the last one must still find some on their way.
+        enough = own_field.states()["sent"] + emails // (2 * kills)
+        own_field.wait(lambda enough=enough: own_field.states()["sent"] >= enough, 90, "emails to flow")
         own_field.postgres.kill()
         time.sleep(1)
         own_field.postgres.start()
