@@ -259,8 +259,8 @@ def job_titles(people, schools=()):
 
 
 def main_posts(people, schools=()):
-    """{person's id: the post by which they are known}. One at one of `schools` goes before one at another school, and
-    that before one at an authority."""
+    """{person's id: the post by which they are known}. A post at one of `schools` comes first, then one at another
+    school, then one at an authority."""
     posts = Post.objects.current().filter(user__in=people, group=None).select_related("school", "authority")
     posts = posts.only("user", "job", "group", "authority__name", *school_names("school")).order_by("starts_on", "pk")
     posts = sorted(posts, key=lambda post: (not post.school, post.school not in schools))

@@ -89,12 +89,12 @@ def make_venv():
     """Make .venv, unless there is one that works."""
     if works(PYTHON, "-c", "import pip"):
         return
-    able = [python for python in (DEBIAN_PYTHON, sys.executable) if works(python, "-c", "import ensurepip, venv")]
-    if not able:
+    python = DEBIAN_PYTHON if works(DEBIAN_PYTHON, "-c", "import ensurepip, venv") else sys.executable
+    if not works(python, "-c", "import ensurepip, venv"):
         apt_install("python3-venv")
     print("Making a virtual environment in .venv.", flush=True)
     shutil.rmtree(VENV, ignore_errors=True)
-    run([able[0] if able else sys.executable, "-m", "venv", VENV], "The virtual environment could not be made.")
+    run([python, "-m", "venv", VENV], "The virtual environment could not be made.")
 
 
 def find_chromium():

@@ -150,6 +150,6 @@ def _more(to_do):
     """ "4 more: the next is due by Thursday 14 January"."""
     number = "More to do" if len(to_do) == todo.AT_MOST else f"{len(to_do) - TO_DO} more"
     following = to_do[TO_DO].due_in_words if len(to_do) > TO_DO else ""
-    if not following:
-        return number
-    return f"{number}: the next {following if following.startswith('was') else f'is due {following}'}"
+    if following.startswith("by"):
+        return f"{number}: the next is due {following}"
+    return f"{number}: the next {following}" if following else number

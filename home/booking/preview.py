@@ -167,10 +167,17 @@ class Preview:
 
     @cached_property
     def who_is_closed(self):
-        """ "6 schools closed: INSET", where any is on a day that is chosen."""
-        closed = [[why[day] for day in self.days if day in why] for why in self._availability.closed.values()]
-        reasons = dict.fromkeys(itertools.chain(*closed))
-        return f"{count(sum(map(bool, closed)), 'school')} closed: {listed(list(reasons)[:2])}" if reasons else ""
+        """ "6 schools closed: INSET"; empty if all are open on the chosen days."""
+        closed = [why for why in self._availability.closed.values() if any(day in why for day in self.days)]
+        reasons = list(dict.fromkeys(why[day] for why in closed for day in self.days if day in why))
+        return f"{count(len(closed), 'school')} closed: {listed(reasons[:2])}" if closed else ""
+
+    @property
+    def time_and_place(self):
+        """ "1:30pm to 3pm, Brook Lane", or only the time while there is no place."""
+        if self.is_several or not self.is_timed:
+            return ""
+        return self.meeting.in_short if self.meeting.where_or_online else self.meeting.hours
 
     @cached_property
     def day_for_all(self):

@@ -37,7 +37,7 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
     if at and given.pk and given.given_at > at:
         return given
     former = (given.schedule_version, str(given))
-    is_same_again = given.may_be_undone_by(by) and given.choice == choice  # a second press, or a detail more
+    is_same_again = given.may_be_undone_by(by) and given.choice == choice  # a second press, or a name added
     given.is_first = is_same_again or given.schedule_version != meeting.schedule_version
     given.schedule_version, given.choice = meeting.schedule_version, choice
     is_online = given.is_online if is_online is None else is_online

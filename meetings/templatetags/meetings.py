@@ -48,7 +48,7 @@ def question(context, question, on_its_meeting=False):
         "url": f"{reverse('meetings:answer', args=[meeting.pk])}?{urlencode(asked)}",
         "details_url": f"{reverse('meetings:answer_details', args=[meeting.pk])}?{urlencode(asked)}",
         "views_url": f"{reverse('meetings:views', args=[meeting.pk])}?{urlencode({'school': question.school.pk})}",
-        "has_focus": bool(request.htmx) and not answer,  # after "Undo", which is gone
+        "has_focus": bool(request.htmx) and not answer,  # the "Undo" button that had it is gone
         "in_place": format_html(IN_PLACE, question.id),
         "form": SubstituteForm(instance=answer, auto_id=f"{question.id}-%s") if answer else None,
     }

@@ -69,12 +69,12 @@ def test_colleagues_read_who_answered_for_their_school(cast, sign_in, meeting):
 
 
 def test_on_the_home_page_what_waits_stands_above_what_was_answered(cast, sign_in, meeting):
-    factories.poll(cast.cluster, cast.organiser, "2027-02-01", "2027-02-02", title="Spring meeting")
+    factories.poll(cast.cluster, cast.organiser, "2027-02-01", "2027-02-02", title="Reading week")
     answer(meeting, cast.moss_bank, choice="coming", by=cast.member)
 
     page = text(sign_in(cast.member).get("/"))
 
-    assert page.index("Spring meeting") < page.index("You’re coming") < page.index("Undo your answer")
+    assert page.index("Reading week") < page.index("You’re coming") < page.index("Undo your answer")
 
 
 @pytest.mark.parametrize(("next_", "leads_to"), [("/", "/"), ("//evil.example/", "/meetings/")])
