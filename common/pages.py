@@ -1,7 +1,6 @@
 """One page for every form: it asks, refuses, checks, acts once, reports and leads on."""
 
 import hashlib
-import secrets
 import time
 
 from django.contrib import messages
@@ -75,7 +74,6 @@ def form_page(
         "instead": instead and instead[0],
         "back_url": resolve_url(back),
         "back_name": str(back) if hasattr(back, "get_absolute_url") else "Home" if back == "home" else "Back",
-        "form_key": secrets.token_urlsafe(),
         **more,
     }
 
@@ -95,6 +93,8 @@ def form_page(
             return _lead_on(request, _once(request, answer))
         except ValidationError as error:
             _refuse(form, error)
+    elif answered := answered_before(request):
+        return answered  # what the first press did is why the second would be refused
     if form.errors:
         _ask_again_for_files(form)
     return render(request, template, page)
@@ -103,7 +103,7 @@ def form_page(
 def press(request, act, done=""):
     """Call `act()` for a button that leads back to its page, and say there what is `done`, a sentence or a function of
     what `act` returned, or why it's refused; return whether it was done. Where the page itself shows what is done,
-    `done` is left out. If `act` would add something again at a second press, the form must send a `form_key`."""
+    `done` is left out. If `act` would add something again at a second press, the form needs `{% form_key %}`."""
 
     def answer():
         result = act()
@@ -119,8 +119,8 @@ def press(request, act, done=""):
 
 
 def answered_before(request):
-    """What the same form was answered with when it was sent before; None if it wasn't. For a page whose thing is gone:
-    the first press may have removed it."""
+    """What the same form was answered with when it was sent before; None if it wasn't. Also for a page whose thing is
+    gone: the first press may have removed it."""
     answered = "form_key" in request.POST and caches["forms"].get(_key_of(request))
     return _lead_on(request, answered) if answered else None
 

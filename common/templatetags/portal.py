@@ -1,6 +1,7 @@
 """The components of the portal's pages, each a tag with named arguments. `/components/` shows them all."""
 
 import re
+import secrets
 
 from django import template
 from django.template.defaultfilters import urlize
@@ -110,6 +111,12 @@ def _of(form):
 
 
 # --- small components -------------------------------------------------------------------------------
+
+
+@register.simple_tag
+def form_key():
+    """A hidden field by which `form_page` and `press` know that a form is sent a second time."""
+    return format_html('<input type="hidden" name="form_key" value="{}">', secrets.token_urlsafe())
 
 
 @register.simple_tag

@@ -8,6 +8,7 @@ from datetime import date
 from itertools import pairwise
 
 from django.core import signing
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common import dates
@@ -85,9 +86,14 @@ def match(lines, recharges, *, own=(), recorded=None):
 
 def ticked(values, recharges):
     """[(recharge, pence, day, reference)] of the Matches whose `signed` came back, as far as they pay any of
-    `recharges`, a queryset. Raises signing.BadSignature for anything else."""
-    said = [signing.loads(value, salt=SALT) for value in values]
+    `recharges`, a queryset. Raises ValidationError if none does, and for values that we didn't sign."""
+    try:
+        said = [signing.loads(value, salt=SALT) for value in values]
+    except signing.BadSignature:
+        raise ValidationError("That didn’t work. Choose the file again.") from None
     known = recharges.in_bulk([pk for pk, *_ in said])
+    if not known:
+        raise ValidationError("Nothing was ticked, so nothing is recorded. Choose the file again.")
     return [(known[pk], pence, date.fromisoformat(day), reference) for pk, pence, day, reference in said if pk in known]
 
 

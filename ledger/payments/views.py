@@ -1,8 +1,5 @@
 """Record what was paid, confirm it, undo it."""
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
-from django.core.signing import BadSignature
 from django.shortcuts import redirect, render
 
 from clusters.models import School
@@ -38,8 +35,12 @@ def match(request):
     """Record the payments that an export of a bank or finance system shows: choose the file, look at what each line
     pays, and untick what is wrong. The file isn't kept; the boxes say all that is recorded."""
     recharges = Recharge.objects.where(request.user, may=Permission.RECHARGE_RECORD)
+
+    def record():
+        return actions.record_lines(matching.ticked(request.POST.getlist("payment"), recharges), by=request.user)
+
     if "matched" in request.POST:
-        return _record_matched(request, recharges)
+        return redirect("ledger:list" if press(request, record, marked_as_paid) else "ledger:match")
     form, matches = BankFileForm(request.POST or None, request.FILES or None), []
     if form.is_valid():
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
@@ -48,21 +49,10 @@ def match(request):
     return render(request, "ledger/payments/match.html", {"form": form, "matches": matches})
 
 
-def _record_matched(request, recharges):
-    try:
-        ticked = matching.ticked(request.POST.getlist("payment"), recharges)
-        paid = actions.record_lines(ticked, by=request.user)
-    except BadSignature:
-        messages.error(request, "That didn’t work. Choose the file again.")
-    except ValidationError as refusal:
-        messages.error(request, f"{refusal.messages[0]} Choose the file again.")
-    else:
-        if paid:
-            total = pounds(sum(abs(payment.amount_pence) for payment in paid))
-            messages.success(request, f"{total} is marked as paid. Somebody else is asked to confirm it.")
-            return redirect("ledger:list")
-        messages.info(request, "Nothing was ticked, so nothing is recorded.")
-    return redirect("ledger:match")
+def marked_as_paid(payments):
+    """What the page says once `payments` are recorded."""
+    total = pounds(sum(abs(payment.amount_pence) for payment in payments))
+    return f"{total} is marked as paid. Somebody else is asked to confirm it."
 
 
 @signed_in

@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 
 from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -26,6 +25,7 @@ from ledger.models import PaymentTerms, Recharge
 from ledger.parties import is_member
 from ledger.payments import actions as payments
 from ledger.payments.forms import BankFileForm
+from ledger.payments.views import marked_as_paid
 from ledger.recharges import actions, document
 from ledger.recharges.forms import PaidForm, TermsForm
 from meetings.models import Decision
@@ -81,9 +81,7 @@ def owed(request):
         Tab("owed", f"Owed to {own}", unpaid.payable_to(schools)),
         Tab("owe", f"{capfirst(own)} {'owe' if len(names) > 1 else 'owes'}", unpaid.payable_by(schools)),
     ]
-    return _tabs(
-        request, tabs, Recharge.objects.of_schools(schools), reverse("ledger:owed"), "ledger:list", own=schools
-    )
+    return _tabs(request, tabs, Recharge.objects.of_schools(schools), reverse("ledger:owed"), own=schools)
 
 
 @requires(Permission.ACCOUNTS_VIEW, on=Group)
@@ -91,10 +89,10 @@ def group_owed(request, group):
     """The same for all that a group shares."""
     recharges, url = Recharge.objects.of_group(group), reverse("ledger:group_owed", args=[group.slug])
     tabs = [Tab("owed", "To be paid", recharges.unpaid())]
-    return _tabs(request, tabs, recharges, url, "ledger:accounts", group=group)
+    return _tabs(request, tabs, recharges, url, group=group)
 
 
-def _tabs(request, tabs, recharges, url, back, own=(), group=None):
+def _tabs(request, tabs, recharges, url, own=(), group=None):
     """The chosen list. Its ticked recharges can be marked as paid, and late payers reminded. The address may tick all
     on a page (?all=1), or those of one shared invoice (?invoice=17)."""
     if not tabs[0].number and len(tabs) > 1 and tabs[1].number and "show" not in request.GET:
@@ -114,31 +112,36 @@ def _tabs(request, tabs, recharges, url, back, own=(), group=None):
     if "remind" in request.POST:
         _remind(request, chosen)
         return redirect(here)
-    if request.method == "POST" and form.is_valid() and _mark_as_paid(request, form):
-        return redirect(here)
     may_act, ticks_all = _may_record(request.user, page), request.GET.get("all") == str(page.number)
     at_first = [str(row.pk) for row in may_act if ticks_all or row.invoice_id == invoice]
-    context = {"tabs": tabs, "tab": tab, "form": form, "may_act": may_act, "url": url, "back": back, "group": group}
-    context |= {"page": page, "own": own, "bank_file": BankFileForm(), "ticked": form["recharge"].value() or at_first}
-    return render(request, "ledger/recharges/owed.html", context)
+
+    def mark_as_paid(form):
+        said = form.cleaned_data
+        amounts = [(recharge, None) for recharge in said["recharge"]]
+        return payments.record_several(amounts, reference=said["reference"], paid_on=said["paid_on"], by=request.user)
+
+    return form_page(
+        request,
+        form,
+        mark_as_paid,
+        title="Who owes what",
+        done=marked_as_paid,
+        back=here,
+        template="ledger/recharges/owed.html",
+        tabs=tabs,
+        tab=tab,
+        page=page,
+        may_act=may_act,
+        ticked=form["recharge"].value() or at_first,
+        bank_file=BankFileForm(),
+        url=url,
+        own=own,
+        group=group,
+    )
 
 
 def _may_record(user, recharges):
     return {each for each in recharges if each.unrecorded_pence and user.has_perm(Permission.RECHARGE_RECORD, each)}
-
-
-def _mark_as_paid(request, form):
-    """Whether the ticked recharges could be recorded as paid. If not, the valid `form` says why."""
-    said = form.cleaned_data
-    amounts = [(recharge, None) for recharge in said["recharge"]]
-    try:
-        paid = payments.record_several(amounts, reference=said["reference"], paid_on=said["paid_on"], by=request.user)
-    except ValidationError as refusal:
-        form.add_error(None, refusal)
-        return False
-    total = pounds(sum(abs(payment.amount_pence) for payment in paid))
-    messages.success(request, f"{total} is marked as paid. Somebody else is asked to confirm it.")
-    return True
 
 
 def _remind(request, recharges):

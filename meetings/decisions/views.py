@@ -1,7 +1,5 @@
 """Agree with a decision or object: on the portal, or from an email without signing in."""
 
-from django.contrib import messages
-from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 
@@ -41,13 +39,17 @@ def reply_by_email(request, token):
 
 @requires(Permission.MEETING_MOVE, on=Decision.objects.announced().for_guard())
 def discuss_again(request, decision):
-    """Put a decision on the agenda of the next meeting with one press."""
-    if request.method == "POST":
-        try:
-            return redirect(actions.discuss_again(decision, by=request.user))
-        except ValidationError as refusal:
-            messages.error(request, refusal.messages[0])
-    return redirect(decision)
+    """Put a decision on the agenda of the next meeting. The decision's page has a button that does it at once."""
+    return form_page(
+        request,
+        None,
+        lambda _: actions.discuss_again(decision, by=request.user),
+        title="Put it on the next agenda",
+        lead=f"“{decision}”",
+        button="Put it on the next agenda",
+        done="It’s on the agenda.",
+        back=decision,
+    )
 
 
 def _reply(request, decision, school, person, *, back, after=None):

@@ -1,7 +1,5 @@
 """Pages of minutes: to write them, to read them, to correct and agree them."""
 
-import secrets
-
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -52,7 +50,7 @@ def write(request, meeting):
                 line.remove(by=request.user)
                 return redirect(f"{request.path}#item-{line.item.pk}")
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):
-                return redirect(writing.press(meeting, request.POST, by=request.user))
+                return redirect(writing.follow_button(meeting, request.POST, by=request.user))
         except ValidationError as error:
             refusal, notes = error.messages[0], typed
     line = line or writing.line_of(meeting, request.GET.get("line", ""))
@@ -285,7 +283,6 @@ def notes_from_word(request, meeting):
     """Take notes over that were written elsewhere. What looks like a decision or an action waits to be confirmed."""
     items, people = meeting.agenda.accepted(), members.who_is_told(meeting.group)
     page = {"meeting": meeting, "refusal": why_not_written(meeting) or ("" if items else NO_ITEMS)}
-    page["form_key"] = secrets.token_urlsafe()
     if "found-TOTAL_FORMS" in request.POST:
         found = FoundFormSet(request.POST, prefix="found", form_kwargs={"items": items, "people": people})
         notes = ReadNoteFormSet(request.POST, prefix="notes", form_kwargs={"items": items})

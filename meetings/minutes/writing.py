@@ -99,7 +99,7 @@ def notes_in(sent):
     }
 
 
-def press(meeting, sent, *, by):
+def follow_button(meeting, sent, *, by):
     """Do what the pressed button says; the address that comes next. Raises ValidationError if it can't be done.
 
     The name of somebody else and something else to talk about are added whatever was pressed: the Enter key, for

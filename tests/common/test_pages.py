@@ -61,6 +61,17 @@ def test_a_second_press_is_answered_like_the_first_and_does_nothing(client):
     assert all("It’s on the agenda." in answer.content.decode() for answer in answers)
 
 
+def test_a_second_press_is_not_refused_for_what_the_first_did(client):
+    sent = {**hidden(client.get("/single/")), "title": "Budget"}
+
+    answers = [client.post("/single/", sent, follow=True) for _ in range(2)]
+    another = client.post("/single/", {**sent, "title": "Trips"})
+
+    assert titles() == ["Budget"]
+    assert all("It’s on the agenda." in answer.content.decode() for answer in answers)
+    assert "The agenda is full." in another.content.decode()
+
+
 def test_two_presses_at_the_same_moment_act_once(client):
     sent = {**hidden(client.get("/topic/")), "title": "Budget"}
 

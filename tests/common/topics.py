@@ -37,7 +37,13 @@ def new_topic(request, **words):
     return form_page(request, form, add, title="Add a topic", done="It’s on the agenda.", back="/", **words)
 
 
+@public
+def single_topic(request):
+    return new_topic(request, refusal="The agenda is full." if ADDED else "")
+
+
 urlpatterns = [
+    path("single/", single_topic),
     path("topic/", new_topic),
     path("checked/", new_topic, {"check": check}),
     path("closed/", new_topic, {"refusal": "The agenda is closed."}),

@@ -21,7 +21,7 @@ from ledger.recharges.actions import remind, set_terms
 from ledger.tasks import remind_of_late_payments
 from tests import factories
 from tests.ledger.pages import page, words
-from tests.pages import queries, text
+from tests.pages import hidden, queries, text
 
 PAID = {"reference": "Bank 17", "paid_on_day": "14", "paid_on_month": "1", "paid_on_year": "2026"}
 
@@ -37,13 +37,14 @@ def test_a_school_sees_who_owes_it_what_and_marks_several_as_paid(seven, sign_in
 
     said = words(client.get(owed))
     recharges = Recharge.objects.unpaid().filter(debtor_school__in=seven.schools[1:3])
-    paid = client.post(owed, PAID | {"recharge": [recharge.pk for recharge in recharges]}, follow=True)
+    sent = hidden(client.get(owed)) | PAID | {"recharge": [recharge.pk for recharge in recharges]}
+    presses = [client.post(owed, sent, follow=True) for _ in range(2)]
 
     assert "Owed to School 101 6" in said
     assert "owed by 6 schools £1,071.43" in said
     assert "owed to your school £1,071.43 your school owes £0.00" in words(client.get(reverse("ledger:list")))
     assert said.count("3 days late") == 6
-    assert "£357.15 is marked as paid." in words(paid)
+    assert all("£357.15 is marked as paid." in words(paid) for paid in presses)
     assert Payment.objects.count() == 2
     assert "School 102 owes 1" in words(sign_in(seven.heads[1]).get(owed))
 

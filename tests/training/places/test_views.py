@@ -128,7 +128,8 @@ def test_what_colleagues_name_at_once_is_kept(cast, course, reserve, sign_in):
     asked = press(client, shown, **{f"person_{second.pk}": str(cast.sbm.pk)})
     assert "Somebody else changed this while you had it open" in text(asked)
     actions.cancel(second, by=cast.member)
-    assert "A place was cancelled while you had this page open" in text(press(client, shown, **caretaker))
+    corrected = press(client, shown, **caretaker | {f"typed_{first.pk}": "Site manager"})
+    assert "A place was cancelled while you had this page open" in text(corrected)
 
 
 def test_nothing_typed_is_lost_when_a_name_is_refused(cast, course, reserve, sign_in):
