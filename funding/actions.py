@@ -4,16 +4,14 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from clusters import actions as groups
-from clusters import history, members
+from clusters import history
 from clusters.models import Group
-from clusters.permissions.people import people_with
-from clusters.permissions.table import Role
 from common import constraints
 from common.money import pounds
+from funding import emails
 from funding.models import Budget
 from ledger.funds.actions import enter, open_fund
 from ledger.models import Fund
-from outbox import actions as outbox
 
 
 @transaction.atomic
@@ -26,12 +24,7 @@ def set_up(budget, *, by):
     constraints.save(budget)
     enter(budget.fund, pence=budget.amount_pence, text="Money to award", by=by)
     history.record(f"can award {budget.amount}: {budget}", by=by, group=budget.group, about=budget)
-    to = people_with({Role.CHAIR, Role.ORGANISER}, on=budget.group)
-    outbox.tell(f"The group can award {budget.amount}. Plan next when a panel meets", to=to, about=budget, by=by)
-    holder, authority = budget.holder, budget.group.authority
-    told = members.budget_holders([holder]) if holder else members.officers_of(authority)
-    line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
-    outbox.tell(line, to=told, about=budget, by=by)
+    emails.set_up(budget, by=by)
     return budget
 
 

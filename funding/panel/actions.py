@@ -4,13 +4,13 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history, members
-from clusters.permissions.people import people_with
+from clusters import history
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Role
 from common import constraints, ordering
 from common.money import pounds
 from common.wording import count
+from funding import emails
 from funding.models import Budget, FundingRequest, PanelMember, Remark, Vote
 from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
 from funding.payments.actions import promise
@@ -41,7 +41,7 @@ def choose(budget, posts, *, reserve=(), by):
         is_new = member.pk is None
         constraints.save(member)
         if is_new and not member.accepted_at:
-            outbox.send("funding/emails/panel", to=[post.user], about=member, by=by, member=member)
+            emails.invited_to_panel(member, by=by)
     number = count(len(chosen), "person", "people")
     history.record(f"chose a panel of {number} for {budget}", by=by, group=budget.group, about=budget)
 
@@ -60,8 +60,7 @@ def decline(member, *, by):
     budget = member.budget
     outbox.withdraw(about=member)
     member.delete()
-    organisers = people_with({Role.CHAIR, Role.ORGANISER}, on=budget.group)
-    outbox.tell(f"{by} isn’t on the panel", to=organisers, about=budget, by=by)
+    emails.left_panel(budget, by=by)
 
 
 # --- before the decision -------------------------------------------------------------------------------
@@ -101,10 +100,7 @@ def remark(request, *, text, by):
     """Ask or answer something about `request` in writing. Both sides read of it in their daily summary."""
     Remark(request=request, text=text, person=by).full_clean()
     Remark.objects.create(request=request, text=text, person=by)
-    to = {request.drafted_by, *people_with({Role.CHAIR, Role.ORGANISER}, on=request.budget.group)}
-    outbox.tell(
-        f"{by} asks or answers something about a request of {request.school}", to=to, about=request.budget, by=by
-    )
+    emails.remarked(request, by=by)
     return request
 
 
@@ -147,9 +143,7 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     result = f"awarded {pounds(pence)} to" if pence else "decided about a request of"
     source = " from the reserve" if pence and request.from_reserve else ""
     history.record(f"{result} {request.by_schools}{source}", by=by, group=budget.group, about=request)
-    to = {request.drafted_by, *members.budget_holders(request.schools)}
-    parts = request.instalments.for_listing()
-    outbox.send("funding/emails/decided", to=to, about=request, by=by, request=request, parts=parts)
+    emails.decided(request, by=by)
     return request
 
 

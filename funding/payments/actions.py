@@ -10,12 +10,12 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.permissions.roles import roles_of
 from common.money import pounds
+from funding import emails
 from funding.models import Budget, FundingRequest, Instalment
 from funding.payments.sharing import parts
 from funding.terms import terms_from
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
-from outbox import actions as outbox
 from outbox.models import label_of
 
 
@@ -85,8 +85,5 @@ def move(request, *, school, by):
         request.save(update_fields=["awarded_pence"])
         text = f"{pounds(pence)} awarded to {request.school} is no longer needed"
     history.record(f"changed an award: {text}", by=by, group=budget.group, about=request)
-    schools = {request.school, school} - {None}
-    outbox.send(
-        "funding/emails/moved", to=members.budget_holders(schools), about=request, by=by, text=text, request=request
-    )
+    emails.award_changed(request, {request.school, school} - {None}, text, by=by)
     return request

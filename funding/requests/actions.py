@@ -5,9 +5,8 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.permissions.people import people_with
-from clusters.permissions.table import Role
 from common import constraints
+from funding import emails
 from funding.models import CostLine, FundingRequest, Question
 from outbox import actions as outbox
 
@@ -65,9 +64,7 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     if sends and is_new:
         _tell(request, by=by)
     if request.sent_at and named:
-        # Their people take no part in the decision, so nobody is named without hearing of it.
-        line = f"{request.asks}. If your school doesn’t take part in that, tell the group’s organisers"
-        outbox.tell(line, to=members.budget_holders(named), about=request.budget, by=by)
+        emails.named(request, named, by=by)
     return request
 
 
@@ -114,16 +111,11 @@ def _choose_round(request, *, is_urgent):
 
 
 def _tell(request, *, by):
-    """Whoever runs the panel reads of it tomorrow. History doesn't repeat what the school wrote: it can't be removed
-    there."""
+    """History doesn't repeat what the school wrote: it can't be removed there."""
     group = request.budget.group
     for place in ({"group": group}, {"school": request.school}):
         history.record(f"sent a request: {request.asks}", by=by, about=request, **place)
-    outbox.tell(request.asks, to=people_with({Role.CHAIR, Role.ORGANISER}, on=group), about=request.budget, by=by)
-    if request.is_urgent:
-        chosen = request.budget.panel.accepted().filter(awards_reserve=True).select_related("person")
-        to = [member.person for member in chosen]
-        outbox.send("funding/emails/urgent", to=to, about=request, by=by, request=request)
+    emails.asked(request, by=by)
 
 
 @transaction.atomic
@@ -153,6 +145,5 @@ def send_back(request, *, question, by):
     constraints.save(request)
     request.votes.all().delete()
     history.record(f"sent a request back to {request.school}", by=by, group=request.budget.group, about=request)
-    to = {request.drafted_by, *members.budget_holders([request.school])}
-    outbox.send("funding/emails/sent_back", to=to, about=request, by=by, request=request)
+    emails.sent_back(request, by=by)
     return request

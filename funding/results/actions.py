@@ -4,14 +4,12 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history, members
-from clusters.permissions.people import people_with
-from clusters.permissions.table import WHO_MAY, Permission
+from clusters import history
 from common import constraints, dates
+from funding import emails
 from funding.models import Disagreement, FundingRequest
 from funding.panel.seats import why_no_part
 from meetings.terms.closures import school_day_after
-from outbox import actions as outbox
 
 DAYS_TO_DISAGREE = DAYS_TO_ANSWER = 10
 """School days."""
@@ -32,8 +30,7 @@ def ask_for_review(request):
     """Ask the school what came of its award, once."""
     claimed = FundingRequest.objects.filter(pk=request.pk, review_asked_at=None).update(review_asked_at=timezone.now())
     if claimed:
-        to = {request.drafted_by, *members.budget_holders([request.school])}
-        outbox.send("funding/emails/review", to=to, about=request, request=request)
+        emails.ask_for_review(request)
 
 
 def last_day_to_disagree(request):
@@ -63,8 +60,7 @@ def disagree(request, *, text, by):
     disagreement = Disagreement(request=request, text=text, person=by, answer_by=answer_by)
     constraints.save(disagreement)
     history.record(f"{request.school} disagrees with a decision", by=by, group=request.budget.group, about=request)
-    to = people_with(WHO_MAY[Permission.FUNDING_HEAR], on=request).exclude(pk=request.decided_by_id)
-    outbox.send("funding/emails/disagrees", to=to, about=request, by=by, request=request, disagreement=disagreement)
+    emails.disagreed(request, disagreement, by=by)
     return request
 
 
@@ -97,6 +93,5 @@ def answer(disagreement, *, text, is_decided_again, by):
         constraints.save(request)
         request.votes.filter(interest="").delete()
     history.record(f"answered {request.school}, which disagrees", by=by, group=request.budget.group, about=request)
-    to = {disagreement.person, *members.budget_holders([request.school])}
-    outbox.send("funding/emails/answered", to=to, about=request, by=by, request=request, disagreement=disagreement)
+    emails.answered(request, disagreement, by=by)
     return request

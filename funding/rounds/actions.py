@@ -4,11 +4,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history, members
+from clusters import history
 from common import constraints, dates
 from common.wording import listed
+from funding import emails
 from funding.models import Budget, Round
-from outbox import actions as outbox
 
 
 @transaction.atomic
@@ -22,7 +22,7 @@ def plan(rounds, *, by):
         constraints.save(each)
     days = listed([dates.near_day(each.meets_on) for each in rounds])
     history.record(f"planned when a panel meets: {days}", by=by, group=budget.group, about=budget)
-    outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
+    emails.planned(budget, days, by=by)
     return budget
 
 
@@ -51,6 +51,4 @@ def remove(round, *, by):
 def tell_panel(round):
     """Ask the panel to read what schools have sent, once the last day to ask is over."""
     if Round.objects.filter(pk=round.pk, told_at=None).update(told_at=timezone.now()):
-        requests = round.requests.undecided().for_listing()
-        to = [member.person for member in round.budget.panel.accepted().select_related("person")]
-        outbox.send("funding/emails/to_read", to=to, about=round, round=round, requests=requests)
+        emails.to_read(round)

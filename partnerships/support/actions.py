@@ -6,12 +6,12 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group
-from clusters.permissions.table import Job
 from common import constraints
 from outbox import actions as outbox
 from partnerships.models import Story
 from partnerships.stories import actions as stories
-from partnerships.support.models import HelpOffer, Strengths
+from partnerships.support import emails
+from partnerships.support.models import HelpOffer, HelpRequest, Strengths
 
 
 @transaction.atomic
@@ -20,14 +20,13 @@ def ask(request, schools, *, by):
     Raises ValidationError in a closed group, for a school outside it, and where nobody could answer."""
     Group.objects.lock_open(request.group)
     members.refuse_outsiders(request.group, [request.school, *schools], field="schools")
-    heads = members.holders_of([Job.HEAD], schools)
+    heads = emails.who_is_told(schools)
     if missing := [school.short_name for school in schools if not heads[school.pk]]:
         raise ValidationError({"schools": f"{missing[0]} has no head teacher here yet. Choose another school."})
     request.asked_by = by
     constraints.save(request)
     for school in schools:
-        offer = HelpOffer.objects.create(request=request, school=school)
-        outbox.send("partnerships/support/emails/asked", to=heads[school.pk], about=offer, by=by, offer=offer)
+        emails.asked(HelpOffer.objects.create(request=request, school=school), by=by)
     return request
 
 
@@ -38,7 +37,7 @@ def offer(offer, *, text, by):
     offer.text, offer.offered_by, offer.offered_at, offer.declined_at = text, by, timezone.now(), None
     offer.save()
     outbox.withdraw(about=offer)
-    outbox.send("partnerships/support/emails/offered", to=_heads(offer.request.school), about=offer, by=by, offer=offer)
+    emails.offered(offer, by=by)
     return offer
 
 
@@ -49,7 +48,7 @@ def decline(offer, *, by):
     if not offer.declined_at:
         offer.declined_at = timezone.now()
         offer.save()
-        outbox.tell(f"{offer.school} can’t help this time", to=_heads(offer.request.school), about=offer.request, by=by)
+        emails.declined(offer, by=by)
 
 
 @transaction.atomic
@@ -62,7 +61,7 @@ def accept(offer, *, by):
         raise ValidationError(f"{offer.school} isn’t offering help with this any more.")
     offer.accepted_at = timezone.now()
     offer.save()
-    outbox.send("partnerships/support/emails/accepted", to=_heads(offer.school), about=offer, by=by, offer=offer)
+    emails.accepted(offer, by=by)
     # The council and all colleagues read the history, so it doesn't say with what, or of whom.
     for school in (offer.request.school, offer.school):
         history.record("agreed that two schools help each other", by=by, school=school, about=offer)
@@ -72,16 +71,13 @@ def accept(offer, *, by):
 @transaction.atomic
 def close(request, *, by):
     """Ask no longer. Schools that haven't answered are told."""
-    request = type(request).objects.select_for_update(no_key=True).get(pk=request.pk)
+    request = HelpRequest.objects.select_for_update(no_key=True).get(pk=request.pk)
     if request.closed_at:
         return
     request.closed_at = timezone.now()
     request.save()
     offers = request.offers.filter(accepted_at=None, declined_at=None).select_related("school", "request__school")
-    heads = members.holders_of([Job.HEAD], [each.school for each in offers])
-    for each in offers:
-        outbox.withdraw(about=each)
-        outbox.tell(f"{request.school} no longer needs help with this", to=heads[each.school_id], about=each, by=by)
+    emails.closed(request, offers, by=by)
 
 
 @transaction.atomic
@@ -113,8 +109,7 @@ def write(offer, *, title, changed, figure, school, by):
         return offer
     offer.title, offer.changed, offer.figure, offer.written_for = title, changed, figure, school
     offer.save()
-    to = _heads(offer.other(school))
-    outbox.send("partnerships/support/emails/written", to=to, about=offer, by=by, offer=offer)
+    emails.written(offer, by=by)
     return offer
 
 
@@ -140,7 +135,3 @@ def _locked_accepted(offer):
     if not offer.accepted_at:
         raise ValidationError(f"{offer.request.school} hasn’t accepted this offer.")
     return offer
-
-
-def _heads(school):
-    return members.holders_of([Job.HEAD], [school])[school.pk]

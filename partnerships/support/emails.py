@@ -1,0 +1,49 @@
+"""The emails about help between schools. Only head teachers get them."""
+
+from clusters import members
+from clusters.permissions.table import Job
+from outbox import actions as outbox
+
+
+def who_is_told(schools):
+    """{id of a school: its head teachers}."""
+    return members.holders_of([Job.HEAD], schools)
+
+
+def asked(offer, *, by):
+    """The school that is asked to help."""
+    _send("asked", offer, offer.school, by=by)
+
+
+def offered(offer, *, by):
+    """The school that asked."""
+    _send("offered", offer, offer.request.school, by=by)
+
+
+def declined(offer, *, by):
+    """The school that asked."""
+    school = offer.request.school
+    outbox.tell(f"{offer.school} can’t help this time", to=who_is_told([school])[school.pk], about=offer.request, by=by)
+
+
+def accepted(offer, *, by):
+    """The school that offered."""
+    _send("accepted", offer, offer.school, by=by)
+
+
+def closed(request, offers, *, by):
+    """The schools of `offers`, which are still open."""
+    heads = who_is_told([offer.school for offer in offers])
+    for offer in offers:
+        outbox.withdraw(about=offer)
+        outbox.tell(f"{request.school} no longer needs help with this", to=heads[offer.school_id], about=offer, by=by)
+
+
+def written(offer, *, by):
+    """The school that didn't write what changed, and is asked whether it's right."""
+    _send("written", offer, offer.other(offer.written_for), by=by)
+
+
+def _send(template, offer, school, *, by):
+    to = who_is_told([school])[school.pk]
+    outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer)
