@@ -12,7 +12,7 @@ class Entry:
     title: str
     url: str
     starts_at: datetime
-    small: str
+    summary: str
     state: str = ""
     kind: str = "yes"
 

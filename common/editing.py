@@ -110,6 +110,6 @@ def _text_of(field, boxes):
     if isinstance(field.widget, forms.CheckboxInput):
         return "Yes" if texts else "No"
     labels = {str(value): str(label) for value, label in getattr(field, "choices", ())}
-    in_words = getattr(field, "in_words", lambda text: labels.get(text, text))
+    label_for = getattr(field, "label_for", lambda text: labels.get(text, text))
     separator = " " if isinstance(field.widget, forms.MultiWidget) else ", "
-    return separator.join(map(in_words, texts)) or "(empty)"
+    return separator.join(map(label_for, texts)) or "(empty)"

@@ -42,7 +42,7 @@ def changes(before, after):
     return {old.name: Change(old.label, old.value, new.value) for old, new in pairs if old.value != new.value}
 
 
-def in_words(changes):
+def describe_changes(changes):
     """ "decision date is now Monday 4 January 2027; parking is now empty", of what `changes` returns."""
     return "; ".join(f"{change.label.lower()} is now {change.after or 'empty'}" for change in changes.values())
 

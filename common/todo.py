@@ -44,7 +44,7 @@ class ToDo:
         return f"by {near}, {dates.clock(self.due)}" if has_time else f"by {near}"
 
     @property
-    def small(self):
+    def summary(self):
         """The line below its text."""
         return ", ".join(filter(None, [self.detail, self.due_in_words]))
 

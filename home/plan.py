@@ -64,7 +64,7 @@ def _sessions(priorities):
 
 def _story(priority, needs, sessions, user):
     """(what, more) of each step from the need to the measure that should improve."""
-    need, everybody = needs.of(priority.title), in_number(needs.schools)
+    need, everybody = needs.called(priority.title), in_number(needs.schools)
     if need.among_first:
         yield f"{need.among_first} of {everybody} asked for it", "Among their first three needs"
     if need.in_plans:

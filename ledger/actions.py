@@ -379,7 +379,7 @@ def _may_end(recharge, by):
 def _make_final(invoice, recharges, *, by, posting_on=None):
     """Save who owes whom and what a fund gets or gives, then mark `invoice` as issued. After that nothing is added."""
     today = timezone.localdate()
-    posting_on, terms = posting_on or today, PaymentTerms.of(invoice.group)
+    posting_on, terms = posting_on or today, PaymentTerms.of_group(invoice.group)
     if posting_on > today:
         raise ValidationError("The posting date can’t be in the future.")
     if terms.closed_until and posting_on <= terms.closed_until:

@@ -10,7 +10,7 @@ from clusters import history, members
 from clusters.models import Group
 from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing
-from common.facts import Change, changes, in_words, simple_fields
+from common.facts import Change, changes, describe_changes, simple_fields
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
@@ -94,7 +94,7 @@ def change(meeting, *, seen, by):
         _plan_reminders(meeting)
         outbox.withdraw(about=meeting)
         _count_in(meeting, by)
-    _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {in_words(changed)}", meeting, by=by)
+    _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
     emails.changed(meeting, changed, by=by)
     return changed
 

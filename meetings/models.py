@@ -269,7 +269,7 @@ class Meeting(models.Model):
         return f"{self.hours}, {self.host_school.short_name if self.host_school else self.place or 'online'}"
 
     @property
-    def small(self):
+    def summary(self):
         """ "1:30pm to 3pm, Brook Lane; North cluster", below its name in a list."""
         return f"{self.in_short}; {self.group}"
 

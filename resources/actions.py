@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from clusters import history
 from common import constraints, editing
-from common.facts import changes, in_words
+from common.facts import changes, describe_changes
 from resources.bookings import actions as bookings
 from resources.models import Booking, Gate, Resource
 from resources.schools import groups_of
@@ -32,7 +32,7 @@ def change(resource, *, groups, gates=None, seen, by):
     _save(resource, groups, gates)
     after = Resource.objects.for_guard().get(pk=resource.pk)
     bookings.warn_of_papers(before, after, by=by)
-    news = in_words(changes(before, after))
+    news = describe_changes(changes(before, after))
     _record(f"changed “{before}”" + (f": {news}" if news else ""), resource, by=by)
     return resource
 

@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.models import Group
 from common import constraints, dates, editing
-from common.facts import Change, changes, in_words
+from common.facts import Change, changes, describe_changes
 from outbox import actions as outbox
 from resources.bookings import rooms
 from training import emails
@@ -100,9 +100,9 @@ def change(course, *, seen, by):
     course.full_clean()
     with constraints.checked(Course):
         course.save()
-    _record(f"changed “{before}”: {in_words(changed)}", course, by=by)
+    _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
     if course.opened_at:
-        emails.changed(course, in_words(changed), by=by)
+        emails.changed(course, describe_changes(changed), by=by)
         places.fill_from_waiting_list(course, by=by)
     return changed
 
@@ -201,7 +201,7 @@ def change_session(session, *, seen, by):
         session.save()
         session.places.update(session=session)  # The database compares when their first day is.
     if changed:
-        text = f"changed the session of “{course}” on {dates.moment(before.starts_at)}: {in_words(changed)}"
+        text = f"changed the session of “{course}” on {dates.moment(before.starts_at)}: {describe_changes(changed)}"
         _record(text, course, by=by)
         dropped = list(before.each_day())[len(session.times) :]
         emails.session_changed(session, changed, dropped=dropped, by=by)

@@ -34,7 +34,7 @@ def import_governors(request, authority):
 
 def _check(form):
     """What the page says before the list is saved."""
-    rows = [(f"{post.holder}, {post.school}", _in_words(term)) for post, term in form.terms.items()]
+    rows = [(f"{post.holder}, {post.school}", _describe_term(term)) for post, term in form.terms.items()]
     for each, school in form.certificates:
         renew = f"\nRenew by {dates.short_day(each.renew_by)}" if each.renew_by else ""
         rows.append((f"{each.holder}, {school}", f"{each}, {dates.short_day(each.awarded_on)}{renew}"))
@@ -51,7 +51,7 @@ def _check(form):
     }
 
 
-def _in_words(term):
+def _describe_term(term):
     said = [Category(term["category"]).label] if "category" in term else []
     said += [f"Since {dates.short_day(term['starts_on'])}"] if "starts_on" in term else []
     said += [f"Until {dates.short_day(term['ends_on'] - ONE_DAY)}"] if "ends_on" in term else []

@@ -152,10 +152,10 @@ def who(whom, small="", size="", school=None):
 
 
 @register.inclusion_tag("kit/roll.html")
-def roll(answers, yes="coming", maybe="if need be", no="can’t come", wait="not yet", in_words=True):
+def roll(answers, yes="coming", maybe="if need be", no="can’t come", wait="not yet", with_summary=True):
     """Every school with its answer, always in the same order, and the same in words; from 13 schools on as one bar.
 
-    `answers`: pairs of a school and "yes", "maybe", "no" or "wait". `in_words=False` where the page says it already.
+    `answers`: pairs of a school and "yes", "maybe", "no" or "wait". `with_summary=False` if the page says it already.
     """
     words = {"yes": yes, "maybe": maybe, "no": no, "wait": wait}
     schools = {kind: [school for school, answer in answers if answer == kind] for kind in words}
@@ -167,7 +167,7 @@ def roll(answers, yes="coming", maybe="if need be", no="can’t come", wait="not
     drawn = answers if len(answers) <= MOST_MARKS else []
     return {
         "marks": [mark(school, "s", answer, f"{name_of(school)}: {words[answer]}") for school, answer in drawn],
-        "said": ", ".join(said) if in_words else "",
+        "said": ", ".join(said) if with_summary else "",
         **_lengths(len(schools["yes"]) + len(schools["maybe"]), len(schools["no"]), len(schools["wait"])),
     }
 

@@ -71,7 +71,7 @@ def _issued(group):
 def _issue(group, *invoice, about, decision=None, **more):
     """Issue a shared invoice on the school day nearest to `about` from which its recharges fall due on a school day,
     and if possible on one to come. It is added 12 school days before, and after its `decision`."""
-    to_pay = timedelta(days=PaymentTerms.of(group).days_to_pay)
+    to_pay = timedelta(days=PaymentTerms.of_group(group).days_to_pay)
     due = {number: school_day(number) + to_pay for number in range(-40, 0)}
     suitable = [number for number, last in due.items() if last == school_day_from(last)]
     if decision:

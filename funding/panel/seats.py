@@ -28,7 +28,7 @@ class Seat:
         return {True: "yes", False: "maybe"}.get(self.vote and self.vote.is_for, "wait")
 
     @property
-    def small(self):
+    def summary(self):
         """ "Moss Bank, from elsewhere"."""
         if self.interest:
             return f"{self.member.school.short_name}. {self.interest}"

@@ -9,7 +9,7 @@ def parts(pence, number):
     return [each + (at < odd) for at in range(number)]
 
 
-def in_words(pence, terms):
+def describe_parts(pence, terms):
     """ "£1,750.00 in spring, £1,750.00 in summer"."""
     return ", ".join(
         f"{pounds(part)} in {term.short_name}" for part, term in zip(parts(pence, len(terms)), terms, strict=True)

@@ -12,7 +12,7 @@ from clusters.permissions.table import Permission
 from common.pages import form_page
 from common.wording import count
 from funding.models import Budget, FundingRequest
-from funding.payments.sharing import in_words
+from funding.payments.sharing import describe_parts
 from funding.requests import actions, removing
 from funding.requests.forms import LINES, QUESTION, TEXTS, RemoveForm, RequestForm
 from funding.requests.names import without_name
@@ -39,7 +39,7 @@ class Preview:
     def by_term(self):
         """ "£1,750.00 in spring, £1,750.00 in summer"."""
         is_project = self.request.kind == FundingRequest.Kind.PROJECT
-        return in_words(self.asked, self.terms[: 1 if is_project else self.request.terms])
+        return describe_parts(self.asked, self.terms[: 1 if is_project else self.request.terms])
 
 
 @requires(Permission.FUNDING_ASK, on=Budget)

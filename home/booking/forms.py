@@ -32,7 +32,7 @@ class PickField(forms.TypedChoiceField):
     def valid_value(self, value):
         return True
 
-    def in_words(self, text):
+    def label_for(self, text):
         """ "Thursday 21 January" for "2027-01-21"."""
         return "Another" if text == OTHER else self.say(self.coerce(text))
 

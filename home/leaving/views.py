@@ -72,7 +72,7 @@ def _passes_on(post):
     if len(roles_of(post.user).jobs) > 1:
         return []
     things = [*ledger.home.waiting_for(post.user), *training.home.waiting_for(post.user)]
-    found = [(thing.text, thing.small) for thing in [*things, *resources.home.waiting_for(post.user)]]
+    found = [(thing.text, thing.summary) for thing in [*things, *resources.home.waiting_for(post.user)]]
     for entry in training.home.diary(post.user):
         if entry.state == training.home.GOING:
             found.append((f"Your place on {entry.title}", "The school can give it to somebody else"))

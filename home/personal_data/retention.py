@@ -28,10 +28,10 @@ class Period:
     days: int = 0
 
     def __str__(self):
-        return f"{self.what}: {self.in_words}"
+        return f"{self.what}: {self.length}"
 
     @property
-    def in_words(self):
+    def length(self):
         return count(self.years, "year") if self.years else count(self.days, "day")
 
     def due(self, on=None):

@@ -23,7 +23,7 @@ class FinanceSettings(models.Model):
         return f"Finance settings of {self.school}"
 
     @classmethod
-    def of(cls, school):
+    def of_school(cls, school):
         """Those of `school`, or the usual ones, not saved."""
         return cls.objects.filter(school=school).first() or cls(school=school)
 

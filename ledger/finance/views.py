@@ -16,7 +16,7 @@ def finance(request, school):
     """What the school's finance system needs: its own columns and codes, and how others pay the school."""
     return form_page(
         request,
-        FinanceForm(request.POST or None, instance=FinanceSettings.of(school)),
+        FinanceForm(request.POST or None, instance=FinanceSettings.of_school(school)),
         lambda form: actions.save_settings(form.instance, form.cleaned_data.get("codes", []), by=request.user),
         title="Settings for finance",
         lead=f"For {school}",

@@ -20,7 +20,7 @@ def title_of(recharge):
 def draw(recharge):
     """The PDF of `recharge`, from for_document()."""
     invoice, creditor = recharge.invoice, recharge.creditor
-    finance = FinanceSettings.of(creditor) if is_member(creditor) else FinanceSettings()
+    finance = FinanceSettings.of_school(creditor) if is_member(creditor) else FinanceSettings()
     is_journal = recharge.route == Recharge.Route.JOURNAL
     amounts = [(item["text"], pounds(item["net_pence"])) for item in invoice.items]
     amounts.append(("Without VAT", pounds(recharge.net_pence)))

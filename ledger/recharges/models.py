@@ -390,7 +390,7 @@ class PaymentTerms(models.Model):
         return f"Payment terms of {self.group}"
 
     @classmethod
-    def of(cls, group):
+    def of_group(cls, group):
         """Those of `group`, or the defaults, not saved."""
         return cls.objects.filter(group=group).first() or cls(group=group)
 

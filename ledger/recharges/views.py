@@ -181,7 +181,7 @@ def recharge_csv(request, recharge):
 @requires(Permission.TERMS_SET, on=Group)
 def terms(request, group):
     """Set how soon recharges are paid, how often schools are reminded, and up to when the books are closed."""
-    terms = PaymentTerms.of(group)
+    terms = PaymentTerms.of_group(group)
     decisions = Decision.objects.recent_for(request.user, group)
     return form_page(
         request,

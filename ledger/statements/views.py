@@ -49,7 +49,7 @@ def statement_xlsx(request, school):
 def _file(request, school):
     """(name, header, rows) of the recharges of a year, in the school's own columns or in a ?layout."""
     year, layout = _year(request, years(school, timezone.localdate())), request.GET.get("layout", "")
-    columns = FinanceSettings.of(school).columns
+    columns = FinanceSettings.of_school(school).columns
     header, rows = file_of(school, Statement(school, year).recharges, layout=layout, columns=columns)
     return f"recharges-{school.urn or school.pk}-{year.key}", header, rows
 

@@ -31,7 +31,7 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         raise ValidationError(MOVED_MEANWHILE)
     if choice not in choices(meeting):
         raise ValidationError({"choice": "Choose one of the answers that this meeting allows."})
-    given = meeting.answers.of(school).first() or Answer(meeting=meeting, school=school)
+    given = meeting.answers.of_school(school).first() or Answer(meeting=meeting, school=school)
     if seen not in (None, given.version):
         raise editing.Overtaken(given)
     if at and given.pk and given.given_at > at:
@@ -64,7 +64,7 @@ def undo(meeting, school, *, by):
     meeting = Meeting.objects.locked(meeting)
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
-    given = meeting.answers.up_to_date().of(school).first()
+    given = meeting.answers.up_to_date().of_school(school).first()
     if not given:
         return  # a second press
     if given.given_by != by:

@@ -11,7 +11,7 @@ FRESH = timedelta(minutes=10)
 
 
 class AnswerQuerySet(models.QuerySet):
-    def of(self, school):
+    def of_school(self, school):
         return self.filter(school=school)
 
     def to(self, meetings):

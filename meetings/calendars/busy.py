@@ -59,7 +59,7 @@ def busy_at(times, *, own):
     """(the time as_text, its start, when one is busy meanwhile) of each of `times`: "1pm to 2pm", "all day" or nothing.
     Raises UnreadableError if the OwnCalendar `own` can't be read."""
     taken = _read(own, min(start for start, _ in times), max(end for _, end in times)) if times else []
-    return [(as_text(start, end), start, _in_words(start, end, taken)) for start, end in times]
+    return [(as_text(start, end), start, _describe_overlap(start, end, taken)) for start, end in times]
 
 
 def refuse_unreadable(own):
@@ -85,7 +85,7 @@ def _read(own, first, last):
     return [[datetime.fromisoformat(each) for each in times] for times in json.loads(read.stdout)]
 
 
-def _in_words(starts_at, ends_at, taken):
+def _describe_overlap(starts_at, ends_at, taken):
     """When `taken` overlaps with the time, on its day."""
     day = dates.in_london(starts_at).date()
     midnight, next_midnight = dates.midnight(day), dates.midnight(day + ONE_DAY)

@@ -19,7 +19,7 @@ def hash_of(token):
 
 
 class CalendarAddressQuerySet(models.QuerySet):
-    def of(self, user):
+    def of_person(self, user):
         return self.filter(user=user)
 
     def with_token(self, token):
@@ -56,7 +56,7 @@ class CalendarAddress(models.Model):
 
 
 class OwnCalendarQuerySet(models.QuerySet):
-    def of(self, user):
+    def of_person(self, user):
         return self.filter(user=user)
 
     def keep(self, own):

@@ -45,12 +45,12 @@ def file_of(meeting):
 @never_cache
 def settings(request):
     """Add one's meetings to a calendar program, at an address of its own that is shown this once, or close them all."""
-    addresses, form = CalendarAddress.objects.of(request.user), RemindForm(request.POST or None)
+    addresses, form = CalendarAddress.objects.of_person(request.user), RemindForm(request.POST or None)
     if request.POST.get("step") == "close":
         addresses.delete()
         messages.success(request, "Your addresses are closed. Calendars that used them get nothing more.")
         return redirect("meetings:calendar_settings")
-    page = {"form": form, "own_calendar": OwnCalendar.objects.of(request.user).exists()}
+    page = {"form": form, "own_calendar": OwnCalendar.objects.of_person(request.user).exists()}
     if request.method == "POST":
         url = absolute(reverse("calendar_feed", args=[addresses.add(request.user)]))
         url += f"?remind={form.minutes}" if form.minutes else ""
@@ -74,7 +74,7 @@ def programs(url, name="School clusters"):
 @never_cache
 def own_calendar(request):
     """Say where one's own calendar can be read, or remove it."""
-    known = OwnCalendar.objects.of(request.user)
+    known = OwnCalendar.objects.of_person(request.user)
 
     def add(form):
         own = OwnCalendar(user=request.user)
@@ -108,7 +108,7 @@ def own_calendar(request):
 @require_safe
 def busy(request):
     """When one is busy at the times that another page asks about, for its htmx or as a page."""
-    times, own = own_calendars.times_in(request.GET.getlist("at")), OwnCalendar.objects.of(request.user).first()
+    times, own = own_calendars.times_in(request.GET.getlist("at")), OwnCalendar.objects.of_person(request.user).first()
     try:
         found = own_calendars.busy_at(times, own=own) if own else None
     except own_calendars.UnreadableError:

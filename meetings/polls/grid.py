@@ -49,7 +49,7 @@ class Column:
         return len(self.yes) + len(self.maybe), len(self.yes), -len(self.no)
 
     @property
-    def in_words(self):
+    def summary(self):
         """ "5 schools can come, 1 of them if need be, and 1 can’t"."""
         maybe, cannot = len(self.maybe), len(self.no)
         said = f"{in_number(self.yes + self.maybe)} can come"
@@ -126,7 +126,7 @@ class Grid:
         if not self.best or not self.best.suits[0]:
             return ""
         if self.best.no or self.best.maybe:
-            return f"{self.best.date.day} suits most: {self.best.in_words}"
+            return f"{self.best.date.day} suits most: {self.best.summary}"
         return f"{self.best.date.day} suits {'everyone who has answered' if self.waiting else 'them all'}"
 
 

@@ -41,7 +41,7 @@ def answer(audit, school, *, themes, comment="", seen=0, by):
     audit = NeedsAudit.objects.select_for_update(no_key=True).get(pk=audit.pk)
     if not audit.is_open:
         raise ValidationError("This audit of need is closed, so it takes no more answers.")
-    given = audit.answers.of(school).first() or AuditAnswer(audit=audit, school=school)
+    given = audit.answers.of_school(school).first() or AuditAnswer(audit=audit, school=school)
     if given.version != seen:
         raise editing.Overtaken(given)
     given.comment, given.given_by, given.given_at, given.version = comment, by, timezone.now(), seen + 1

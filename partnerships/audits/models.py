@@ -130,7 +130,7 @@ class Theme(models.Model):
 
 
 class AuditAnswerQuerySet(models.QuerySet):
-    def of(self, school):
+    def of_school(self, school):
         return self.filter(school=school)
 
     def for_listing(self):

@@ -69,7 +69,7 @@ def answer_audit(request, audit):
     if not chosen:
         raise Http404
     school = chosen[0]
-    given = audit.answers.of(school).first() or AuditAnswer(audit=audit, school=school)
+    given = audit.answers.of_school(school).first() or AuditAnswer(audit=audit, school=school)
 
     def answer(form):
         actions.answer(audit, school, **form.answer, by=request.user)

@@ -23,7 +23,7 @@ def set_scheme(scheme, *, seen, by):
     Group.objects.locked().get(pk=scheme.group_id)
     if scheme.pk:
         editing.claim(scheme, seen=seen)
-    elif other := FeeScheme.objects.of(scheme.group):
+    elif other := FeeScheme.objects.of_partnership(scheme.group):
         raise editing.Overtaken(other)
     constraints.save(scheme)
     history.record(f"set the yearly fee: {scheme}", by=by, group=scheme.group, about=scheme)
@@ -61,7 +61,7 @@ class Bill:
 
 def bill_of(partnership):
     """The Bill of today's members. Raises ValidationError where it can't be worked out or nobody pays anything."""
-    scheme = FeeScheme.objects.of(partnership)
+    scheme = FeeScheme.objects.of_partnership(partnership)
     if scheme is None:
         raise ValidationError("Set what members pay first.")
     joined = [membership.school for membership in partnership.memberships.current().with_members()]

@@ -48,7 +48,7 @@ class Rates(models.Model):
 
 
 class FeeSchemeQuerySet(ScopedQuerySet):
-    def of(self, partnership):
+    def of_partnership(self, partnership):
         """The scheme of `partnership`; None where there is no fee."""
         return self.filter(group=partnership).first()
 

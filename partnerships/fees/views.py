@@ -20,7 +20,7 @@ from partnerships.models import Partnership
 @requires(Permission.PARTNERSHIP_SET_FEE, on=Partnership)
 def fee(request, partnership):
     """What members pay, and the years for which it was collected."""
-    scheme, fees = FeeScheme.objects.of(partnership), list(partnership.fees.for_listing())
+    scheme, fees = FeeScheme.objects.of_partnership(partnership), list(partnership.fees.for_listing())
     with_status(fee.invoice for fee in fees)
     context = {"partnership": partnership, "scheme": scheme, "fees": fees}
     return render(request, "partnerships/fees/detail.html", context)
@@ -29,7 +29,7 @@ def fee(request, partnership):
 @requires(Permission.PARTNERSHIP_SET_FEE, on=Partnership)
 def fee_scheme(request, partnership):
     """Set what members pay from now on."""
-    scheme = FeeScheme.objects.of(partnership) or FeeScheme(group=partnership)
+    scheme = FeeScheme.objects.of_partnership(partnership) or FeeScheme(group=partnership)
     return form_page(
         request,
         FeeSchemeForm(request.POST or None, instance=scheme),

@@ -35,14 +35,14 @@ class Needs:
         self._found = {}
 
         for priority in self.priorities:
-            self.of(priority.title).priority = priority
+            self.called(priority.title).priority = priority
         if audit:
             first = Count("rankings", filter=Q(rankings__place__lte=FIRST))
             for text, number in audit.themes.annotate(number=first).values_list("text", "number"):
-                self.of(text).among_first = number
+                self.called(text).among_first = number
         items = PlanItem.objects.filter(school__in=self.schools, year=year)
         for text, number in items.values_list("text").annotate(Count("school")).order_by("text"):
-            self.of(text).in_plans += number
+            self.called(text).in_plans += number
         self.rows = sorted(self._found.values(), key=lambda need: (-need.among_first, -need.in_plans, need.text))
 
     @property
@@ -50,6 +50,6 @@ class Needs:
         """As many as people read."""
         return self.rows[:MOST]
 
-    def of(self, text):
+    def called(self, text):
         """The Need called `text`, however it is capitalised."""
         return self._found.setdefault(text.casefold(), Need(text))

@@ -140,13 +140,13 @@ class RoomForm(forms.Form):
     def __init__(self, *args, rooms, **kwargs):
         super().__init__(*args, **kwargs)
         self.rooms = {str(room.pk): room for room in rooms}
-        self.fields["room"].choices = [(key, _in_words(room)) for key, room in self.rooms.items()]
+        self.fields["room"].choices = [(key, _describe_room(room)) for key, room in self.rooms.items()]
 
     def clean_room(self):
         return self.rooms[self.cleaned_data["room"]]
 
 
-def _in_words(room):
+def _describe_room(room):
     """ "Hall, Brook Lane, for 90 people, £12.00 an hour"."""
     size = f", for {room.capacity} people" if room.capacity else ""
     return f"{room}, {room.owner.short_name}{size}, {lower_first(room.price)}"

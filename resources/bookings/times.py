@@ -57,7 +57,7 @@ class Slot:
     def contains(self, other):
         return self.starts_at <= other.starts_at and other.ends_at <= self.ends_at
 
-    def in_words(self, whole):
+    def describe_within(self, whole):
         """ "until 10am", "from 11:30am" or "9am to 10am", as a part of the Slot `whole`."""
         if self.starts_at == whole.starts_at:
             return f"until {dates.clock(self.ends_at)}"
@@ -123,7 +123,7 @@ class Free:
         """ "Free all morning" or "Free until 10am, from 11:30am"."""
         if self.slots == [self.whole]:
             return f"Free all {self.part}"
-        return f"Free {', '.join(slot.in_words(self.whole) for slot in self.slots)}"
+        return f"Free {', '.join(slot.describe_within(self.whole) for slot in self.slots)}"
 
 
 @dataclass(frozen=True)
@@ -148,7 +148,7 @@ class Cell:
         """ "free", "from 12:30pm" or "closed"."""
         if self.is_closed:
             return "closed"
-        return "free" if self.free == self.whole else self.free.in_words(self.whole)
+        return "free" if self.free == self.whole else self.free.describe_within(self.whole)
 
 
 class Week:

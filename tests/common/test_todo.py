@@ -24,7 +24,7 @@ def thing(text, due=None):
 )
 @time_machine.travel("2027-01-04T12:00Z")
 def test_a_thing_says_where_and_by_when(due, words):
-    assert thing("Agree", due).small == words
+    assert thing("Agree", due).summary == words
 
 
 def test_a_day_lasts_until_midnight_and_what_has_no_day_comes_last():

@@ -71,7 +71,7 @@ def test_attendance_is_to_do_until_every_place_is_marked(cast, session, reserve,
 
 def test_sessions_are_in_the_diary_of_who_goes_and_of_the_school_that_hosts_them(cast, session, reserve):
     def diary(user):
-        return [(entry.title, entry.small, entry.state, entry.url) for entry in home.diary(user)]
+        return [(entry.title, entry.summary, entry.state, entry.url) for entry in home.diary(user)]
 
     name(reserve(cast.moss_bank)[0], person=cast.governor, by=cast.sbm)
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.models import Group
 from common import constraints, dates, editing
-from common.facts import changes, in_words
+from common.facts import changes, describe_changes
 from outbox import actions as outbox
 from training import actions as courses
 from training.events import emails
@@ -93,7 +93,7 @@ def change(event, items, *, seen, by):
         session.save()
     event.save()
     lost = _set_programme(event, items)
-    _record(f"changed “{course}”{': ' if changed else ''}{in_words(changed)}", course, by=by)
+    _record(f"changed “{course}”{': ' if changed else ''}{describe_changes(changed)}", course, by=by)
     told = event.tickets.confirmed().for_page()
     told = [ticket for ticket in told if changed or ticket in lost]
     ticket_emails.changed(event, told, changed, lost)

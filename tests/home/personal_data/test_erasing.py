@@ -177,4 +177,4 @@ def test_the_privacy_page_and_the_document_say_how_long_data_are_kept(client):
 
     for period in PERIODS:
         assert str(period) in page
-        assert f"| {period.what} | {period.in_words} after" in document
+        assert f"| {period.what} | {period.length} after" in document

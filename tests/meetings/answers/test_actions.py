@@ -109,7 +109,7 @@ def test_an_answer_that_is_undone_leaves_only_its_history(cast, meeting):
     for _ in range(2):  # a second press
         undo(meeting, cast.moss_bank, by=cast.member)
 
-    assert not meeting.answers.of(cast.moss_bank).exists()
+    assert not meeting.answers.of_school(cast.moss_bank).exists()
     assert news() == []
     assert HistoryLine.objects.filter(text__startswith="took back the answer").count() == 1
 
@@ -131,7 +131,7 @@ def test_only_ones_own_answer_is_undone_and_only_for_some_minutes(cast, meeting,
     with pytest.raises(ValidationError, match=said):
         undo(meeting, cast.moss_bank, by=getattr(cast, who))
 
-    assert meeting.answers.of(cast.moss_bank).exists()
+    assert meeting.answers.of_school(cast.moss_bank).exists()
 
 
 def test_an_answer_that_replaced_another_or_came_with_booking_is_not_undone(cast, meeting):
@@ -164,4 +164,4 @@ def test_undoing_never_removes_what_a_colleague_answers_at_once(cast, meeting):
         lambda: answer(meeting, cast.moss_bank, choice=CANT_COME, by=cast.sbm),
     )
 
-    assert meeting.answers.of(cast.moss_bank).get().given_by == cast.sbm
+    assert meeting.answers.of_school(cast.moss_bank).get().given_by == cast.sbm

@@ -209,7 +209,7 @@ def test_the_link_of_an_email_undoes_nothing(cast, client, meeting, link):
 
     client.post(link, {"undo": ""})
 
-    assert meeting.answers.of(cast.moss_bank).exists()
+    assert meeting.answers.of_school(cast.moss_bank).exists()
 
 
 @pytest.mark.parametrize("method", ["get", "head", "options"])
