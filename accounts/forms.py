@@ -86,7 +86,10 @@ class LimitedEmails:
 
 
 class CodeForm(LimitedEmails, RequestLoginCodeForm):
-    """Asks for a code to sign in with."""
+    """Asks for a code to sign in with. The sign-in page has a button for it, where the address is called "login"."""
+
+    def __init__(self, data=None, **kwargs):
+        super().__init__(data={"email": data["login"]} if data and "login" in data else data, **kwargs)
 
 
 class ResetForm(LimitedEmails, ResetPasswordForm):

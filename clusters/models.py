@@ -311,10 +311,6 @@ class HistoryLineQuerySet(models.QuerySet):
         """Lines about `row`, a row of the database or its label such as "ledger.invoice:17"."""
         return self.filter(about=label_of(row))
 
-    def newest(self, count):
-        """The last `count` lines, the newest first."""
-        return self.order_by("-pk")[:count]
-
 
 class HistoryLine(models.Model):
     """Who did what, when, to which group or school. A trigger refuses to change or delete a line."""

@@ -86,8 +86,9 @@ def _booked_by_others(school, closed, before):
 
 @requires(Permission.STATEMENT_VIEW, on=School)
 def give_and_take(request, school):
-    """What a school gave others and got from them, for those who lead it."""
-    return render(request, "home/give_and_take.html", sharing.page_of(school, request.GET.get("year", "")))
+    """What a school gave others and got from them, for those who lead it. The page of a group fetches it in short."""
+    template = "home/_gave_and_got.html" if request.htmx else "home/give_and_take.html"
+    return render(request, template, sharing.page_of(school, request.GET.get("year", "")))
 
 
 @signed_in
@@ -116,7 +117,10 @@ def group(request, slug):
     seated = {}
     if context["shows_people"]:
         seated = members.seated_posts(group, schools=schools)
-        context["own_schools"] = roles_of(request.user).jobs
+        context["own_schools"] = jobs = roles_of(request.user).jobs
+        own = [school for school in schools if school.pk in jobs]
+        led = (school for school in own if request.user.has_perm(Permission.STATEMENT_VIEW, school))
+        context["own_school"] = next(led, None)
     elif group.kind in (Group.Kind.NETWORK, Group.Kind.GOVERNORS):
         # Whoever leads a school says who represents it.
         own = [school for school in schools if request.user.has_perm(Permission.SCHOOL_INVITE_PEOPLE, school)]

@@ -1,6 +1,6 @@
 """What people are certified for."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from django.conf import settings
 from django.db import models
@@ -11,6 +11,8 @@ from django.utils import timezone
 from clusters.people.models import Post
 
 PERSON = settings.AUTH_USER_MODEL
+DAYS_OF_NOTICE = 60
+"""From how many days before its renewal a qualification is due soon."""
 
 
 class QualificationQuerySet(models.QuerySet):
@@ -37,6 +39,9 @@ class QualificationQuerySet(models.QuerySet):
         """Each says whether it `is_anothers`: entered by another school than `school` where its holder works too."""
         others = Post.objects.current().filter(user=OuterRef("user"), school=OuterRef("school")).exclude(school=school)
         return self.annotate(is_anothers=Exists(others))
+
+    def soonest_to_renew(self):
+        return self.order_by("renew_by", "title", "pk")
 
     def not_replaced(self):
         """Without those that the same person has renewed: they have another of the same name that holds longer."""
@@ -110,3 +115,7 @@ class Qualification(models.Model):
     @property
     def is_out_of_date(self):
         return self.renew_by is not None and self.renew_by <= timezone.localdate()
+
+    @property
+    def is_due_soon(self):
+        return self.renew_by is not None and self.renew_by <= timezone.localdate() + timedelta(days=DAYS_OF_NOTICE)

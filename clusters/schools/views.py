@@ -19,8 +19,8 @@ MOST_FOUND = 100
 
 @public
 def school(request, pk):
-    """What the register says of a school, and its groups; for its own people also its posts and its history. Partners
-    have such a page too."""
+    """What the register says of a school, and its groups; for its own people also its posts. Partners have such a page
+    too."""
     school = get_object_or_404(School.objects.select_related("authority"), pk=pk)
     memberships = list(school.memberships.with_groups())
     groups = [each for each in memberships if not each.is_over and not each.group.closed_at]
@@ -41,7 +41,7 @@ def school(request, pk):
         context["is_without_head"] = members.is_without_head(posts)
     if request.user.has_perm(Permission.SCHOOL_SEE_HISTORY, school):
         context["past"] = [each for each in memberships if each not in groups and each.ends_on != each.starts_on]
-        context["history"] = HistoryLine.objects.of_school(school).newest(3)
+        context["may_see_history"] = True
     return render(request, "clusters/schools/school.html", context)
 
 

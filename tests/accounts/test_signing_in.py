@@ -106,6 +106,16 @@ def test_a_code_by_email_signs_in(client, head):
     assert mail.outbox[-1].to == [head.email]
 
 
+def test_the_sign_in_page_asks_for_a_code_with_the_address_typed_there(client, head):
+    assert 'formaction="/account/login/code/?next=%2Fcosts%2F"' in client.get("/account/login/?next=/costs/").text
+    asked = client.post("/account/login/code/", {"login": head.email, "password": "", "next": "/costs/"})
+
+    response = client.post(asked.url, {"code": code_in_the_email()})
+
+    assert response.url == "/costs/"
+    assert is_signed_in(client)
+
+
 def test_a_wrong_code_does_not_sign_in(client, head):
     client.post("/account/login/code/", {"email": head.email})
 

@@ -78,6 +78,17 @@ def test_leaders_read_what_their_school_gave_and_got(cast, shared, sign_in):
     )
 
 
+def test_the_page_of_a_group_fetches_it_in_short_for_the_leaders_of_that_school(cast, shared, sign_in):
+    url, cluster = reverse("give_and_take", args=[cast.moss_bank.pk]), cast.cluster.get_absolute_url()
+
+    short = text(sign_in(cast.sbm).get(url, headers={"HX-Request": "true"}))
+
+    assert f'hx-get="{url}"' in text(sign_in(cast.sbm).get(cluster))
+    assert 'id="gave-and-got"' in short
+    assert '<th scope="row">Cover, in hours</th><td class="num">3</td><td class="num">0</td>' in short
+    assert not any(url in text(sign_in(other).get(cluster)) for other in (cast.lender, cast.officer))
+
+
 @pytest.mark.parametrize("count", [1, 5])
 def test_it_takes_few_queries(cast, shared, sign_in, count):
     for day in range(15, 14 + count):

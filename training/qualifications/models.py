@@ -9,11 +9,12 @@ from django.utils import timezone
 
 from clusters.models import Qualification
 from clusters.permissions.table import Permission
+from clusters.qualifications.models import DAYS_OF_NOTICE
 from common.links import absolute
 from documents.models import StoredFile
 from training.places.models import Place
 
-EARLY, LAST = 60, 14
+EARLY, LAST = DAYS_OF_NOTICE, 14
 """How many days ahead people are reminded."""
 
 

@@ -1,11 +1,8 @@
 """The qualifications of a school's staff, until when they hold, and their certificates."""
 
-from datetime import timedelta
-
 from django.http import Http404
 from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
-from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group, Qualification, School
@@ -19,15 +16,14 @@ from documents.views import download
 from training.models import Course, Session
 from training.qualifications import actions
 from training.qualifications.forms import QualificationForm, ResultsForm
-from training.qualifications.models import EARLY, Certificate
+from training.qualifications.models import Certificate
 from training.qualifications.overview import awards_in
 
 
 @requires(Permission.QUALIFICATION_VIEW, on=School)
 def qualifications(request, school):
     """Those to be renewed soonest first."""
-    soon = timezone.localdate() + timedelta(days=EARLY)
-    context = {"school": school, "page": page_of(_of_staff(school), request), "soon": soon}
+    context = {"school": school, "page": page_of(_of_staff(school), request)}
     return render(request, "training/qualifications/list.html", context)
 
 
@@ -61,7 +57,7 @@ def group_qualifications(request, group):
 
 def _of_staff(school):
     held = Qualification.objects.of_staff_of(school).not_replaced().with_who_entered(school)
-    return held.select_related("user", "certificate").order_by("renew_by", "title", "pk")
+    return held.select_related("user", "certificate").soonest_to_renew()
 
 
 @requires(Permission.QUALIFICATION_RECORD, on=School)

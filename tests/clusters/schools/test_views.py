@@ -29,7 +29,6 @@ def test_the_public_reads_the_register_s_facts_and_the_groups_and_nothing_of_peo
     facts = {"pupils": 212, "fsm_percent": "17.5", "census_on": "2026-01-15", "low_age": 3, "high_age": 11}
     facts |= {"street": "1 Moss Lane", "town": "Ashworth", "telephone": "01204 000 000", "local_name": "Mossy"}
     change(cast.moss_bank, **facts, website="https://mossbank.example", former_names=["Moss Bank Infant School"])
-    history.record("was put in the group", by=cast.officer, school=cast.moss_bank)
 
     shown = page_of(client, cast.moss_bank)
 
@@ -48,7 +47,7 @@ def test_the_public_reads_the_register_s_facts_and_the_groups_and_nothing_of_peo
         cast.governors.get_absolute_url(),
     ):
         assert fact in shown
-    for private in (cast.member.name, "was put in the group", "Correct the name"):
+    for private in (cast.member.name, at("school_history", cast.moss_bank), "Correct the name"):
         assert private not in shown
 
 
@@ -124,7 +123,8 @@ def test_groups_it_was_in_are_for_those_who_may_read_its_history(cast, sign_in, 
     older = sbm.get(at("school_history", cast.moss_bank) + "?before=").context["lines"]
 
     assert "Former cluster</a>, 1 September 2024 to 31 August 2025" in own
-    assert "did thing 20." in own
+    assert at("school_history", cast.moss_bank) in own
+    assert "did thing 20." in text(sbm.get(at("school_history", cast.moss_bank)))
     assert "Former cluster" not in page_of(client, cast.moss_bank)
     assert "did thing 0." in text(sbm.get(at("school_history", cast.moss_bank) + older.next_url))
 
@@ -182,7 +182,7 @@ def test_the_pages_take_few_queries(cast, client, sign_in, count):
     readers = [client, *(sign_in(who) for who in (cast.outsider, cast.member, cast.officer))]
     others = [at(name, cast.moss_bank) for name in ("school_history", "rename_school")]
 
-    assert [queries(reader, cast.moss_bank.get_absolute_url()) for reader in readers] == [5, 9, 10, 9]
+    assert [queries(reader, cast.moss_bank.get_absolute_url()) for reader in readers] == [5, 9, 10, 8]
     assert [queries(readers[2], page) for page in others] == [4, 3]
 
 

@@ -140,3 +140,14 @@ def test_no_other_school_changes_or_deletes_it(cast, entered, sign_in):
     assert client.post(page, {"instead": "yes"}).status_code == 404
     cast.site_manager.posts.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
     assert client.get(page).status_code == 200
+
+
+def test_the_page_of_a_school_shows_them_only_to_its_leaders(cast, entered, sign_in, client):
+    page = cast.moss_bank.get_absolute_url()
+
+    shown = text(sign_in(cast.sbm).get(page))
+
+    assert "First aid at work" in shown
+    assert "Renew soon" in shown
+    for other in (client, *map(sign_in, (cast.lender, cast.officer, cast.site_manager))):
+        assert "First aid at work" not in text(other.get(page))
