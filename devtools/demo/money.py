@@ -9,7 +9,8 @@ from devtools.demo import catholic
 from devtools.demo.lookup import day, heads, holder, on, organiser, school, school_day, school_day_from, schools
 from devtools.demo.minutes import THERAPIST
 from ledger import actions
-from ledger.models import PaymentTerms, SharedInvoice
+from ledger.models import PaymentTerms, Recharge, SharedInvoice
+from ledger.parties import is_member
 from ledger.payments import actions as payments
 from ledger.shares import actions as shares
 from meetings.models import Decision
@@ -36,6 +37,21 @@ def build(made):
     _westfold(made["Westfold cluster"])
 
 
+def pay_before_the_holidays(*, officer):
+    """Pay what would fall due while schools are closed. The `officer` pays for funds and confirms what they get."""
+    for recharge in Recharge.objects.unrecorded().due().order_by("pk"):
+        if recharge.due_on != school_day_from(recharge.due_on):
+            payer, payee = (
+                holder(each.urn) if is_member(each) else officer for each in (recharge.payer, recharge.payee)
+            )
+            with on(max(school_day(0), recharge.invoice.posting_on)):
+                payments.confirm(payments.record(recharge, reference=_journal(recharge), by=payer), by=payee)
+
+
+def _journal(recharge):
+    return f"Journal 2{recharge.pk % 1000:03d}"
+
+
 def _paid(group, course):
     """Two that are paid, but for a payment of the second that Moss Bank has still to confirm."""
     head = organiser(group)
@@ -49,9 +65,7 @@ def _paid(group, course):
         recharges = list(invoice.recharges.order_by("debtor_school__urn"))
         with on(school_day(issued + 6)):
             for recharge in recharges if invoice == first_aid else recharges[:-1]:
-                payment = payments.record(
-                    recharge, reference=f"Journal 2{recharge.pk % 1000:03d}", by=holder(_payer(recharge))
-                )
+                payment = payments.record(recharge, reference=_journal(recharge), by=holder(_payer(recharge)))
                 payments.confirm(payment, by=holder(recharge.creditor_school.urn))
     with on(school_day(-2)):
         payments.record(recharges[-1], reference="Journal 2107", by=holder(_payer(recharges[-1])))

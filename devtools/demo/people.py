@@ -44,7 +44,7 @@ def appoint(northmoor, westfold, *, password):
         password,
     )
     made = {}
-    for name, urns in PRIMARY.items():
+    for name, urns in reversed(PRIMARY.items()):  # or North cluster would get the same mark as Moss Bank
         purpose = PURPOSES.get(name, USUAL_PURPOSE)
         made[name] = _cluster(northmoor, name, "primary", urns, purpose, by=officer)
     purpose = "Curriculum, transition from primary school, and shared specialist staff."

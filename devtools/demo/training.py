@@ -3,7 +3,7 @@
 Days are school days from today.
 """
 
-from clusters.models import School
+from clusters.models import Qualification, School
 from devtools.demo import catholic, together
 from devtools.demo.lookup import heads, holder, moment, on, organiser, put_in_post, school, school_day
 from devtools.demo.names import somebody_at
@@ -11,6 +11,7 @@ from devtools.demo.people import NOT_JOINED, PRIMARY
 from training import actions
 from training.models import Course, Place, Session
 from training.places.actions import name, record_attendance, reserve
+from training.qualifications import actions as qualifications
 
 NORTH = PRIMARY["North primary cluster"]
 TOWN = [990003, 990008, 990016, 990021, 990022]
@@ -34,6 +35,7 @@ def build(made, *, officer):
     _mental_health(north)
     _governors(made["North governors’ group"], made["Central governors’ group"], officer)
     made["Managing safely"] = _managing_safely(catholics)
+    _brought_from_elsewhere(school(990001))
     for title, number, host, places, maximum, net_pence, takers in EVENTS:
         event = _course(
             made[together.NAME],
@@ -288,3 +290,22 @@ def _name(place, *, by, **who):
     for field, value in who.items():
         setattr(place, field, value)
     name(place, by=by)
+
+
+def _brought_from_elsewhere(at):
+    """Qualifications that staff had before, which their school entered."""
+    held = [
+        ("Joanne Pickup", "Teacher", "British Sign Language, level 3", "Signature", None),
+        (
+            "Imran Shah",
+            "Teaching assistant",
+            "MiDAS minibus driver",
+            "Northmoor Council",
+            school_day(120),
+        ),
+    ]
+    with on(school_day(-30)):
+        for person, job, title, awarded_by, renew_by in held:
+            said = {"name": person, "job": job, "title": title, "awarded_by": awarded_by, "renew_by": renew_by}
+            qualification = Qualification(school=at, awarded_on=school_day(-150), **said)
+            qualifications.keep(qualification, school=at, by=holder(at.urn))

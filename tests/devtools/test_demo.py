@@ -136,12 +136,11 @@ def test_meetings_wait_for_the_answer_of_each(loaded, name):
 def test_nothing_is_booked_decided_or_due_on_a_day_without_school(loaded):
     booked = (model.objects.values_list("starts_at", flat=True) for model in (Meeting, Session, Booking, CoverRequest))
     days = {dates.in_london(moment).date() for moments in booked for moment in moments}
-    by_hand = Recharge.objects.filter(invoice__title__in=["Speech therapist, autumn term", "Phonics screening visits"])
     days.update(
         Course.objects.values_list("decide_on", flat=True),
         NeedsAudit.objects.values_list("closes_on", flat=True),
         Followup.objects.values_list("due_on", flat=True),
-        by_hand.values_list("due_on", flat=True),
+        Recharge.objects.unrecorded().due().values_list("due_on", flat=True),
     )
     closed = set().union(*closures.by_school(School.objects.schools(), min(days), max(days)).values())
 
