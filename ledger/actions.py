@@ -381,10 +381,10 @@ def _make_final(invoice, recharges, *, by, posting_on=None):
     today = timezone.localdate()
     posting_on, terms = posting_on or today, PaymentTerms.of_group(invoice.group)
     if posting_on > today:
-        raise ValidationError("The posting date can’t be in the future.")
+        raise ValidationError("The posting date can’t be in the future.", code="posting_on")
     if terms.closed_until and posting_on <= terms.closed_until:
         closed = dates.day(terms.closed_until)
-        raise ValidationError(f"The books are closed up to {closed}. Choose a later posting date.")
+        raise ValidationError(f"The books are closed up to {closed}. Choose a later posting date.", code="posting_on")
     issue_recharges(invoice, recharges, terms)
     move(invoice, by=by)
     invoice.issued_at, invoice.issued_by, invoice.posting_on = timezone.now(), by, posting_on

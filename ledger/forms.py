@@ -19,6 +19,7 @@ SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
 LARGEST_FIGURE = 999_999
+MOST_VAT = 0.25
 BOX = {"class": "govuk-input--width-5", "inputmode": "decimal", "spellcheck": "false"}
 SOURCES = {
     Split.EQUAL: "equal shares",
@@ -97,6 +98,13 @@ class SharesForm:
         """Whether somebody in the group doesn't share it."""
         return not all(row.takes_part.value() for row in self.rows if not row.school.is_partner)
 
+    def clean_vat(self):
+        """Refuse far more than any rate of VAT. Needs the field "net" before it."""
+        net, vat = self.cleaned_data.get("net"), self.cleaned_data["vat"]
+        if net and vat > net * MOST_VAT:
+            raise forms.ValidationError("The VAT is more than a quarter of the cost. Check both amounts")
+        return vat
+
     def chosen_parts(self):
         """{school: weight} of those that take part. What doesn't add up becomes an error."""
         rows = [row for row in self.rows if self.cleaned_data.get(row.takes_part.name)]
@@ -160,6 +168,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     subsidy = PoundsField(required=False, label="How much does it pay, without VAT?", called="what the fund pays")
     number = forms.IntegerField(required=False, widget=forms.HiddenInput)
     """For which the shares were checked: with another, the odd pennies would fall differently."""
+    field_order = ["title", "supplier", "invoice_reference", "net", "vat", "file", "invoiced_on", "payer"]
 
     class Meta:
         model = SharedInvoice
@@ -323,6 +332,16 @@ class IssueForm(forms.Form):
         help_text="The day on which it counts in everybody’s accounts",
         initial=timezone.localdate,
     )
+
+    def __init__(self, *args, invoice, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.invoice = invoice
+
+    def clean_posting_on(self):
+        day = self.cleaned_data["posting_on"]
+        if reason := day and self.invoice.why_too_early(day):
+            raise forms.ValidationError(reason)
+        return day
 
 
 class CancelForm(forms.Form):

@@ -4,6 +4,8 @@ Triggers in the second migration keep what no form can: shares add up to the inv
 a credit note mirrors its original.
 """
 
+from datetime import timedelta
+
 from django.conf import settings
 from django.db import models
 from django.db.models import Exists, F, Func, Max, OuterRef, Prefetch, Q, Value, prefetch_related_objects
@@ -30,6 +32,7 @@ __all__ = ["Agreement", "CfrCode", "FinanceSettings", "Fund", "FundLine", "Invoi
 __all__ += ["Payment", "PaymentTerms", "Recharge", "Share", "SharedInvoice"]
 
 PERSON = settings.AUTH_USER_MODEL
+HALF_A_YEAR = timedelta(days=183)
 
 IN_TABLE = ["title", "number", "net_pence", "invoiced_on", "asked_at", "answer_by", "issued_at", "withdrawn_at"]
 IN_TABLE += ["cancels", "corrects", "group__name", "group__slug", "credit_note__cancels"]
@@ -324,6 +327,14 @@ class SharedInvoice(models.Model):
     def facts(self):
         """What is shown of it everywhere."""
         return facts(self, but=("into_fund", "how_it_is_split") if self.is_payout else ())
+
+    def why_too_early(self, day):
+        """Why its recharges can hardly be posted or paid on `day`; empty if they can. Closing a year may take months,
+        but a day before that has a mistyped year."""
+        first = min(filter(None, [self.invoiced_on, self.delivered_on, timezone.localdate()]))
+        if day >= first - HALF_A_YEAR:
+            return ""
+        return f"That’s long before the invoice date, {dates.short_day(self.invoiced_on)}. Check the year."
 
     @property
     def is_credit_note(self):

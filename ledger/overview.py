@@ -95,6 +95,8 @@ class Overview:
         return shares_now(self.invoice) if self._issued_corrections else {}
 
     def _standing(self, share, recharge, may_answer):
+        if recharge and recharge.is_credit and recharge.unrecorded_pence:
+            return "Still to receive", "none"
         if recharge:
             return recharge.status, STATES.get(recharge.status, "none")
         if not share.needs_agreement:

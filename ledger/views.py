@@ -282,7 +282,7 @@ def issue(request, invoice):
     told, _ = _who_is_told(shares, recharges)
     return form_page(
         request,
-        IssueForm(request.POST or None),
+        IssueForm(request.POST or None, invoice=invoice),
         lambda form: actions.issue(invoice, **form.cleaned_data, by=request.user),
         title=f"Issue the recharges for {invoice}?",
         lead=lead,

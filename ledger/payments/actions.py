@@ -39,8 +39,10 @@ def record_lines(lines, *, by):
     payments = []
     for recharge, pence, paid_on, reference in sorted(lines, key=lambda line: line[0].pk):
         if paid_on > timezone.localdate():
-            raise ValidationError("The date of the payment can’t be in the future.")
+            raise ValidationError("The date of the payment can’t be in the future.", code="paid_on")
         locked = Recharge.objects.locked(recharge)
+        if reason := locked.invoice.why_too_early(paid_on):
+            raise ValidationError(reason, code="paid_on")
         payments.append(_record_one(locked, pence, reference.strip(), paid_on, by=by))
     if new := [payment for payment in payments if payment.is_new]:
         holders = dict(members.budget_holders_by_school({each.payee for each in new if is_member(each.payee)}))

@@ -78,7 +78,7 @@ def match(lines, recharges, *, own=(), recorded=None):
                 doubt = f"The same amount went back on {dates.short_day(back)}"
             if paid:
                 found[place] = [
-                    Match(line, recharge, open_.others[recharge], part, doubt)
+                    Match(line, recharge, open_.others[recharge], part, open_.why_unlikely(line, recharge) or doubt)
                     for recharge, part in open_.take(paid, pence)
                 ]
     return [match for place in sorted(found) for match in found[place]]
@@ -101,7 +101,7 @@ class _Open:
     """Recharges with what is left of them while lines are matched, those to be paid first before the others."""
 
     def __init__(self, recharges, own):
-        own = set(own)
+        self.own = own = set(own)
         self.left = {recharge: recharge.unrecorded_pence for recharge in recharges}
         self.by_code = {"".join(_words(recharge.reference)): recharge for recharge in recharges}
         self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
@@ -134,7 +134,17 @@ class _Open:
         for recharge, name in self.names.items():
             if self.left[recharge] and name & words and (name - ORDINARY or name) <= words:
                 fits[recharge] = len(name & words)
-        return [recharge for recharge, number in fits.items() if number == max(fits.values())]
+        named = [recharge for recharge, number in fits.items() if number == max(fits.values())]
+        return [recharge for recharge in named if not self.why_unlikely(line, recharge)] or named
+
+    def why_unlikely(self, line, recharge):
+        """Why `line` hardly pays `recharge`, whatever it says; empty if it may."""
+        pays, gets = recharge.payer in self.own, recharge.payee in self.own
+        if gets and not pays and line.pence < 0:
+            return "Money went out, but this is owed to you"
+        if pays and not gets and line.pence > 0:
+            return "Money came in, but you owe this"
+        return "It was paid before this was issued" if line.day < recharge.invoice.posting_on else ""
 
     def take(self, recharges, pence):
         """Use up `pence` for `recharges`: (recharge, its part) each."""

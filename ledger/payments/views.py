@@ -41,12 +41,13 @@ def match(request):
 
     if "matched" in request.POST:
         return redirect("ledger:list" if press(request, record, marked_as_paid) else "ledger:match")
-    form, matches = BankFileForm(request.POST or None, request.FILES or None), []
+    form, matches, others = BankFileForm(request.POST or None, request.FILES or None), [], 0
     if form.is_valid():
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
         recorded = matching.recorded_of(lines, recharges)
         matches = matching.match(lines, recharges.unrecorded().for_paying(), own=own, recorded=recorded)
-    return render(request, "ledger/payments/match.html", {"form": form, "matches": matches})
+        others = len(set(lines) - {each.line for each in matches})
+    return render(request, "ledger/payments/match.html", {"form": form, "matches": matches, "others": others})
 
 
 def marked_as_paid(payments):

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from ledger.models import Payment, Recharge, SharedInvoice
@@ -86,9 +87,8 @@ def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven
 
 def test_payments_are_found_in_a_bank_file(seven, phone):
     recharges = list(seven.issued().recharges.for_listing())
-    lines = [f"14/01/2026,{recharge.reference},{recharge.left}" for recharge in recharges[:2]] + [
-        "14/01/2026,BACS,178.57"
-    ]
+    today = f"{timezone.localdate():%d/%m/%Y}"
+    lines = [*(f"{today},{recharge.reference},{recharge.left}" for recharge in recharges[:2]), f"{today},BACS,178.57"]
     page = phone(seven.organiser)
     page.goto("/costs/payments/match/")
     look(page)

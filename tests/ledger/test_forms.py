@@ -233,3 +233,8 @@ def test_nobody_is_asked_who_paid_a_supplier_for_a_fee(seven):
 
     assert form.is_valid(), said(form)
     assert (form.instance.net_pence, form.payers) == (70_000, {})
+
+
+def test_far_too_much_vat_is_refused(typed):
+    assert said(typed(split="equal", vat="2,500")) == ["The VAT is more than a quarter of the cost. Check both amounts"]
+    assert typed(split="equal", vat="250.04").is_valid()

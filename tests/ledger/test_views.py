@@ -402,3 +402,23 @@ def test_an_auditor_follows_a_decision_to_its_last_payment_on_one_page_and_in_on
     steps += ["confirmed the payment of £178.58", "drafted a correction"]
     assert [said.index(step) for step in steps] == sorted(said.index(step) for step in steps)
     assert "confirmed the payment of £178.58" in str([cell.value for cell in sheet["C"]])
+
+
+def test_a_posting_date_with_a_mistyped_year_is_refused(seven, sign_in):
+    invoice = seven.agreed()
+    typed = {"posting_on_day": 1, "posting_on_month": 3, "posting_on_year": 2019}
+
+    refused = sign_in(seven.organiser).post(page("issue", invoice), typed)
+
+    assert "Check the year" in refused.context["form"].errors["posting_on"][0]
+    assert not invoice.recharges.exists()
+
+
+def test_a_school_that_gets_its_money_back_is_not_said_to_pay(seven, sign_in):
+    invoice = seven.issued()
+    seven.pay(invoice.recharges.get(debtor_school=seven.schools[1]))
+    actions.cancel(invoice, reason="Refunded", by=seven.heads[0])
+
+    credit = SharedInvoice.objects.get(cancels=invoice)
+
+    assert "Still to receive" in words(sign_in(seven.heads[1]).get(credit.get_absolute_url()))

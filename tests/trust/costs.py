@@ -7,7 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from ledger.models import Payment, Recharge, SharedInvoice
-from tests.pages import pages_in
+from tests.pages import pages_in, today_in
 
 LATER = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2099"}
 
@@ -55,7 +55,7 @@ class Costs:
 
     def say_paid(self, invoice):
         """Record every payment of the invoice that this person may record, and try to confirm all of them."""
-        paid = {"paid_on_day": "14", "paid_on_month": "1", "paid_on_year": "2026", "reference": "Paid"}
+        paid = {**today_in("paid_on"), "reference": "Paid"}
         for recharge in Recharge.objects.filter(invoice=invoice):
             self.browser.post(page("pay", recharge), paid | {"pence": recharge.unrecorded_pence / 100})
         payments = Payment.objects.filter(recharge__invoice=invoice)

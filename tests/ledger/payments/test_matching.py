@@ -3,6 +3,7 @@
 from datetime import date, timedelta
 
 import pytest
+import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
@@ -22,7 +23,8 @@ def recharges(seven):
     seven.schools[3].name = "Holme School"
     for school in seven.schools[1:4]:
         school.save()
-    return list(seven.issued().recharges.for_listing())
+    with time_machine.travel("2026-01-05T12:00Z"):
+        return list(seven.issued().recharges.for_listing())
 
 
 def found(recharges, *lines):
@@ -60,6 +62,22 @@ def test_only_an_amount_is_doubtful_and_so_is_what_went_back(recharges):
     ]
 
 
+@pytest.mark.parametrize(
+    ("own", "day", "pence", "doubt"),
+    [
+        (0, 14, 178_58, ""),
+        (0, 14, -178_58, "Money went out, but this is owed to you"),
+        (1, 14, -178_58, ""),
+        (1, 14, 178_58, "Money came in, but you owe this"),
+        (0, 2, 178_58, "It was paid before this was issued"),
+    ],
+)
+def test_money_that_went_the_other_way_or_too_early_is_doubtful(seven, recharges, own, day, pence, doubt):
+    line = BankLine(date(2026, 1, day), pence, recharges[0].reference, recharges[0].reference)
+
+    assert [each.doubt for each in match([line], recharges, own=[seven.schools[own]])] == [doubt]
+
+
 def upload(client, lines):
     """The preview of a file with `lines`, and the boxes that are ticked on it."""
     file = SimpleUploadedFile("bank.csv", "\n".join(["Date,Reference,Amount", *lines]).encode())
@@ -79,6 +97,7 @@ def test_a_file_is_matched_looked_at_and_recorded_once(seven, recharges, sign_in
 
     shown, boxes = upload(client, lines)
     assert "100.00 of £178.57" in words(shown)
+    assert "1 other line of the file matches nothing" in words(shown)
     assert not Payment.objects.exists()
     for _ in range(2):  # a second press
         assert "£278.58 is marked as paid" in words(client.post(url, {"matched": 1, "payment": boxes}, follow=True))

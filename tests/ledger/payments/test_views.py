@@ -6,9 +6,9 @@ from django.urls import reverse
 from ledger import actions
 from ledger.payments.actions import record
 from tests.ledger.pages import page, words
-from tests.pages import queries
+from tests.pages import queries, today_in
 
-TYPED = {"pence": "178.58", "paid_on_day": "14", "paid_on_month": "1", "paid_on_year": "2026"}
+TYPED = {"pence": "178.58", **today_in("paid_on")}
 
 
 def test_a_payment_is_recorded_confirmed_by_the_other_side_and_undone(seven, sign_in):
@@ -80,3 +80,14 @@ def test_five_payments_to_a_fund_take_as_few_queries_as_one(seven, steward, sign
         taken.append(queries(sign_in(steward), reverse("ledger:to_confirm")))
 
     assert taken[0] == taken[1]
+
+
+@pytest.mark.parametrize(("years", "sentence"), [(-1, "long before the invoice date"), (1, "can’t be in the future")])
+def test_a_mistyped_year_is_refused_beside_the_date(seven, sign_in, years, sentence):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    typed = TYPED | {"reference": "J1", "paid_on_day": 1, "paid_on_year": TYPED["paid_on_year"] + years}
+
+    refused = sign_in(seven.heads[1]).post(page("pay", recharge), typed)
+
+    assert sentence in refused.context["form"].errors["paid_on"][0]
+    assert not recharge.payments.exists()

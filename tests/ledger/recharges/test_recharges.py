@@ -21,9 +21,9 @@ from ledger.recharges.actions import remind, set_terms
 from ledger.tasks import remind_of_late_payments
 from tests import factories
 from tests.ledger.pages import page, words
-from tests.pages import hidden, queries, text
+from tests.pages import hidden, queries, text, today_in
 
-PAID = {"reference": "Bank 17", "paid_on_day": "14", "paid_on_month": "1", "paid_on_year": "2026"}
+PAID = {"reference": "Bank 17", **today_in("paid_on")}
 
 
 def let_it_be_late(days=3):

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 import openpyxl
 import pytest
+from django.template.loader import render_to_string
 from django.utils import timezone
 
 from clusters.models import School
@@ -70,6 +71,7 @@ def test_a_statement_holds_the_days_of_its_own_year_and_what_belongs_to_it(seven
 
     assert [row.invoice.title for row in statement.recharges] == ["Last of March"]
     assert [share.invoice.title for share in statement.accruals] == ["Delivered in March"]
+    assert "Still a draft" in render_to_string("ledger/statements/_open.html", {"shares": statement.accruals})
 
 
 @pytest.mark.parametrize(
