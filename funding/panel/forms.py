@@ -96,3 +96,8 @@ class DecideForm(forms.Form):
             everything = Choice(outcomes.ALL.label, pounds(request.asked_pence))
             choices = [(outcomes.ALL.value, everything), (outcomes.PART.value, outcomes.PART.label), back]
             self.fields["outcome"].choices = [*choices, (outcomes.NO.value, outcomes.NO.label)]
+
+    def clean(self):
+        outcome, pence = self.cleaned_data.get("outcome"), self.cleaned_data.get("pence")
+        if pence and outcome and outcome != FundingRequest.Outcome.PART:
+            self.add_error("pence", f"Choose “{FundingRequest.Outcome.PART.label}”, or leave the amount empty")

@@ -6,6 +6,7 @@ from django.views.decorators.http import require_POST
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
+from common.money import pounds
 from common.pages import form_page, press
 from funding.models import Budget, FundingRequest, PanelMember
 from funding.panel import actions
@@ -73,9 +74,15 @@ def decide(request, asks):
         refusal="This is decided already." if asks.decided_at else why_not_decided_by(request.user, asks),
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["reason"]),
         button="Save the decision",
-        done=f"Saved. {asks.by_schools} will get an email.",
+        done=lambda _: _what_was_decided(asks),
         back=asks,
     )
+
+
+def _what_was_decided(asks):
+    asks.refresh_from_db(fields=["awarded_pence"])
+    saved = f"{pounds(asks.awarded_pence)} is awarded" if asks.awarded_pence else "Saved"
+    return f"{saved}. {asks.by_schools} will get an email."
 
 
 @requires(Permission.FUNDING_VIEW, on=SENT)

@@ -17,6 +17,7 @@ WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")
 TWO_WORDS = re.compile(rf"(?<=[a-z,;] )({WORD}) ({WORD})\b")
+SURNAME = re.compile(rf" ({WORD})\b")
 INSTEAD = "one child"
 
 # The commonest first names of children in England and Wales, without those that are ordinary words or months.
@@ -81,6 +82,10 @@ def possible_names(text, known=()):
     text = ADULT.sub(" . ", text)
     found = {match.start(): match[0] for match in re.finditer(WORD, text) if match[0] in FIRST_NAMES}
     found |= {match.start(1): match[1] for match in CALLED.finditer(text) if match[1] not in ORDINARY}
+    for at, name in found.items():
+        surname = SURNAME.match(text, at + len(name))
+        found[at] = name + surname[0] if surname and surname[1] not in ORDINARY else name
+    found = {at: name for at, name in found.items() if not any(0 < at - start < len(found[start]) for start in found)}
     for match in TWO_WORDS.finditer(text):
         if not {match[1], match[2]} & ORDINARY:
             found.pop(match.start(1), None), found.pop(match.start(2), None)

@@ -49,3 +49,28 @@ def test_somebody_accepts_to_be_on_the_panel(money, cast, sign_in):
     press(client, client.get(member.get_absolute_url()))
 
     assert money.budget.panel.accepted().get() == member
+
+
+def test_a_vote_can_be_changed_until_the_decision(money, cast, sign_in):
+    request, member = money.request(), money.sits(cast.organiser, cast.brook_lane)
+    client, vote = sign_in(cast.organiser), f"/funding/requests/{request.pk}/vote/"
+
+    against = text(client.post(vote, {"person": cast.organiser.pk, "answer": "against"}, follow=True))
+    client.post(vote, {"person": cast.organiser.pk, "answer": "for"})
+
+    assert f'id="against-{member.pk}" name="answer" value="against" aria-pressed="true"' in against
+    assert f'id="for-{member.pk}" name="answer" value="for" aria-pressed="false"' in against
+    assert request.votes.get().is_for
+
+
+def test_all_of_it_is_not_awarded_while_a_part_is_typed(money, cast, sign_in):
+    request, chair = money.request(), sign_in(cast.of_cluster.chair)
+    money.sits(cast.organiser, cast.brook_lane)
+    chair.post(f"/funding/requests/{request.pk}/vote/", {"person": cast.organiser.pk, "answer": "for"})
+    decide, typed = f"/funding/requests/{request.pk}/decide/", {"pence": "200", "reason": "A clear plan"}
+
+    refused = chair.post(decide, typed | {"outcome": "all"})
+    saved = chair.post(decide, typed | {"outcome": "part"}, follow=True)
+
+    assert "or leave the amount empty" in refused.context["form"].errors["pence"][0]
+    assert "£200.00 is awarded." in text(saved)

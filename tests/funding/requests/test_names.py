@@ -11,6 +11,8 @@ from funding.requests.names import possible_names, refuse_identifiers, without_n
     [
         ("Callum and two others have waited since March.", ["Callum"]),
         ("They hit out. We moved the boy named Tadeusz to the front.", ["Tadeusz"]),
+        ("Oliver Smith finds talking hard, and so does Oliver James.", ["Oliver Smith", "Oliver James"]),
+        ("Oliver James waits. Callum Reading Recovery is over.", ["Oliver James", "Callum"]),
         ("We saw that Wojtek Kowalski went quiet.", ["Wojtek Kowalski"]),
         ("Mrs Emily Grant leads Talk Boost in Reception at Moss Bank on Mondays.", []),
         ("An Educational Psychologist and Ruth Ashworth met the family in Key Stage 1.", []),
