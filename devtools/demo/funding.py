@@ -82,7 +82,7 @@ NEXT = [
         "plan": "A morning a week in the wood with two adults.",
         "support": "small_groups",
         "worked_if": "Half as many are sent out of class by summer.",
-        "lines": [("Forest school leader, mornings", 30, 180_00)],
+        "lines": [("Two forest school leaders and transport, mornings", 12, 450_00)],
     },
 ]
 

@@ -61,6 +61,11 @@ SAID = {
         "We look for speech and language training for one teacher from each school.",
         "Ask three trainers for a price",
     ),
+    "Swimming: one teacher for all three schools": (
+        "The pool has a free lane on Tuesday mornings. One coach could collect all three classes.",
+        "We share a swimming teacher and a coach on Tuesdays.",
+        "Ask the pool to keep the lane for us",
+    ),
     "Safeguarding: questions to ask": ("Ask for figures on attendance before each visit.", "", ""),
 }
 

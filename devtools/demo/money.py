@@ -58,7 +58,7 @@ def _paid(group, course):
     with on(school_day(-36)):
         first_aid = share_cost(course, **_invoice(980_00, 196_00, ATTENDED), payer=school(990003), by=head)
         _agree_all(first_aid)
-    moderation = _draft(group, "Writing moderation", 455_00, 0, payer=990001, ago=70, agreed=66)
+    moderation = _draft(group, "Writing moderation", 455_00, 0, payer=990001, ago=70, agreed=66, cfr_code="E09")
     for invoice, issued in (first_aid, -33), (moderation, -62):
         with on(school_day(issued)):
             actions.issue(invoice, by=head)
@@ -78,7 +78,9 @@ def _payer(recharge):
 def _issued(group):
     """Moss Bank paid the therapist on whom a meeting decided, and owes its share of the visits."""
     decided = Decision.objects.get(text=THERAPIST)
-    _issue(group, "Speech therapist, autumn term", 2_450_00, 0, payer=990001, about=-14, decision=decided)
+    _issue(
+        group, "Speech therapist, autumn term", 2_450_00, 0, payer=990001, about=-14, decision=decided, cfr_code="E27"
+    )
     _issue(group, "Phonics screening visits", 630_00, 126_00, payer=990002, about=-12)
 
 
@@ -147,7 +149,7 @@ def _draft(
     split=SharedInvoice.Split.EQUAL,
     parts=None,
     by=None,
-    cfr_code="E09",
+    cfr_code="E19",
     decision=None,
 ):
     """A shared invoice of `group`, added so many school days `ago`, which the school `payer` paid. It's shared among

@@ -25,6 +25,7 @@ HEADS = [
 BUDGETS = ["Energy bills: what each school pays", "Shared invoices this term", "Supply teachers: could we share some?"]
 MODERATION = ["Year 2 writing: three books from each school", "Year 6 writing: greater depth", "What we take back"]
 SPEECH = ["Speech therapy: who waits, and for how long", "Moderation in the autumn"]
+SWIMMING = ["Swimming: one teacher for all three schools"]
 PLANNING = ["What each school plans", "Who does what"]
 GOVERNORS = ["Safeguarding: questions to ask", "Vacancies on our governing bodies", "Dates for training"]
 # (group, meeting, when it is and when it was booked in school days from today, host, agenda). None: it's booked just
@@ -35,7 +36,7 @@ HELD = [
     ("Central primary cluster", "Head teachers’ meeting", -22, -40, 990014, HEADS),
     ("North governors’ group", "Governors’ briefing", -27, -45, 990002, GOVERNORS),
     ("Secondary cluster", "Secondary heads’ meeting", -16, -30, 990022, BUDGETS),
-    ("Westfold cluster", "Head teachers’ meeting", -20, -35, 990027, HEADS),
+    ("Westfold cluster", "Head teachers’ meeting", -20, -35, 990027, SWIMMING),
     ("Catholic Schools Partnership", "Head teachers’ meeting", -36, -55, 990063, BUDGETS),
 ]
 AHEAD = [
@@ -55,6 +56,7 @@ ONLINE = {"Secondary cluster", "North primary cluster"}
 SUITS = [("nn", "yy"), ("yy", "my"), ("nn", "yy"), ("yn", "ny"), ("y", "y")]
 CHOICES = {"y": "yes", "m": "maybe", "n": "no"}
 THURSDAY = 3
+AFTERNOON, EVENING = (13, 30), (18, 0)
 THERAPIST = {
     "text": "Speech and language therapist: which day in which school",
     "detail": "To decide: the order of schools and the start date.",
@@ -130,7 +132,7 @@ def _answer(poll):
 
 
 def _meeting(group, title, number, booked, host, agenda, *, officer):
-    starts_at = moment(school_day(number), 13, 30)
+    starts_at = moment(school_day(number), *(EVENING if group.kind == group.Kind.GOVERNORS else AFTERNOON))
     with on(school_day(booked)) if booked else nullcontext():
         # Not the first organiser, whom the demo signs in as: the school of whoever books is coming already.
         by = officer if group.kind == group.Kind.GOVERNORS else group.posts.filter(job="organiser").last().user
