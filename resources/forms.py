@@ -67,10 +67,10 @@ class TimeForm(forms.ModelForm):
         cleaned = super().clean()
         day = cleaned.get("date")
         starts_at, ends_at = self._moment(day, "start"), self._moment(cleaned.get("last_day") or day, "end")
-        if starts_at and ends_at:
+        if starts_at and ends_at and ends_at <= starts_at:
+            self.add_error("end", "The end must be after the start")
+        elif starts_at and ends_at:
             self.instance.starts_at, self.instance.ends_at = starts_at, ends_at
-            if ends_at <= starts_at:
-                self.add_error("end", "The end must be after the start")
         return cleaned
 
     def _moment(self, day, name):

@@ -303,6 +303,14 @@ class Course(models.Model):
         return pounds(self.net_pence) + (f" plus {pounds(self.vat_pence)} VAT" if self.vat_pence else "")
 
     @property
+    def terms_of_cancelling(self):
+        """What happens if a place that is reserved today is cancelled."""
+        pays = "your school pays, unless another school takes the place"
+        if timezone.localdate() > self.free_until:
+            return f"It’s too late to cancel for free: {pays}"
+        return f"You can cancel for free until {dates.day(self.free_until)}. After that {pays}"
+
+    @property
     def why_closed(self):
         """Why nothing can be done with it any more; empty while it can."""
         if not self.cancelled_at:

@@ -64,8 +64,9 @@ def tab(context, label, url, icon, pages=""):
 
 @register.simple_tag(takes_context=True)
 def banners(context):
-    """What has just been done, or could not be."""
-    return _joined(_banner(message, done="success" in message.tags) for message in context.get("messages") or [])
+    """What has just been done, or could not be. What a second press says again is shown once."""
+    said = {str(message): message for message in context.get("messages") or []}
+    return _joined(_banner(message, done="success" in message.tags) for message in said.values())
 
 
 def _banner(text, done):

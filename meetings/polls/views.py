@@ -98,6 +98,8 @@ def _answer(request, poll, school, person, *, url):
 def choose_date(request, date):
     """Choose a date, which books the meeting. One that a school ruled out needs a reason."""
     poll = date.poll
+    if request.method == "POST" and poll.meeting and poll.meeting.starts_at == date.starts_at:
+        return redirect(poll.meeting)  # a second press
     column = next((each for each in Grid(poll).columns if each.date == date), None)
     no = [school.short_name for school in column.no] if column else []
     invited = invited_to(Meeting(group=poll.group, booked_by=request.user))

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 from django.utils import timezone
 
 from clusters import members
@@ -56,7 +57,7 @@ def _dates(form, plan, *, by):
     number = len(plan.meetings)
     left_out = [f"Left out. {sentence}" for sentence in plan.left_out]
     if not number:
-        return {"refusal": "No date is left. Go back, and choose another week, day or end.", "warnings": left_out}
+        raise ValidationError({"until": "No date is left. Choose another week, day or end", NON_FIELD_ERRORS: left_out})
     return {
         "title": str(form.pattern),
         "lead": f"{count(number, 'meeting')}, {plan.meetings[0].hours}. Nobody is told until you book them.",

@@ -42,7 +42,7 @@ def booking_page(request, resource):
         errors.clear()  # whoever only looks has made no mistake yet
     if booking.starts_at:
         booking.copy_terms()
-    both = [*schools[:1], resource.owner]
+    both = [*([booking.school] if booking.school_id else schools[:1]), resource.owner]
     asked = dates.in_london(booking.starts_at).date() if booking.starts_at else dates.day_in(sent.get("week"))
     day, closed = _first_day(resource, both, asked)
     week = times.Week(resource, day, form.chosen, closed[resource.owner_id])
@@ -57,9 +57,7 @@ def booking_page(request, resource):
         form,
         lambda form: actions.book(booking, until=form.cleaned_data["until"], by=request.user),
         title=str(resource),
-        button=f"Ask {resource.owner.short_name}"
-        if resource.needs_approval and both[0] != resource.owner
-        else "Book it",
+        button=f"Ask {resource.owner.short_name}" if booking.needs_approval else "Book it",
         check=check,
         refusal="" if schools else "You can’t book this.",
         done=_state_of,

@@ -61,6 +61,13 @@ def test_a_second_press_is_answered_like_the_first_and_does_nothing(client):
     assert all("It’s on the agenda." in answer.content.decode() for answer in answers)
 
 
+def test_what_two_presses_say_is_shown_once(client):
+    sent = {**hidden(client.get("/topic/")), "title": "Budget"}
+    client.post("/topic/", sent)
+
+    assert client.post("/topic/", sent, follow=True).text.count("It’s on the agenda.") == 1
+
+
 def test_a_second_press_is_not_refused_for_what_the_first_did(client):
     sent = {**hidden(client.get("/single/")), "title": "Budget"}
 

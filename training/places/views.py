@@ -2,7 +2,6 @@
 
 from django.shortcuts import redirect
 from django.urls import reverse
-from django.utils import timezone
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -41,7 +40,7 @@ def reserve(request, course):
         about="training/_numbers.html",
         happens=[
             left if course.left else full,
-            _cancelling(course, "you pay, unless another school takes the place"),
+            course.terms_of_cancelling,
         ],
         button="Reserve" if course.left else "Join the waiting list",
         refusal=refusal,
@@ -49,13 +48,6 @@ def reserve(request, course):
         back=course,
         course=course,
     )
-
-
-def _cancelling(course, after):
-    """What happens if a place that is booked today is cancelled, and what is true `after` the last free day."""
-    if timezone.localdate() > course.free_until:
-        return f"It’s too late to cancel for free: {after}"
-    return f"You can cancel for free until {dates.day(course.free_until)}. After that {after}"
 
 
 def _what_came_of_it(school, places):
@@ -89,6 +81,7 @@ def names(request, course):
         lambda form: actions.fill_in(course, row.school, form.changed, by=request.user),
         title=f"Who is going from {row.school.short_name}?",
         lead=str(course),
+        happens=[course.terms_of_cancelling] if row.held < len(form.places) else [],
         refusal=course.why_closed or (refusal if course.opened_at else BEING_PREPARED),
         done=lambda places: _who_goes(places, sessions),
         back=f"{course.get_absolute_url()}?school={row.school.pk}",
@@ -119,7 +112,7 @@ def take(request, course):
         about="training/_numbers.html",
         happens=[
             "Your school’s head teacher and business manager read it in their daily summary",
-            _cancelling(course, "your school pays"),
+            course.terms_of_cancelling,
         ],
         button="Book my place" if course.left else "Join the waiting list",
         refusal=course.why_closed or ("" if is_open else "You can’t book a place on this course now."),

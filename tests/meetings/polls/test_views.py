@@ -71,6 +71,7 @@ def test_one_press_chooses_and_a_date_that_a_school_ruled_out_asks_why(cast, sig
     assert not Meeting.objects.exists()
     chosen = client.post(reverse("meetings:choose_date", args=[dates[1].pk]), follow=True)
 
+    assert client.post(reverse("meetings:choose_date", args=[dates[1].pk])).url == chosen.redirect_chain[-1][0]
     assert "The meeting is booked" in text(chosen)
     assert "How the date was chosen" in text(chosen)
     assert "has chosen Thursday 14 January" in text(client.get(poll.get_absolute_url()))

@@ -47,6 +47,16 @@ def test_the_dates_come_first_with_what_is_left_out_and_why(dates):
     assert not Meeting.objects.exists()
 
 
+def test_where_no_date_is_left_the_form_stays(cast, terms, sign_in):
+    client = sign_in(cast.organiser)
+    page = client.get(reverse("meetings:book_series", args=[cast.cluster.slug]))
+
+    refused = press(client, page, title="Heads", start="1:30pm", end="3pm", until_year="2025")
+
+    assert "No date is left" in refused.context["form"].errors["until"][0]
+    assert 'value="Heads"' in text(refused)
+
+
 def test_a_fact_that_is_added_to_meetings_is_asked_for_kept_and_sent(cast, terms, sign_in, emails_to, monkeypatch):
     monkeypatch.setattr(Meeting, "FACTS", [*Meeting.FACTS, "place"])
     client = sign_in(cast.organiser)

@@ -151,3 +151,15 @@ def test_the_pages_take_few_queries(cast, minibus, draft, sign_in, count):
 
     assert [queries(sign_in(cast.organiser), url) for url in owners] == [5, 7, 7, 4]
     assert [queries(sign_in(cast.sbm), url) for url in (page("move", booking), minibus.get_absolute_url())] == [6, 10]
+
+
+def test_the_bar_follows_the_school_that_is_chosen(cast, minibus, sign_in):
+    factories.post(cast.sbm, cast.brook_lane, "sbm")
+    client = sign_in(cast.sbm)
+
+    def shown(**chosen):
+        return text(client.get(minibus.get_absolute_url(), TYPED | chosen))
+
+    assert "It’s yours straight away" in shown(school=cast.brook_lane.pk)
+    assert all("Brook Lane says yes or no" in page for page in (shown(), shown(school=cast.moss_bank.pk)))
+    assert "Choose a time that is free" in shown(start="3pm", end="1pm")

@@ -147,6 +147,14 @@ def test_nothing_typed_is_lost_when_a_name_is_refused(cast, course, reserve, sig
     assert not course.places.of_school(cast.moss_bank).exists()
 
 
+def test_naming_somebody_says_first_that_it_is_too_late_to_cancel_for_free(cast, course, sign_in, now):
+    now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
+    client = sign_in(cast.sbm)
+
+    for address in (course.get_absolute_url(), page("names", course)):
+        assert "too late to cancel for free" in text(client.get(address))
+
+
 def test_cancelling_says_first_whether_it_costs_anything(cast, reserve, sign_in, now):
     (place,) = reserve(cast.moss_bank)
     client, address = sign_in(cast.sbm), page("cancel_place", place)
