@@ -51,20 +51,23 @@ class Area:
             # Those of a council that is only planned come from another one.
             if not ReorganisationPart.objects.to_come().filter(authority=self.authority).exists():
                 url = reverse("clusters:register", args=[code])
-                yield ToDo("Import the school register", "Clusters and people come after that", "Import", url)
+                yield ToDo("Import the school register", "Then you can add clusters and people", "Import", url)
             return
         if not self.clusters:
             url, schools = reverse("clusters:new_cluster", args=[code]), count(self.schools, "school")
-            yield ToDo("Make your first cluster", f"{schools} of {self.authority} can join", "Make it", url)
+            yield ToDo("Set up your first cluster", f"{schools} of {self.authority} can join", "Set it up", url)
         if not self.with_head and not self.invited:
             url, heads = reverse("clusters:invite_all", args=[code]), count(self.schools, "head teacher")
             yield ToDo(f"Invite your {heads}", "Paste a list, or upload your spreadsheet", "Invite", url)
         if not self.authority.has_terms:
-            url, why = reverse("meetings:terms", args=[code]), "Whoever books a meeting sees when schools are closed"
+            url, why = (
+                reverse("meetings:terms", args=[code]),
+                "Anyone booking a meeting can see when schools are closed",
+            )
             yield ToDo("Add the term dates", why, "Add", url)
         if self.authority.has_successors:
             url, why = reverse("clusters:successions", args=[code]), "Until then the new school isn’t in its groups"
-            yield ToDo("Check which new schools follow closed ones", why, "Check", url)
+            yield ToDo("Check academy conversions and mergers", why, "Check", url)
         soon = timezone.now() + SOON
         without_clerk = [group for group in self.governor_groups if not (group.has_help or group.is_asked)]
         urgent = [group for group in without_clerk if group.meets_at and group.meets_at < soon]

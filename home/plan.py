@@ -66,7 +66,7 @@ def _story(priority, needs, sessions, user):
     """(what, more) of each step from the need to the measure that should improve."""
     need, everybody = needs.of(priority.title), in_number(needs.schools)
     if need.among_first:
-        yield f"{need.among_first} of {everybody} asked for it", "Among their first three needs"
+        yield f"{need.among_first} of {everybody} asked for it", "In their top three needs"
     if need.in_plans:
         yield f"{need.in_plans} of {everybody} have it in their own plan", priority.reason
     over = [session for session in sessions if session.came]
@@ -76,7 +76,7 @@ def _story(priority, needs, sessions, user):
         if changed := Feedback.objects.what_changed().filter(place__session__in=over)[:2]:
             yield "Three months later they say", " ".join(f"“{each.changed}”" for each in changed)
     if impact := impact_of(priority):
-        yield impact, "Our work contributes to this, as other things do"
+        yield impact, "Our work is one of several things that affect this"
 
 
 def impact_of(priority):

@@ -23,7 +23,7 @@ from resources.cover.models import CoverRequest
 from training.models import Feedback, Place
 
 DECISIONS = 10
-GIVEN = ["Training places", "Lent", "Borrowed", "Cover given", "Cover got", "Help given", "Help got"]
+GIVEN = ["Training places", "Lent", "Borrowed", "Cover given", "Cover received", "Help given", "Help received"]
 """The columns of what each school gave and got."""
 
 
@@ -67,11 +67,11 @@ def _figures(group, during, year, user):
     number = met.count()
     if there["all"]:
         share = round(100 * there["came"] / there["all"])
-        yield number, f"meeting{'' if number == 1 else 's'}, and {share}% of the time a school was there"
+        yield number, f"meeting{'' if number == 1 else 's'}, with {share}% attendance by schools"
     elif number:
         yield number, f"meeting{'' if number == 1 else 's'}"
     if places := _places(group, during).count():
-        yield places, "places on courses and events that people came to"
+        yield places, "places attended on courses and events"
     followups = Followup.objects.numbers_since(date(year, 9, 1), group=group, until=date(year + 1, 9, 1))
     if followups["actions"]:
         yield followups["done"], f"of {count(followups['actions'], 'action')} done"
@@ -107,10 +107,10 @@ def _given_and_got(group, schools, during, year):
             found[school]["Borrowed"] += number
     gave, got = CoverRequest.objects.of_group(group).filter(**during).hours()
     for school in {*gave, *got}:
-        found[school].update({"Cover given": gave[school], "Cover got": got[school]})
+        found[school].update({"Cover given": gave[school], "Cover received": got[school]})
     days = HelpDay.objects.filter(offer__request__group=group, on__gte=date(year, 9, 1), on__lt=date(year + 1, 9, 1))
     for school, number in days.by_school().items():
-        found[school].update({"Help given": number["given"], "Help got": number["received"]})
+        found[school].update({"Help given": number["given"], "Help received": number["received"]})
     return [(school, [(name, found[school.pk][name]) for name in GIVEN]) for school in schools if school.pk in found]
 
 

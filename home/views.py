@@ -63,7 +63,7 @@ def closed_days(request, school):
         ClosedDaysForm(request.POST or None, school=school),
         lambda form: actions.set_closed_days(school, **form.cleaned_data, by=request.user),
         title=f"When is {school} closed?",
-        lead="Whoever books a meeting on one of these days is warned. School holidays come from the council.",
+        lead="Anyone booking a meeting on one of these days gets a warning. School holidays come from the council.",
         button="Save",
         check=lambda form: _booked_by_others(school, **form.cleaned_data),
         done=lambda new: f"The closed days are saved. {person.still_on(new, school, request.user)}".strip(),
@@ -223,7 +223,7 @@ def answer_post(request, post):
         happens.append(f"{post.replaces.user} stops being {post.job_in_text} when you accept")
     if post.school:
         officers = ", and the governance officers," if post.has_term else ""
-        happens.append(f"Whoever leads {post.school} or looks after its money{officers} can see your qualifications")
+        happens.append(f"The people who lead {post.school} or manage its budget{officers} can see your qualifications")
     return form_page(
         request,
         None,
@@ -236,7 +236,7 @@ def answer_post(request, post):
         instead=(
             "Decline",
             lambda _: posts.decline(post, by=request.user),
-            "You declined. Whoever invited you will be told.",
+            "You’ve declined. We’ll tell the person who invited you.",
         ),
         done=lambda post: (
             f"From {dates.day(post.starts_on)} you’re {post.title}." if post.is_to_come else f"You’re now {post.title}."
@@ -261,8 +261,8 @@ def close_group(request, group):
         title=f"Close {group}",
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
-            "Nobody can book meetings of it, add schools or invite people to run it",
-            "It leaves the map and the lists of groups",
+            "Nobody can book its meetings, add schools or invite people to run it",
+            "It’s removed from the map and the lists of groups",
             "Only those who run it and the governance officers still see its meetings and people",
             "Nothing is deleted, and you can open it again",
         ],
@@ -270,7 +270,7 @@ def close_group(request, group):
         button="Close the group",
         stops=True,
         refusal=group.why_closed,
-        done=f"{group} is closed, and its people are being told.",
+        done=f"{group} is closed. We’re telling its members.",
         back=group,
     )
 
@@ -285,13 +285,13 @@ def reopen_group(request, group):
         title=f"Open {group} again",
         lead=f"It closed on {dates.day(group.closed_at)}." if group.closed_at else "",
         happens=[
-            "Its schools and organisers are in it again from now",
+            "Its schools and organisers rejoin straight away",
             "Meetings that were cancelled when it closed stay cancelled: book new ones",
         ],
         told=members.who_is_told(group),
         button="Open the group again",
         refusal="" if group.closed_at else f"{group} is open.",
-        done=f"{group} is open again, and its people are being told.",
+        done=f"{group} is open again. We’re telling its members.",
         back=group,
     )
 
@@ -311,9 +311,7 @@ def leave_group(request, membership):
         recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[f"Nobody at {school} is invited to its meetings from that day", "Its organisers get an email"],
-        refusal=f"The last day of {school} in the group is {dates.day(membership.last_day)}."
-        if membership.ends_on
-        else "",
+        refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.ends_on else "",
         button="Leave the group",
         stops=True,
         done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",

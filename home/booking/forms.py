@@ -100,7 +100,7 @@ class MeetingForm(forms.ModelForm):
         longest=AgendaItem._meta.get_field("text").max_length,
         most=40,
         widget=forms.Textarea({"rows": 4}),
-        help_text="One item a line, with its minutes if you like: Training 10 min",
+        help_text="One item on each line, with its minutes if you like: Training 10 min",
     )
 
     class Meta:

@@ -69,7 +69,7 @@ def book(request, group):
             form,
             lambda form: _ask(form, by=request.user),
             title="Find a date",
-            done="The schools are being asked. You get an email when all have answered.",
+            done="We’re asking the schools. You’ll get an email when they’ve all answered.",
             preview=PreviewOfSeveral(form, schools, by=request.user),
             **page,
         )
@@ -122,8 +122,12 @@ def _change(form, *, by):
 
 
 def _what_changed(lost):
-    said = "The change is saved, and everyone invited is being told."
-    return f"{said} {listed([str(room) for room in lost])} can’t be had then. Book another room." if lost else said
+    said = "Change saved. We’re telling everyone who’s invited."
+    return (
+        f"{said} {listed([str(room) for room in lost])} can’t be booked for that time. Book another room."
+        if lost
+        else said
+    )
 
 
 def _sent(request):

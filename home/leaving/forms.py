@@ -41,15 +41,15 @@ class LeavingForm(forms.Form):
         help_text="If it’s today, the role ends as soon as you press the button",
         initial=timezone.localdate,
     )
-    next_name = NameField(required=False, help_text="If you know already")
+    next_name = NameField(required=False, help_text="If you already know")
     next_email = AddressField(label="Their email address", required=False)
     note = forms.CharField(
         label="What should the next person know?",
         required=False,
         max_length=4000,
         widget=forms.Textarea({"rows": 5}),
-        help_text="What has been promised, what is waiting, who to ask. They find it on their home page, with dates, "
-        "decisions and contacts",
+        help_text="What’s been promised, what’s outstanding and who to ask. They’ll see it on their home page, with "
+        "dates, decisions and contacts",
     )
 
     def __init__(self, *args, post, by, **kwargs):
@@ -60,7 +60,7 @@ class LeavingForm(forms.Form):
         if post.job != Job.HEAD:
             del self.fields["next_name"], self.fields["next_email"]
         elif not by.has_perm(Permission.LEADER_INVITE, post.school):
-            asks = "If you know already. Your chair of governors or the governance officer confirms it"
+            asks = "If you already know. Your chair of governors or the governance officer confirms it"
             self.fields["next_name"].help_text = asks
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]

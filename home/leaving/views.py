@@ -82,31 +82,31 @@ def _passes_on(post):
 def _ending(post, *, by):
     no_head = post.job == Job.HEAD and not Post.objects.current().beside(post).exists()
     first = [f"{post.school} will have no {post.job_in_text} here until the next one accepts"] if no_head else []
-    last = ["Replies, recharges, bookings and courses pass to whoever leads the school"] if post.school_id else []
+    last = ["Replies, recharges, bookings and courses pass to the school’s leaders"] if post.school_id else []
     if post.user == by:
         happens = [
-            "You can’t see what came with this role any more, and you leave the groups that you’re in because of it",
-            "Your account, your training record and your other roles stay",
+            "You’ll lose the access that came with this role, and leave any groups you’re in because of it",
+            "You keep your account, your training record and your other roles",
         ]
         title, button = f"Leaving {post.place}", "Leave"
         done = f"Your last day as {post.title} is saved." if post.school_id else f"You’re no longer {post.title}."
     else:
         happens = [
             f"{post.holder} gets an email saying that you removed them",
-            "They lose what came with this role, and leave the groups that they’re in because of it",
-            "Their account stays, and so does anything else they do",
+            "They’ll lose the access that came with this role, and leave any groups they’re in because of it",
+            "They keep their account and any other roles",
         ]
         title, button = f"Remove {post.holder} as {post.job_in_text}", "Remove"
-        done = f"Saved. {post.holder} is being told."
+        done = f"Saved. We’re telling {post.holder}."
     return {"title": title, "happens": [*first, *happens, *last], "button": button, "done": done}
 
 
 def _withdrawing(post):
     return {
-        "title": f"Withdraw the invitation of {post.holder}",
+        "title": f"Withdraw the invitation to {post.holder}",
         "happens": [f"The invitation to {post.user.email} can no longer be accepted"],
         "button": "Withdraw the invitation",
-        "done": f"The invitation of {post.holder} is withdrawn.",
+        "done": f"The invitation to {post.holder} has been withdrawn.",
     }
 
 

@@ -25,7 +25,7 @@ def erase(user):
     """
     held = Post.objects.not_ended().filter(user=user)
     if post := held.filter(accepted_at__isnull=False).first():
-        raise ValidationError(f"{user} is {post.title}. End that first.")
+        raise ValidationError(f"{user} is {post.title}. Remove them from that role first.")
     held.delete()
     # What somebody did for groups ends with their job at the school, which says more.
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()

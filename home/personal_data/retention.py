@@ -55,7 +55,7 @@ def _left(moment):
 
 PERIODS = [
     Period(
-        "What people who come to an event eat or need",
+        "Dietary and access needs for events",
         days=1,
         older_than=lambda moment: Ticket.objects.filter(event__session__ends_at__lt=moment).exclude(needs=""),
         forget=lambda ticket: Ticket.objects.filter(pk=ticket.pk).update(needs=""),
@@ -73,7 +73,7 @@ PERIODS = [
         forget=lambda ticket: ticket.delete(),
     ),
     Period(
-        "What schools wrote about pupils who need money",
+        "What schools wrote about pupils when asking for money",
         years=2,
         older_than=FundingRequest.objects.about_pupils_before,
         forget=removing.forget,

@@ -58,7 +58,10 @@ class CouncilForm(forms.Form):
         label="Which schools does it take over?",
         choices=[
             ("named", Choice("Some", "Tick areas, paste a list, or both")),
-            ("rest", Choice("All others", "Every school that goes to no other council. Leave the list below empty")),
+            (
+                "rest",
+                Choice("All others", "Every school that isn’t going to another council. Leave the list below empty"),
+            ),
         ],
         widget=forms.RadioSelect,
     )

@@ -32,9 +32,9 @@ def reorganise(request, authority):
         DayForm(request.POST or None),
         lambda form: actions.plan(authority, **form.cleaned_data, by=request.user),
         title=f"Reorganise {authority}",
-        lead="For a council that splits, or joins another. Its schools and groups move on one day, with all they have.",
+        lead="For a council that splits, or joins another. Its schools and groups move on one day, with their records.",
         happens=[
-            "You say which council takes over which schools: a list or a few ticks is enough",
+            "You choose which council takes over which schools, by ticking areas or pasting a list",
             "Every council checks the plan and agrees before anything moves",
             "People at schools and in groups keep their roles, their pages and their links",
         ],
@@ -55,7 +55,7 @@ def reorganisation(request, plan):
     if not refusal and not division.moving:
         refusal = "Add the first council next."
     elif not refusal and plan.has_come:
-        refusal = "The day has come, and not everybody had agreed. Choose another day."
+        refusal = "Not everybody agreed in time. Choose another day."
     elif not refusal and plan.asked_at and waiting:
         refusal = f"Waiting for {listed([str(part.authority) for part in waiting])} to agree."
     elif not refusal and plan.asked_at:
@@ -72,7 +72,7 @@ def reorganisation(request, plan):
         happens=[] if refusal else ["The governance officers of each council are asked to check and agree"],
         refusal=refusal,
         button="Ask the councils to agree",
-        done="The councils are being asked.",
+        done="We’re asking the councils.",
         back=authority,
     )
 
@@ -100,7 +100,7 @@ def _officers(division):
     """What the officers and advisers of an authority that ends must know."""
     authority, there = division.plan.authority, [part.authority_id for part in division.moving]
     missing = Post.objects.of_council(authority).accepted().without_post_at(there)
-    says = f"Roles at {authority} end. The new councils’ officers invite whoever goes on there."
+    says = f"Roles at {authority} end. The new councils’ officers invite anyone who’s moving across."
     return f"{says} Not invited yet: {listed([post.holder for post in missing])}" if missing else says
 
 
@@ -156,7 +156,9 @@ def _check(form, plan):
     rows = [("Council", f"{council} ({council.code})")]
     if officer:
         rows.append(("First governance officer", "\n".join(officer)))
-    rows.append(("Schools", "All that go to no other council" if said["takes_rest"] else count(len(schools), "school")))
+    rows.append(
+        ("Schools", "All that aren’t going to another council" if said["takes_rest"] else count(len(schools), "school"))
+    )
     if form.left_out and schools:
         rows.append(("Left out", "\n".join(form.left_out)))
     return {
@@ -205,7 +207,7 @@ def withdraw_reorganisation(request, plan):
         refusal=plan.why_closed,
         button="Withdraw it",
         stops=True,
-        done="The plan is withdrawn.",
+        done="The plan has been withdrawn.",
         back=plan.authority,
     )
 
@@ -220,7 +222,7 @@ def reorganisation_part(request, part):
     if not refusal and part.agreed_at:
         refusal = f"{part.agreed_by} agreed on {dates.day(part.agreed_at)}. It takes effect on {day} if all agree."
     elif not refusal and not plan.asked_at:
-        refusal = f"{plan.planned_by} is still planning this. You’re asked to agree once it’s ready."
+        refusal = f"{plan.planned_by} is still planning this. You’ll be asked to agree once it’s ready."
     elif not refusal and plan.has_come:
         refusal = f"The day has passed. {plan.planned_by} can choose another one."
     return form_page(

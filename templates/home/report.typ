@@ -10,7 +10,7 @@
 #if data.priorities.len() > 0 [
   = What we set out to do
   #for (name, impact) in data.priorities { par[*#name.* #impact] }
-  #small("Our work contributed to these results. So did many others.")
+  #small("Our work is one of many things that contributed to these results.")
 ]
 
 #if data.decisions.len() > 0 [

@@ -17,4 +17,4 @@ def test_the_statement_says_who_runs_the_portal_and_when_it_was_reviewed(client,
 
 
 def test_a_statement_without_dates_says_so(client, db):
-    assert "hasn’t said yet when this statement was prepared" in text(client.get(reverse("accessibility")))
+    assert "hasn’t yet said when this statement was prepared" in text(client.get(reverse("accessibility")))

@@ -59,7 +59,7 @@ def test_whoever_declined_sees_no_contacts(cast, sign_in, offered):
 
     page = send(client, offered.answer_url, instead="yes")
 
-    assert "You declined. Whoever invited you will be told." in text(page)
+    assert "You’ve declined. We’ll tell the person who invited you." in text(page)
     assert cast.member.email not in text(client.get(offered.answer_url))
 
 

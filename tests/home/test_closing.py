@@ -49,7 +49,7 @@ def test_meetings_that_have_not_begun_are_cancelled(cast, sign_in, book, page):
 
 
 def test_the_page_asks_for_the_reason(cast, sign_in, page):
-    assert "Enter why the group is closed" in text(send(sign_in(cast.officer), page, reason=""))
+    assert "Enter a reason for closing the group" in text(send(sign_in(cast.officer), page, reason=""))
 
 
 def test_a_group_that_is_closed_already_cancels_nothing(cast, sign_in, book, page):
@@ -70,7 +70,7 @@ def test_a_closed_group_is_opened_again(cast, sign_in):
 
     assert "2 people get an email" in text(client.get(page))
     assert queries(client, page) == 4
-    assert "North cluster is open again, and its people are being told." in text(send(client, page))
+    assert "North cluster is open again. We’re telling its members." in text(send(client, page))
 
 
 @pytest.mark.django_db(transaction=True)

@@ -161,7 +161,7 @@ def test_a_new_council_is_told_its_first_steps_in_order(cast):
 
     assert steps() == ["Import the school register"]
     factories.school("First Primary School", area=council)
-    assert steps() == ["Make your first cluster", "Invite your 1 head teacher", "Add the term dates"]
+    assert steps() == ["Set up your first cluster", "Invite your 1 head teacher", "Add the term dates"]
 
 
 def test_an_officer_reads_first_what_keeps_a_group_from_meeting_well(cast, sign_in):

@@ -75,7 +75,11 @@ def test_one_line_leads_from_need_to_impact(cast, sign_in, page, priority):
 
     shown = text(sign_in(cast.member).get(page))
 
-    for said in ("1 person came to 1 event", "Attendance: from 91.1%", "Our work contributes to this"):
+    for said in (
+        "1 person came to 1 event",
+        "Attendance: from 91.1%",
+        "Our work is one of several things that affect this",
+    ):
         assert said in shown
 
 

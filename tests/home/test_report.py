@@ -38,8 +38,8 @@ def test_the_year_is_written_from_what_happened(cast, sign_in, page, met):
 
     shown = text(sign_in(cast.member).get(page))
 
-    assert "meeting, and 50% of the time a school was there" in shown
-    assert "places on courses" not in shown  # there were none
+    assert "meeting, with 50% attendance by schools" in shown
+    assert "places attended on courses" not in shown  # there were none
     brook_lane = shown.partition('<th scope="row">Brook Lane</th>')[2].partition("</tr>")[0]
     assert 'data-th="Help given">2</td>' in brook_lane
 
@@ -68,7 +68,7 @@ def test_a_fee_is_not_something_bought(db, sign_in):
 def test_last_year_stays_as_it_was(cast, sign_in, page, met):
     last = f"{page}?year={year_of() - 1}"
 
-    assert "50% of the time" not in text(sign_in(cast.member).get(last))
+    assert "50% attendance" not in text(sign_in(cast.member).get(last))
 
 
 def test_it_is_a_pdf_too(cast, sign_in, met):

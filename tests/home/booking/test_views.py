@@ -206,7 +206,11 @@ def test_what_cannot_be_is_said_and_nobody_is_invited(cast, sign_in, booking, ty
 @pytest.mark.parametrize(
     ("typed", "said", "button"),
     [
-        ({"time": "other", "start": "2pm", "end": "3pm"}, "Every school is asked again", "Move it and tell 2 people"),
+        (
+            {"time": "other", "start": "2pm", "end": "3pm"},
+            "Every school will be asked to reply again",
+            "Move it and tell 2 people",
+        ),
         ({"title": "Heads"}, "The schools’ answers stay as they are", "Change it and tell 2 people"),
     ],
 )
@@ -219,7 +223,7 @@ def test_a_meeting_is_moved_or_changed_with_one_press(cast, sign_in, meeting, ty
     assert Meeting.objects.get().version == 1
     saved = press(client, shown, "save")
 
-    assert "The change is saved" in text(saved)
+    assert "Change saved" in text(saved)
     assert Meeting.objects.get().version == 2
 
 

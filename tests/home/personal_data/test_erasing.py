@@ -158,7 +158,7 @@ def test_closing_the_account_of_somebody_with_a_job_does_not_erase_them(cast):
     call_command("retention", "--apply", stdout=StringIO())
 
     assert User.objects.filter(email=cast.member.email).exists()
-    with pytest.raises(ValidationError, match="End that first"):
+    with pytest.raises(ValidationError, match="Remove them from that role first"):
         erase(cast.member)
 
 

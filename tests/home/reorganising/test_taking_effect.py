@@ -126,7 +126,7 @@ def test_a_council_joins_another_that_has_things_of_the_same_name(cast, tomorrow
     midnight()
 
     told = Email.objects.to(cast.outsider).latest("pk").text
-    assert "North cluster is called North cluster (Ashworth) now" in told
+    assert "North cluster is now called North cluster (Ashworth)" in told
     cast.cluster.refresh_from_db()
     cast.elsewhere.refresh_from_db()
     assert cast.elsewhere.added_jobs == ["Mental health lead"]

@@ -33,7 +33,7 @@ def hold(client, meeting, room):
 def test_a_meeting_takes_its_room_along_when_it_moves(cast, sign_in, meeting):
     client, hall = sign_in(cast.organiser), room(cast)
     hold(client, meeting, hall)
-    assert "It has Hall now" in text(client.get(reverse("hold_room", args=[meeting.pk])))
+    assert "Hall is currently booked for it" in text(client.get(reverse("hold_room", args=[meeting.pk])))
 
     move = client.get(reverse("move_meeting", args=[meeting.pk]))
     press(client, move, "save", day="2027-01-21")
@@ -65,7 +65,7 @@ def test_a_room_that_somebody_has_then_is_given_back_and_the_mover_told(cast, si
 
     moved = press(client, client.get(reverse("move_meeting", args=[meeting.pk])), "save", day="2027-01-21")
 
-    assert "Hall can’t be had then. Book another room." in text(moved)
+    assert "Hall can’t be booked for that time. Book another room." in text(moved)
     assert Booking.objects.live().get() == taken
 
 
