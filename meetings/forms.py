@@ -7,7 +7,7 @@ from common.forms import ReasonField
 
 class CancelForm(forms.Form):
     reason = ReasonField(
-        label="Why is the meeting cancelled?",
+        label="Why are you cancelling the meeting?",
         help_text="Everyone who was invited reads this",
-        missing="Enter why the meeting is cancelled",
+        missing="Enter a reason for cancelling the meeting",
     )

@@ -118,7 +118,7 @@ def invite(request, meeting):
             "Each group gets a meeting of its own at the same time and place, with its own answers and minutes",
             "If you move or cancel one, the others stay as they are",
         ],
-        refusal=meeting.why_closed or ("" if groups else "There is no other group that you can invite."),
-        done="They are invited.",
+        refusal=meeting.why_closed or ("" if groups else "There are no other groups you can invite."),
+        done="They’ve been invited.",
         back=meeting,
     )

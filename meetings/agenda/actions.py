@@ -83,7 +83,7 @@ def put_off(item, *, by):
         item.position, item.put_off_at = None, timezone.now()
         item.save()
     _record(f"moved “{item}” from the agenda of “{meeting}” to the next meeting", meeting, by=by)
-    _tell_who_brought(item, f"“{item}” is moved to the next meeting", by=by)
+    _tell_who_brought(item, f"“{item}” has been moved to the next meeting", by=by)
     return following
 
 

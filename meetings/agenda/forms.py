@@ -64,7 +64,7 @@ class ViewsForm(forms.Form):
 
     def clean(self):
         if not self.changed_data:
-            raise forms.ValidationError("Write on one item or more")
+            raise forms.ValidationError("Enter your view on at least one item")
 
     @property
     def texts(self):

@@ -36,7 +36,7 @@ def add_item(request, meeting):
         lead="" if may_decide else f"{meeting.booked_by} puts it on the agenda, or moves it to the next meeting.",
         refusal=meeting.why_closed,
         button="Add it" if may_decide else "Suggest it",
-        done="It’s on the agenda." if may_decide else "Your suggestion is sent.",
+        done="It’s on the agenda." if may_decide else "Your suggestion has been sent.",
         back=meeting,
     )
 
@@ -85,8 +85,8 @@ def change_item(request, item):
 def remove_item(request, item):
     """Remove an item with its papers, or move it to the next meeting. One with schools' views can only be moved."""
     why_kept = actions.why_kept_of(item)
-    move = "Move it to the next meeting", lambda _: actions.put_off(item, by=request.user), "The item is moved."
-    remove = "Remove it", lambda _: actions.remove(item, by=request.user), "The item is removed."
+    move = "Move it to the next meeting", lambda _: actions.put_off(item, by=request.user), "The item has been moved."
+    remove = "Remove it", lambda _: actions.remove(item, by=request.user), "The item has been removed."
     button, act, done = move if why_kept else remove
     return form_page(
         request,
@@ -123,7 +123,7 @@ def remove_paper(request, paper):
         refusal=meeting.why_closed,
         button="Remove it",
         stops=True,
-        done="The paper is removed.",
+        done="The paper has been removed.",
         back=meeting,
     )
 
@@ -161,8 +161,8 @@ def _views(request, question, *, back):
         ViewsForm(request.POST or None, items=items, school=school),
         lambda form: actions.give_views(meeting, school, form.texts, by=question.person),
         title=f"What does {school.short_name} think?",
-        lead="Write on any item. It’s read out at the meeting and goes into the minutes.",
-        refusal=meeting.why_closed or ("" if items else "There is no agenda yet. Look again nearer the day."),
+        lead="Comment on any item. Your view is read out at the meeting and goes in the minutes.",
+        refusal=meeting.why_closed or ("" if items else "There’s no agenda yet. Check again nearer the time."),
         button="Send your view",
         done="Everyone can read your view on the agenda.",
         back=back,

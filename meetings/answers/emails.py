@@ -13,7 +13,7 @@ def answered(answer, *, by):
 def undone(answer, *, by):
     """Take the answer out of their summary. If it has gone out, or there were earlier ones, say that it was undone."""
     if not outbox.take_back(str(answer), about=answer.meeting) or answer.version > 1:
-        _tell(f"{answer.school.short_name} took back its answer", answer.meeting, by=by)
+        _tell(f"{answer.school.short_name} withdrew its answer", answer.meeting, by=by)
 
 
 def undecided(question):

@@ -24,5 +24,5 @@ class AwayForm(forms.Form):
     def clean_last(self):
         first, last = self.cleaned_data.get("first"), self.cleaned_data["last"]
         if first and last < first:
-            raise forms.ValidationError("The last day must not be before the first")
+            raise forms.ValidationError("The last day must be the same as or after the first day")
         return last

@@ -60,13 +60,13 @@ def away(request):
 
     def check(form):
         if not (missed := asked(form)):
-            return {"refusal": "Nobody expects you at a meeting on these days."}
+            return {"refusal": "You’re not expected at any meetings on these days."}
         return {
             "title": f"You’ll miss {count(len(missed), 'meeting')}",
             "lead": "",
             "rows": [(str(each.meeting), f"{each.meeting.when}, for {each.school.short_name}") for each in missed],
             "happens": [
-                "Whoever booked them reads it in their daily summary",
+                "The people who booked them will see this in their daily summary",
                 "You can still send someone, or your view: open the meeting",
             ],
             "button": "I can’t come",

@@ -48,7 +48,10 @@ def settings(request):
     addresses, form = CalendarAddress.objects.of(request.user), RemindForm(request.POST or None)
     if request.POST.get("step") == "close":
         addresses.delete()
-        messages.success(request, "Your addresses are closed. Calendars that used them get nothing more.")
+        messages.success(
+            request,
+            "Your calendar addresses have been turned off. Calendars that used them won’t get any more updates.",
+        )
         return redirect("meetings:calendar_settings")
     page = {"form": form, "own_calendar": OwnCalendar.objects.of(request.user).exists()}
     if request.method == "POST":
@@ -97,7 +100,7 @@ def own_calendar(request):
         instead=("Remove my calendar", lambda form: known.delete(), "We’ve removed your calendar.")
         if known.exists()
         else None,
-        done="Your calendar is added. You’ll see when you’re busy beside the dates.",
+        done="We’ve added your calendar. You’ll see when you’re busy beside the dates.",
         back="meetings:calendar_settings",
         back_name="Your calendar",
     )

@@ -94,7 +94,7 @@ class Decision(models.Model):
         if self.object_by is None:
             return "The minutes haven’t gone out yet. Schools can reply once they have."
         if self.object_by < timezone.localdate():
-            return f"Schools could reply until {dates.day(self.object_by)}. Talk to whoever runs the meetings."
+            return f"Schools could reply until {dates.day(self.object_by)}. Talk to the people who run the meetings."
         return ""
 
 

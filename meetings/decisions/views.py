@@ -67,9 +67,10 @@ def _reply(request, decision, school, person, *, back, after=None):
         lead=f"“{decision}” {meeting.group} decided this on {dates.near_day(meeting.starts_at)}.",
         happens=[
             "Everyone who can see the meeting sees your reply",
-            "Whoever runs the meetings is told if you object",
+            "The people who run the meetings are told if you object",
         ],
-        refusal=decision.why_closed or ("" if school else "Whoever was at the meeting has had their say."),
+        refusal=decision.why_closed
+        or ("" if school else "Schools that were at the meeting have already had their say."),
         button="Send",
         done="Thank you. Your reply is saved.",
         back=back,

@@ -116,7 +116,7 @@ def _locked(followup):
 def _open(followup):
     followup = _locked(followup)
     if not followup.is_open:
-        raise ValidationError("This is done or dropped already.")
+        raise ValidationError("This action has already been completed or dropped.")
     return followup
 
 

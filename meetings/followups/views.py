@@ -33,7 +33,7 @@ def followup(request, followup):
             actions.accept(followup, by=request.user)
             return f"{owner} does it."
         actions.pass_on(followup, owner=owner, by=request.user)
-        return f"{owner} is asked to do it, and told in the next daily summary."
+        return f"We’ll ask {owner} to do it in their next daily summary."
 
     group = followup.meeting.group
     # Who has left passes it on to an organiser, and doesn't learn who is in the group today.
@@ -51,7 +51,7 @@ def followup(request, followup):
         f"{dates.near_day(followup.meeting.starts_at)}.",
         about="meetings/followups/_drop.html",
         button=button if followup.owner == request.user else "Save",
-        refusal="" if followup.is_open else "This is done or dropped already.",
+        refusal="" if followup.is_open else "This action has already been completed or dropped.",
         instead=("It’s done", lambda _: actions.finish(followup, by=request.user), "It’s done."),
         done=str,
         followup=followup,
@@ -77,8 +77,8 @@ def drop(request, followup):
         DropForm(request.POST or None),
         lambda form: actions.drop(followup, **form.cleaned_data, by=request.user),
         title=f"Drop “{followup}”?",
-        refusal="" if followup.is_open else "This is done or dropped already.",
+        refusal="" if followup.is_open else "This action has already been completed or dropped.",
         button="Drop it",
-        done="It is dropped. You can undo that on the meeting’s page.",
+        done="The action has been dropped. You can undo this on the meeting’s page.",
         back=_page_of(followup, request.user),
     )

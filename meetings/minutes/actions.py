@@ -235,7 +235,7 @@ def agree(minutes, *, at, by):
     if not minutes.sent_at:
         raise ValidationError("Send the minutes out before they are agreed.")
     if minutes.corrections.open().exists():
-        raise ValidationError("Somebody has said what is wrong in them. Answer that first.")
+        raise ValidationError("Somebody has suggested a correction. Answer that first.")
     if not at.has_begun or at.group_id != minutes.meeting.group_id or at.starts_at <= minutes.meeting.starts_at:
         raise ValidationError("Minutes are agreed at a later meeting of the same group.")
     minutes.agreed_at, minutes.agreed_by, minutes.agreed_in = timezone.now(), by, at

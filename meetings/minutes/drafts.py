@@ -22,7 +22,7 @@ def lock_minutes(meeting, *, by):
     if is_new:
         _keep_answers(meeting, by=by)
     if minutes.agreed_at:
-        raise ValidationError("These minutes are agreed, so nothing in them changes any more. Add a correction.")
+        raise ValidationError("These minutes have been agreed, so they can’t be changed. Add a correction.")
     meeting.minutes = minutes
     return meeting
 
@@ -47,7 +47,7 @@ def lock_draft(meeting, *, by):
 def why_not_written(meeting):
     """Why there can be no minutes of `meeting`, or not yet; empty if there can."""
     if meeting.cancelled_at:
-        return "This meeting was cancelled, so there is nothing to write down."
+        return "This meeting was cancelled, so there are no minutes to write."
     if not meeting.has_begun:
         return f"The meeting starts on {dates.moment(meeting.starts_at)}. You can write the minutes from then on."
     return ""

@@ -33,7 +33,7 @@ def sent(minutes, *, except_to=(), by):
 def suggested(correction, *, by):
     """Tell whoever wrote the minutes what is wrong in them."""
     minutes = correction.minutes
-    outbox.tell(f"{by} says what is wrong: {correction}", to=[minutes.taken_by], about=minutes, by=by)
+    outbox.tell(f"{by} suggested a correction: {correction}", to=[minutes.taken_by], about=minutes, by=by)
 
 
 def answered(correction, *, by):

@@ -52,7 +52,7 @@ class CorrectionForm(forms.ModelForm):
     class Meta:
         model = Correction
         fields = ["text"]
-        help_texts = {"text": "Say which item you mean. Whoever wrote the minutes answers you"}
+        help_texts = {"text": "Say which item you mean. The person who wrote the minutes will reply"}
 
 
 class AnswerForm(forms.Form):
@@ -85,8 +85,8 @@ class ConfidentialForm(forms.ModelForm):
         model = ConfidentialPart
         fields = ["title", "text", "readers"]
         widgets = {"readers": forms.CheckboxSelectMultiple}
-        labels = {"text": "What it says", "readers": "Who else may read it?"}
-        help_texts = {"readers": "For everybody else this part doesn’t exist"}
+        labels = {"text": "What it says", "readers": "Who else can read it?"}
+        help_texts = {"readers": "Nobody else will know this part exists"}
 
     def __init__(self, *args, people, **kwargs):
         super().__init__(*args, **kwargs)

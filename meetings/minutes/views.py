@@ -101,7 +101,7 @@ def send(request, meeting):
         lambda _: actions.send(meeting, by=request.user),
         title="Send the minutes for corrections?",
         happens=[
-            f"People can say what is wrong until {dates.near_day(last_day)}",
+            f"People can send corrections until {dates.near_day(last_day)}",
             "Schools that weren’t there can object to the decisions",
             "Decisions and actions stay as they are now. You can still change the notes",
         ],
@@ -173,8 +173,8 @@ def share(request, meeting):
         happens=[
             "The governors and clerks of the group’s schools can read them as they are now",
             "Confidential parts are left out",
-            "They hear of it in their daily summary",
-            "You can withdraw them among the group’s documents",
+            "They’ll see this in their daily summary",
+            "You can withdraw them from the group’s documents page",
         ],
         refusal="" if minutes["minutes"].sent_at else "These minutes are still being written.",
         button="Share them",
@@ -191,10 +191,10 @@ def correct(request, meeting):
         request,
         CorrectionForm(request.POST or None),
         lambda form: actions.suggest_correction(minutes, form.cleaned_data["text"], by=request.user) and None,
-        title="What is wrong in the minutes?",
+        title="What needs correcting in the minutes?",
         refusal="" if minutes.sent_at else "These minutes are still being written.",
         button="Send it",
-        done="Thank you. Whoever wrote the minutes looks at it.",
+        done="Thank you. The person who wrote the minutes will look at it.",
         back=minutes,
     )
 
@@ -217,7 +217,7 @@ def answer_correction(request, correction):
         act,
         title="Is this correction right?",
         rows=[(str(correction.made_by), correction.text)],
-        refusal="Somebody has answered it already." if correction.accepted_at or correction.declined_at else "",
+        refusal="Somebody has already answered it." if correction.accepted_at or correction.declined_at else "",
         button="Answer",
         done=lambda page: (
             f"{correction.made_by} gets your answer."
@@ -242,8 +242,8 @@ def agree(request, meeting):
         AgreeForm(request.POST or None, meetings=later, initial={"at": later.first()}),
         act,
         title=f"Agree the minutes of {dates.near_day(meeting.starts_at)}?",
-        happens=["Nothing in them changes any more", "Later corrections are added below them, with their date"],
-        refusal="" if later else "Minutes are agreed at the next meeting, and there has been none yet.",
+        happens=["They can’t be changed after this", "Later corrections are added below them, with their date"],
+        refusal="" if later else "Minutes are agreed at the next meeting, and there hasn’t been one yet.",
         button="Agree them",
         done="The minutes are agreed.",
         back=minutes,
@@ -271,7 +271,7 @@ def _confidential_part(request, part):
         request,
         ConfidentialForm(request.POST or None, instance=part, people=actions.possible_readers(part, by=request.user)),
         act,
-        title="For some readers only",
+        title="Confidential part",
         lead="Only the people you choose see it, in their own minutes and their own PDF. It appears nowhere else.",
         refusal=why_not_written(part.meeting),
         happens=["Nobody gets an email"],

@@ -130,7 +130,7 @@ def press(meeting, sent, *, by):
 
 def _add_guest(meeting, name, school, *, by):
     if not name:
-        raise ValidationError("Enter the name of who else is here.")
+        raise ValidationError("Enter the person’s name.")
     if school.isdecimal():
         attendance.record(meeting, get_object_or_404(School, pk=school[:18]), is_here=True, name=name, by=by)
     else:

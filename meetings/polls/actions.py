@@ -42,7 +42,7 @@ def ask(meeting, *, times, answer_by, agenda=(), by):
     if any(start <= timezone.now() for start, _ in times):
         raise ValidationError({"day": "The meeting must start in the future"})
     if answer_by < timezone.localdate():
-        raise ValidationError({"answer_by": "Schools must be able to answer today or later"})
+        raise ValidationError({"answer_by": "The last day to answer must be today or later"})
     if answer_by >= first:
         raise ValidationError({"answer_by": f"Schools must answer before the first date, {dates.near_day(first)}"})
     if meeting.host_school:
@@ -143,7 +143,7 @@ def cancel(poll, *, by):
         poll.save(update_fields=["cancelled_at"])
         outbox.withdraw(about=poll)
         history.record(f"stopped looking for a date for “{poll}”", by=by, group=poll.group, about=poll)
-        outbox.tell("No date is looked for any more", to=members.who_is_told(poll.group), about=poll, by=by)
+        outbox.tell("This group is no longer looking for a date", to=members.who_is_told(poll.group), about=poll, by=by)
 
 
 @transaction.atomic
@@ -164,7 +164,7 @@ def choose(date, *, reason="", by):
     answers = list(date.answers.select_related("school", "given_by").order_by("school__name"))
     ruled_out = [each.school.short_name for each in answers if each.choice == PollAnswer.Choice.NO]
     if ruled_out and not reason:
-        raise ValidationError({"reason": f"Say why, since {listed(ruled_out)} can’t come"})
+        raise ValidationError({"reason": f"Give a reason for choosing this date, as {listed(ruled_out)} can’t come"})
     meeting = Meeting(
         group=poll.group,
         title=poll.title,

@@ -23,5 +23,7 @@ class ReasonForm(forms.Form):
     """Why a date is chosen on which a school can't come."""
 
     reason = ReasonField(
-        label="Why this date?", help_text="Everyone reads it in the invitation", missing="Say why this date"
+        label="Why this date?",
+        help_text="Everyone reads it in the invitation",
+        missing="Enter a reason for choosing this date",
     )

@@ -28,6 +28,6 @@ def waiting_for(user):
                     days = [date.starts_at for date in dates[poll.pk]]
                     yield ToDo(poll.title, detail, "Choose dates", url, poll.answer_by, days, press="all")
         if poll.asked_by_id == user.pk and (poll.told_at or not poll.is_open):
-            detail = "Everyone has answered" if poll.is_open else "Answering has closed"
+            detail = "Everyone has answered" if poll.is_open else "Replies have closed"
             since = poll.told_at or poll.closes_at
             yield ToDo(poll.title, detail, "Choose a date", poll.get_absolute_url(), about=poll.group, since=since)

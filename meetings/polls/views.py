@@ -107,7 +107,7 @@ def choose_date(request, date):
         lambda form: actions.choose(date, reason=form.cleaned_data.get("reason", ""), by=request.user),
         title=f"Choose {date.day}?",
         lead=f"{listed(no)} can’t come then." if no else "",
-        happens=["The meeting is booked, and the other dates go"],
+        happens=["The meeting is booked, and the other dates are dropped"],
         told=invited.people,
         refusal="" if column and not poll.meeting and not poll.cancelled_at else poll.why_closed,
         button=f"Choose {date.day}",
@@ -128,7 +128,7 @@ def cancel_poll(request, poll):
         refusal=poll.why_closed if poll.meeting or poll.cancelled_at else "",
         button="Stop looking",
         stops=True,
-        done="The schools are no longer asked.",
+        done="We’ve stopped asking the schools.",
         back=poll,
     )
 
@@ -137,7 +137,7 @@ def cancel_poll(request, poll):
 def offer_date(request, date):
     """Ask all schools about a date that one of them suggested."""
     if request.method == "POST":
-        press(request, lambda: actions.offer(date, by=request.user), "The schools are asked about it too.")
+        press(request, lambda: actions.offer(date, by=request.user), "We’re asking the schools about this date too.")
     return redirect(date.poll)
 
 

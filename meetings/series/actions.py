@@ -16,7 +16,7 @@ def book(drafts, *, pattern, agenda=(), by):
     of them with one email. Returns the Series. Raises ValidationError as meetings.actions.schedule does, and if there
     are none."""
     if not drafts:
-        raise ValidationError("No date is left. Choose another week, day or end.")
+        raise ValidationError("No dates are left. Choose another week, day or end date.")
     series = Series.objects.create(group=drafts[0].group, pattern=str(pattern), booked_by=by)
     for meeting in drafts:
         meeting.series = series

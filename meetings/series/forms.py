@@ -47,7 +47,7 @@ class SeriesForm(forms.Form):
         longest=AgendaItem._meta.get_field("text").max_length,
         most=40,
         widget=forms.Textarea({"rows": 3}),
-        help_text="One item a line. You can change it for each meeting later",
+        help_text="One item on each line. You can change it for each meeting later",
     )
 
     def __init__(self, *args, schools, **kwargs):
@@ -64,7 +64,7 @@ class SeriesForm(forms.Form):
         if start and end and end <= start:
             self.add_error("end", "The end time must be after the start time")
         if cleaned.get("until") and cleaned["until"] > timezone.localdate() + LONGEST:
-            self.add_error("until", "Book 2 years ahead at most")
+            self.add_error("until", "The last day must be within the next 2 years")
         if cleaned.get("host") == ONLINE and not cleaned.get("join_link"):
             self.add_error("join_link", "Enter the Teams or Zoom link")
         return cleaned

@@ -42,7 +42,7 @@ def book_series(request, group):
             by=request.user,
         ),
         title="Book a series of meetings",
-        lead=f"For {group}. You see every date before anybody is told.",
+        lead=f"For {group}. You’ll see every date before anybody is told.",
         refusal=group.why_closed,
         button="Show the dates",
         check=lambda form: _dates(form, Plan(form, group, terms=terms), by=request.user),
@@ -56,13 +56,13 @@ def _dates(form, plan, *, by):
     number = len(plan.meetings)
     left_out = [f"Left out. {sentence}" for sentence in plan.left_out]
     if not number:
-        return {"refusal": "No date is left. Go back, and choose another week, day or end.", "warnings": left_out}
+        return {"refusal": "No dates are left. Go back and choose another week, day or end date.", "warnings": left_out}
     return {
         "title": str(form.pattern),
         "lead": f"{count(number, 'meeting')}, {plan.meetings[0].hours}. Nobody is told until you book them.",
         "rows": [(dates.day(meeting.starts_at), meeting.where or "Online") for meeting in plan.meetings],
         "warnings": [*left_out, *plan.notes],
-        "happens": ["Each is a meeting of its own: if you move or cancel one, the others stay"],
+        "happens": ["They’re separate meetings: moving or cancelling one doesn’t affect the others"],
         "told": invited_to(Meeting(group=plan.group, booked_by=by)).people,
         "button": f"Book {count(number, 'meeting')}",
     }

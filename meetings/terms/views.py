@@ -19,7 +19,7 @@ def terms(request, authority):
         TermsForm(request.POST or None, request.FILES or None),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
         title=f"Term dates for {authority}",
-        lead="Whoever books a meeting is warned when schools are closed.",
+        lead="Anyone booking a meeting is warned when schools are closed.",
         check=lambda form: _understood(form, authority),
         done="The term dates are saved.",
         back=authority,
@@ -36,7 +36,7 @@ def _understood(form, authority):
     rows += [(holidays.first, capfirst(holidays.why), holidays.when) for holidays in holidays_between(terms)]
     return {
         "title": "Check the term dates",
-        "lead": "" if new or removed else "These dates are saved already.",
+        "lead": "" if new or removed else "These dates have already been saved.",
         "rows": [(name, when) for _, name, when in sorted(rows)],
         "about": "meetings/terms/_understood.html",
         "removed": removed,

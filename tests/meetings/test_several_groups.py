@@ -45,7 +45,7 @@ def test_there_may_be_no_other_group(cast, sign_in):
     meeting = factories.meeting(cast.governors, cast.officer, cast.moss_bank)
     page = reverse("meetings:invite", args=[meeting.pk])
 
-    assert "There is no other group that you can invite" in text(sign_in(cast.officer).get(page))
+    assert "There are no other groups you can invite" in text(sign_in(cast.officer).get(page))
 
 
 def test_who_runs_one_group_is_not_offered_others(cast, sign_in):

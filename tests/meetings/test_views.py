@@ -167,7 +167,7 @@ def test_cancelling_asks_for_the_reason_and_says_who_is_told(cast, sign_in, meet
     client = sign_in(cast.organiser)
 
     asked = send(client, reverse("cancel_meeting", args=[meeting.pk]), reason=" ")
-    assert "Enter why the meeting is cancelled" in text(asked)
+    assert "Enter a reason for cancelling the meeting" in text(asked)
     assert "Cancel and tell 2 people" in text(asked)
     send(client, reverse("cancel_meeting", args=[meeting.pk]), reason="Snow")
 

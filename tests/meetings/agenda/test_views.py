@@ -35,7 +35,7 @@ def test_a_member_suggests_an_item_with_a_paper_and_an_organiser_accepts_it(cast
         sign_in(cast.member), page("add_item", meeting), **typed, paper=upload("Bus times.pdf", pdf_of("Line 7"))
     )
 
-    assert "Your suggestion is sent." in text(sent)
+    assert "Your suggestion has been sent." in text(sent)
     assert "Put it on the agenda" not in text(sent)
     organiser = sign_in(cast.organiser)
     item = AgendaItem.objects.get(text="Buses")
@@ -65,7 +65,7 @@ def test_an_item_is_removed_or_with_the_views_of_schools_only_moved(cast, sign_i
     send(client, page("remove_item", first))
     moved = send(client, page("remove_item", second))
 
-    assert "The item is moved." in text(moved)
+    assert "The item has been moved." in text(moved)
     assert list(AgendaItem.objects.put_off()) == [second]
     assert AgendaItem.objects.count() == 1
 

@@ -120,7 +120,7 @@ def test_the_booker_is_told_of_an_undone_answer_that_they_have_read(cast, meetin
 
     undo(meeting, cast.moss_bank, by=cast.member)
 
-    assert news() == [(cast.organiser, "Moss Bank took back its answer")]
+    assert news() == [(cast.organiser, "Moss Bank withdrew its answer")]
 
 
 @pytest.mark.parametrize(("who", "minutes", "said"), [("sbm", 0, "has answered since"), ("member", 11, "too late")])

@@ -172,7 +172,7 @@ def test_whoever_is_away_answers_all_meetings_of_these_days_at_once(cast, sign_i
 
     missed = Answer.objects.filter(choice="cant_come", school=cast.moss_bank)
     assert {each.meeting for each in missed} == {meeting, later}
-    assert "Nobody expects you" in text(send(client, away, **days))
+    assert "You’re not expected" in text(send(client, away, **days))
 
 
 def test_nobody_is_sent_to_a_statutory_board(cast, sign_in, meeting):

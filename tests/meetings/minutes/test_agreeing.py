@@ -42,7 +42,7 @@ def test_the_page_says_who_gets_them_and_until_when(cast, sign_in, begun):
     fill_in(client, page)
 
     assert "1 person gets an email" in text(asked)
-    assert "People can say what is wrong until Thursday 28 January" in text(asked)
+    assert "People can send corrections until Thursday 28 January" in text(asked)
     assert begun.minutes.correct_by == date(2027, 1, 28)
 
 
@@ -104,9 +104,9 @@ def test_agreed_minutes_stay_as_they_are_but_for_dated_corrections(cast, sign_in
     agree(minutes, at=next_meeting, by=cast.organiser)
     meeting, item = minutes.meeting, minutes.meeting.agenda.first()
 
-    with pytest.raises(ValidationError, match="These minutes are agreed"):
+    with pytest.raises(ValidationError, match="These minutes have been agreed"):
         write(meeting, {item.pk: ("Tom spoke.", "No")}, by=cast.organiser)
-    with pytest.raises(ValidationError, match="These minutes are agreed"):
+    with pytest.raises(ValidationError, match="These minutes have been agreed"):
         record(meeting, cast.moss_bank, is_here=True, by=cast.organiser)
     for rows in (item.note, meeting.attendances.first(), meeting.minutes):
         with pytest.raises(IntegrityError, match="Agreed minutes are never changed"), transaction.atomic():

@@ -34,7 +34,7 @@ def test_the_question_says_that_schools_can_join_online(cast, draft, times):
     ("answer_by", "kept", "sentence"),
     [
         (date(2027, 1, 12), 3, "Schools must answer before the first date, Tuesday 12 January"),
-        (date(2026, 11, 22), 3, "Schools must be able to answer today or later"),
+        (date(2026, 11, 22), 3, "The last day to answer must be today or later"),
         (date(2027, 1, 6), 1, "Choose from 2 to 10 days"),
     ],
 )
@@ -78,7 +78,7 @@ def test_after_the_last_day_nobody_answers_and_whoever_asked_can_choose(cast, po
     tasks.follow_polls()
     tasks.follow_polls()
 
-    assert told() == {cast.organiser.email: ["Spring meeting: answering has closed, choose a date"]}
+    assert told() == {cast.organiser.email: ["Spring meeting: replies have closed, choose a date"]}
     assert actions.choose(poll.dates.first(), by=cast.organiser).poll == poll
 
 
@@ -110,7 +110,7 @@ def test_a_date_that_a_school_ruled_out_needs_a_reason_which_everyone_reads(cast
     answer(cast.moss_bank, "no", "yes", "yes", by=cast.member)
     ruled_out = poll.dates.first()
 
-    with pytest.raises(ValidationError, match="Say why, since Moss Bank can’t come"):
+    with pytest.raises(ValidationError, match="Give a reason for choosing this date, as Moss Bank can’t come"):
         actions.choose(ruled_out, by=cast.organiser)
     meeting = actions.choose(ruled_out, reason="The therapist only comes on Tuesdays", by=cast.organiser)
 
@@ -138,10 +138,10 @@ def test_once_cancelled_nobody_answers_or_chooses(cast, poll, answer, told):
     actions.cancel(poll, by=cast.organiser)
     actions.cancel(poll, by=cast.organiser)
 
-    assert told() == {user.email: ["No date is looked for any more"] for user in (cast.member, cast.third)}
-    with pytest.raises(ValidationError, match="No date is looked for any more"):
+    assert told() == {user.email: ["This group is no longer looking for a date"] for user in (cast.member, cast.third)}
+    with pytest.raises(ValidationError, match="This group is no longer looking for a date"):
         answer(cast.moss_bank, "yes", by=cast.member)
-    with pytest.raises(ValidationError, match="No date is looked for any more"):
+    with pytest.raises(ValidationError, match="This group is no longer looking for a date"):
         actions.choose(poll.dates.first(), by=cast.organiser)
 
 

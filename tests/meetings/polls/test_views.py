@@ -66,8 +66,8 @@ def test_one_press_chooses_and_a_date_that_a_school_ruled_out_asks_why(cast, sig
     client, dates = sign_in(cast.organiser), poll.dates.all()
     choose = reverse("meetings:choose_date", args=[dates[0].pk])
 
-    assert "Say why this date" not in text(client.post(choose))
-    assert "Say why this date" in text(press(client, client.get(choose)))
+    assert "Enter a reason for choosing this date" not in text(client.post(choose))
+    assert "Enter a reason for choosing this date" in text(press(client, client.get(choose)))
     assert not Meeting.objects.exists()
     chosen = client.post(reverse("meetings:choose_date", args=[dates[1].pk]), follow=True)
 
@@ -113,7 +113,7 @@ def test_the_same_page_that_books_asks_about_several_dates(cast, sign_in):
 
     asked = press(client, page, "save", days=["2027-01-14", "2027-01-21", "2027-02-02"])
 
-    assert "The schools are being asked" in text(asked)
+    assert "We’re asking the schools" in text(asked)
     assert [str(date) for date in Poll.objects.get().dates.all()] == [
         f"{day}, 1:30pm" for day in ("Thursday 14 January", "Thursday 21 January", "Tuesday 2 February")
     ]

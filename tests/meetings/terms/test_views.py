@@ -81,7 +81,7 @@ def test_what_a_paste_removes_is_said_before_what_it_adds(cast, sign_in, terms, 
 def test_what_is_saved_already_is_said(cast, sign_in, terms, terms_page):
     checked = send(sign_in(cast.officer), terms_page, text="\n".join(map(str, terms)))
 
-    assert "These dates are saved already." in text(checked)
+    assert "These dates have already been saved." in text(checked)
 
 
 def test_a_calendar_file_adds_lines_to_the_text(cast, sign_in, terms, terms_page):
