@@ -197,7 +197,7 @@ def take_out(membership, *, ends_on, by):
     group = _locked(membership.group)
     membership.refresh_from_db(fields=["starts_on", "ends_on"])
     if membership.ends_on:
-        raise ValidationError(f"{membership.school} leaves the group on {dates.day(membership.ends_on)} already.")
+        raise ValidationError(f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
     membership.ends_on = ends_on
@@ -244,7 +244,7 @@ def decline(invitation, *, by):
 def why_not_answered(invitation, *, by):
     """Why `by`, who may see `invitation`, can't accept or decline it; empty if they can."""
     if invitation.school.is_partner and not _leads(invitation.school, by):
-        return f"{invitation.school} isn’t the council’s. Only whoever leads it can answer."
+        return f"{invitation.school} isn’t run by the council. Only its own leader can answer."
     return invitation.problem
 
 

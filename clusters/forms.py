@@ -121,7 +121,7 @@ class FeaturesForm(forms.Form):
         choices=Group.Feature,
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="The rest doesn’t appear on the page of your group. You can change this at any time",
+        help_text="Anything else is hidden from your group’s page. You can change this at any time",
     )
     marks_optional = False
 
@@ -129,14 +129,14 @@ class FeaturesForm(forms.Form):
         super().__init__(*args, initial={"features": group.features}, **kwargs)
         if group.is_partnership:
             self.fields["features"].choices = [(Group.Feature.FUNDING.value, Group.Feature.FUNDING.label)]
-            self.fields["features"].help_text = "A partnership uses everything else already"
+            self.fields["features"].help_text = "A partnership already uses everything else"
 
 
 class ClosingForm(forms.Form):
     reason = ReasonField(
-        label="Why is the group closed?",
-        help_text="Its people read this, and it goes on record",
-        missing="Enter why the group is closed",
+        label="Why are you closing the group?",
+        help_text="Its members will see this, and it goes on record",
+        missing="Enter a reason for closing the group",
     )
 
 
@@ -266,7 +266,7 @@ class PutInForm(forms.Form):
         widget=forms.Textarea({"rows": 6, "spellcheck": "false"}),
     )
     starts_on = DateField(
-        label="From which day are they in the group?",
+        label="When do they join the group?",
         called="the start date",
         initial=timezone.localdate,
         validators=[refuse_unlikely],
@@ -318,7 +318,7 @@ class TakeOutForm(forms.Form):
     ends_on = DateField(
         label="From which day is it no longer in the group?",
         called="the day",
-        help_text="Today takes effect at once. If it leaves later, enter the day after its last day",
+        help_text="Enter today to remove it straight away. If it leaves later, enter the day after its last day",
     )
 
     def __init__(self, *args, membership, **kwargs):
@@ -329,7 +329,7 @@ class TakeOutForm(forms.Form):
     def clean_ends_on(self):
         day = self.cleaned_data["ends_on"]
         if day < self.membership.starts_on:
-            raise ValidationError("The day must be the same as or after the day on which it joined")
+            raise ValidationError("The day must be the same as or after the day it joined")
         if day > timezone.localdate() + FURTHEST_AHEAD:
             raise ValidationError("Check the year: the day must be within the next two years")
         return day

@@ -59,7 +59,7 @@ def _interests(user):
 def _transfers(user):
     """Schools that another council wants to take over from the officer's."""
     for transfer in Transfer.objects.where(user, may=Permission.SCHOOL_TRANSFER).open().for_listing()[:AT_MOST]:
-        text, detail = f"Does {transfer.school.short_name} move council?", f"{transfer.to_authority} has asked"
+        text, detail = f"Is {transfer.school.short_name} moving council?", f"{transfer.to_authority} has asked"
         yield ToDo(text, detail, "Decide", transfer.get_absolute_url(), transfer.last_day, transfer.school)
 
 
@@ -75,6 +75,9 @@ def _reorganisations(user):
     """What the officer's council is asked to take over from another."""
     parts = ReorganisationPart.objects.where(user, may=Permission.AREA_RUN).to_agree().for_guard()
     for part in parts[:AT_MOST]:
-        plan, text = part.reorganisation, f"Does {part.authority} take over schools of {part.reorganisation.authority}?"
+        plan, text = (
+            part.reorganisation,
+            f"Will {part.authority} take over schools from {part.reorganisation.authority}?",
+        )
         last_day = plan.takes_effect_on - timedelta(days=1)
         yield ToDo(text, f"{plan.planned_by} has asked", "Check", part.get_absolute_url(), last_day)

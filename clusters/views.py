@@ -107,7 +107,7 @@ def put_in(request, group):
         PutInForm(request.POST or None, group=group),
         lambda form: actions.put_in(group, **form.settled, by=request.user),
         title=f"Add schools to {group}",
-        lead="Tick schools, paste a list, or both. You see what will happen before anything is saved.",
+        lead="Tick schools, paste a list, or both. You’ll see what will happen before anything is saved.",
         check=lambda form: _check(group, form, request.user),
         refusal=group.why_closed,
         done=lambda plan: plan.done,
@@ -119,7 +119,7 @@ def _check(group, form, by):
     """What the page says before schools are added. Raises ValidationError if there is nothing to do."""
     plan = actions.plan(group, **form.settled, by=by)
     if not plan.button:
-        raise ValidationError("These schools are in the group already, or invited.")
+        raise ValidationError("These schools are already in the group, or have been invited.")
     seated = members.seated_posts(group, max(plan.starts_on, timezone.localdate()), schools=plan.new)
     people = [f"{post.holder}, {post.job_in_text}" for posts in seated.values() for post in posts]
     new = School.objects.with_clusters().in_bulk([school.pk for school in plan.new]) if group.is_cluster else {}
@@ -129,8 +129,8 @@ def _check(group, form, by):
         "Stay in their other cluster too": elsewhere,
         "New members of the group": people,
         "Invited": plan.invited,
-        "Invited already": plan.waiting,
-        "In the group already": [membership.school for membership in plan.already],
+        "Already invited": plan.waiting,
+        "Already in the group": [membership.school for membership in plan.already],
         "Left out": form.left_out,
     }
     happens = []
@@ -190,9 +190,9 @@ def invited_schools(request, group):
         lambda form: actions.withdraw(form.cleaned_data["invitation"], by=request.user),
         title="Invited members",
         rows=[(each.school, state) for each, state in zip(invitations, states, strict=True)],
-        refusal="" if any(not each.problem for each in invitations) else "Nobody has an invitation to answer.",
+        refusal="" if any(not each.problem for each in invitations) else "No invitations are waiting for a reply.",
         button="Withdraw the invitation",
-        done="The invitation is withdrawn.",
+        done="The invitation has been withdrawn.",
         back=group,
     )
 
@@ -217,7 +217,7 @@ def school_invitation(request, invitation):
         title=f"Will {school} join {group}?",
         lead=f"{invitation.invited_by} invites you from {dates.day(invitation.starts_on)}. {group.purpose}",
         happens=[
-            f"Who comes to its meetings: your {', '.join(seats)}" if seats else "Nobody is in its meetings yet",
+            f"Who comes to its meetings: your {', '.join(seats)}" if seats else "Nobody attends its meetings yet",
             "The other members see who that is",
             "You may be asked to share costs. You agree to each one first",
             f"{school} can leave on any day",

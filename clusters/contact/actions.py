@@ -21,7 +21,7 @@ def send_message(group, *, name, email, message):
     would read it."""
     readers, are_officers = readers_of(group)
     if not readers:
-        raise ValidationError(f"Nobody who could read a message looks after {group} at the moment.")
+        raise ValidationError(f"There’s nobody at {group} to read your message at the moment.")
     said = {"name": name, "email": email, "message": message}
     template = "clusters/contact/emails/contact"
     outbox.send(template, to=readers, about=group, reply_to=email, group=group, is_officer=are_officers, **said)

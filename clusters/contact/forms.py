@@ -7,12 +7,14 @@ from accounts.models import User
 
 class ContactForm(forms.Form):
     name = forms.CharField(label="Your name", max_length=120)
-    email = forms.EmailField(label="Your email address", max_length=254, help_text="The answer comes to this address")
+    email = forms.EmailField(
+        label="Your email address", max_length=254, help_text="We’ll send the reply to this address"
+    )
     message = forms.CharField(
         label="Your message",
         max_length=4000,
         widget=forms.Textarea({"rows": 8}),
-        help_text="Leave out anything about a child that would show who the child is",
+        help_text="Don’t include anything that could identify a child",
     )
 
     def clean_email(self):

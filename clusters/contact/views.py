@@ -32,7 +32,7 @@ def contact(request, slug):
 
     refusal = ""
     if not readers:
-        refusal = f"Nobody who could read a message looks after {group} at the moment. Ask one of its schools instead: "
+        refusal = f"There’s nobody at {group} to read your message at the moment. Ask one of its schools instead: "
         refusal += listed([f"{school}, {school.telephone or school.postcode}" for school in schools] or ["it has none"])
     return form_page(
         request,
@@ -40,7 +40,7 @@ def contact(request, slug):
         send,
         title=f"Contact {group}",
         lead=f"Nobody organises {group} at the moment, so the council reads your message." if are_officers else "",
-        happens=[f"Your message goes to: {'; '.join(roles)}", "The answer comes to you by email"],
+        happens=[f"Your message goes to: {'; '.join(roles)}", "You’ll get the reply by email"],
         button="Send the message",
         refusal=refusal,
         done="Your message is on its way. If you hear nothing within two weeks, look in your junk mail.",

@@ -74,7 +74,7 @@ class GovernorsForm(ListForm):
     def ask_about(self, person):
         """Somebody is known by their email address, or by their name at their school."""
         if not person.email and not person.name:
-            self.problems.append(f"Row {person.number} names nobody. Complete it, or delete it")
+            self.problems.append(f"Row {person.number} has no name. Add one, or delete the row")
             return
         schools, same = [person.line.school] if person.line.school else person.line.candidates, []
         for key in filter(None, (person.email, person.name.casefold())):
@@ -117,7 +117,7 @@ class GovernorsForm(ListForm):
         if self.problems:
             self.add_error("text", self.problems[:MOST_PROBLEMS])
         if not self.terms and not self.certificates and not self.errors:
-            self.add_error(None, "Everything in the list is on record already")
+            self.add_error(None, "Everything in the list is already on record")
         return cleaned
 
     def _days_of(self, person):

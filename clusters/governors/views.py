@@ -24,7 +24,7 @@ def import_governors(request, authority):
         GovernorsForm(request.POST or None, request.FILES or None, authority=authority),
         lambda form: actions.keep(form.terms, form.certificates, by=request.user),
         title="Import terms and certificates",
-        lead="For governors and clerks who are here or invited already. You check everything before it is saved.",
+        lead="For governors and clerks who have joined or been invited. You can check everything before it’s saved.",
         check=_check,
         done="The list is on record.",
         back=reverse("governor_groups", args=[authority.code]),
@@ -46,7 +46,7 @@ def _check(form):
         "rows": rows[:SHOWN],
         "about": "clusters/lists/_all.html",
         "others": rows[SHOWN:],
-        "happens": ["Whoever gets another last day of their term reads it in their daily summary"],
+        "happens": ["Anyone whose term end date changes will see this in their daily summary"],
         "button": f"Save {what}",
     }
 

@@ -44,7 +44,7 @@ def end(grant, *, by):
     Grant.objects.select_for_update(no_key=True).get(pk=grant.pk)
     grant = Grant.objects.for_guard().get(pk=grant.pk)
     if grant.is_over:
-        raise ValidationError(f"This ended on {dates.day(grant.ends_on)} already.")
+        raise ValidationError(f"This already ended on {dates.day(grant.ends_on)}.")
     grant.ends_on = max(timezone.localdate(), grant.starts_on)
     grant.save(update_fields=["ends_on"])
     for invitation in grant.to_person.invitations.unanswered(grant) if grant.to_person else ():

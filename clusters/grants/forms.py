@@ -17,9 +17,9 @@ class GrantForm(forms.ModelForm):
     marks_optional = False
 
     reader = forms.ChoiceField(label="Who can read it?", widget=forms.RadioSelect)
-    name = forms.CharField(label="Full name of the person", max_length=120, required=False, validators=[refuse_links])
+    name = forms.CharField(label="Their full name", max_length=120, required=False, validators=[refuse_links])
     email = forms.EmailField(
-        label="Email address of the person",
+        label="Their email address",
         required=False,
         help_text="If they haven’t joined the portal, they are invited",
     )
@@ -28,7 +28,7 @@ class GrantForm(forms.ModelForm):
         called="the last day",
         required=False,
         validators=[refuse_unlikely],
-        help_text="Leave this empty if it has no end. You can stop it at any time",
+        help_text="Leave this empty if there’s no end date. You can stop it at any time",
     )
     field_order = ["reader", "name", "email", "what"]
 

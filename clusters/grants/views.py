@@ -25,12 +25,12 @@ def grants(request, group):
         GrantForm(request.POST or None, instance=Grant(group=group), matched=matched),
         give,
         title="Who else can see this",
-        lead=f"The meetings and accounts of {group} are for its own people. You can let others read them.",
+        lead=f"The meetings and accounts of {group} are for its members only. You can let others read them.",
         about="clusters/grants/_grants.html",
         happens=["Whoever you choose gets an email, and can read it straight away", "You can stop it here at any time"],
         button="Let them read",
         refusal=group.why_closed,
-        done=lambda grant: f"{grant.reader} can read {grant.subject} and is being told.",
+        done=lambda grant: f"{grant.reader} can now read {grant.subject}. We’re letting them know.",
         back=group,
         grants=group.grants.for_listing(),
     )
@@ -39,7 +39,7 @@ def grants(request, group):
 @requires(Permission.GRANT_GIVE, on=Grant)
 def end_grant(request, grant):
     """Stop it, at once."""
-    until = f"until {dates.day(grant.last_day)}" if grant.ends_on else "until somebody stops it"
+    until = f"until {dates.day(grant.last_day)}" if grant.ends_on else "until their access is removed"
     return form_page(
         request,
         None,
@@ -47,7 +47,7 @@ def end_grant(request, grant):
         title=f"Stop {grant.reader} reading",
         lead=f"They can read {grant.subject} {until}.",
         happens=[
-            "It goes from their pages and their calendar at once",
+            "It’s removed from their pages and their calendar straight away",
             "They keep the copies they have saved",
             "They will be told that you stopped it",
         ],

@@ -46,5 +46,7 @@ def ask(post):
     """Ask the governor of `post` in their daily summary to declare interests: once a year, however many workers try."""
     to_ask = Declaration.objects.posts_to_ask().filter(pk=post.pk)
     if to_ask.update(interests_asked_on=timezone.localdate()):
-        line = f"Have you any interests to declare as a governor for {school_days.year_in_words()}? Your home page asks"
+        line = (
+            f"Do you have any interests to declare as a governor for {school_days.year_in_words()}? See your home page"
+        )
         outbox.tell(line, to=[post.user], about=post.school)

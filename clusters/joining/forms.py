@@ -14,9 +14,9 @@ class InvitationsForm(ListForm):
     field_order = ["job", "text", "file"]
 
     job = forms.ChoiceField(
-        label="What are they?",
+        label="What’s their role?",
         initial=Job.HEAD,
-        help_text="If your list has a column with roles, that counts",
+        help_text="If your list has a column of roles, we’ll use that instead",
     )
 
     def __init__(self, *args, **kwargs):
@@ -72,5 +72,5 @@ class InvitationsForm(ListForm):
             {str(each["place"]) for each in self.invitations if (each["place"].pk, each["job"]) in filled}
         )
         if not self.invitations and not self.errors:
-            self.add_error(None, "Everybody in the list has joined or is invited already")
+            self.add_error(None, "Everybody in the list has already joined or been invited")
         return cleaned

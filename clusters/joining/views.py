@@ -20,7 +20,7 @@ def invite_all(request, authority):
         InvitationsForm(request.POST or None, request.FILES or None, authority=authority),
         lambda form: actions.invite_all(form.invitations, by=request.user),
         title="Invite head teachers and others",
-        lead=f"For schools of {authority}. You see who gets an email before anything is sent.",
+        lead=f"For schools of {authority}. You’ll see who gets an email before anything is sent.",
         check=_check,
         done=lambda number: f"{count(number, 'invitation')} {'is' if number == 1 else 'are'} on the way.",
         back="home",

@@ -71,7 +71,7 @@ class ListForm(forms.Form):
         if not line.school:
             choices = [(str(each.pk), Choice(str(each), each.postcode)) for each in line.candidates]
             self.fields[f"school-{person.number}"] = forms.ChoiceField(
-                label=f"Which school is {person.called}’s?",
+                label=f"Which school is {person.called} at?",
                 help_text=f"Your list says “{line.text[:100]}”. {line.problem}",
                 choices=[*choices, (LEAVE_OUT, "Leave them out")],
                 widget=forms.RadioSelect,

@@ -17,7 +17,7 @@ def start(request, cluster):
     if len(agreeing) == len(schools):
         joining = "Every school of the cluster is in it from today"
     else:
-        joining = "The head teacher of each other school is asked whether it joins, by email"
+        joining = "The head teacher of each other school gets an email inviting it to join"
     return form_page(
         request,
         NetworkForm(request.POST or None, cluster=cluster),
@@ -30,7 +30,7 @@ def start(request, cluster):
             "You organise the network. You can hand over or invite others to help",
         ],
         button="Start the network",
-        done=lambda network: f"{network} is started, and you organise it.",
+        done=lambda network: f"{network} has been set up, and you’re its organiser.",
         refusal=cluster.why_closed,
         back=cluster,
     )

@@ -26,7 +26,7 @@ def add(group, partner, *, starts_on, leader=None, by):
         invite_leader(partner, group, *leader, by=by)
     plan = groups.put_in(group, [partner], starts_on=starts_on, by=by)
     if not (plan.button or leader):
-        raise ValidationError(f"{partner} is in {group} already, or invited.")
+        raise ValidationError(f"{partner} is already in {group}, or has been invited.")
     return plan
 
 
@@ -54,5 +54,5 @@ def why_not_led(partner, group, *, by):
         return ""
     has_people = partner.posts.exclude(accepted_at=None, offered_by=by).exists()
     if has_people or partner.memberships.exclude(group=group).exists():
-        return f"Others know {partner} already. Ask a governance officer of {partner.authority} to invite who leads it."
+        return f"{partner} is already known here. Ask a governance officer at {partner.authority} to invite its leader."
     return ""

@@ -17,7 +17,7 @@ class LeaderForm(forms.Form):
     """Who leads a partner."""
 
     name = NameField(help_text="For example, the principal of a college. They invite their colleagues")
-    email = AddressField(help_text="Their own address, not one that several people read: they sign in with it")
+    email = AddressField(help_text="Use their own address, not a shared inbox: they’ll sign in with it")
 
 
 class PartnerForm(forms.Form):
@@ -44,7 +44,7 @@ class PartnerForm(forms.Form):
     )
     leader_name = NameField(
         required=False,
-        help_text="For example, the principal of a college. Leave this empty if it uses the portal already",
+        help_text="For example, the principal of a college. Leave this empty if it already uses the portal",
     )
     leader_email = AddressField(required=False)
     starts_on = DateField(
@@ -75,7 +75,7 @@ class PartnerForm(forms.Form):
         if name and (found := self.known.filter(name__iexact=name).first()):
             if found in self.offered:
                 raise ValidationError("There is an organisation with this name already. Choose it from the list")
-            raise ValidationError(f"{found} is a member already")
+            raise ValidationError(f"{found} is already a member")
         return name
 
     def clean(self):

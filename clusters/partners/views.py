@@ -16,7 +16,7 @@ def add_partner(request, group):
 
     def done(plan):
         (partner,) = plan.new or plan.invited or plan.waiting or [each.school for each in plan.already]
-        return f"{partner} is in {group}." if plan.new else f"{partner} is invited. Whoever leads it can accept."
+        return f"{partner} is in {group}." if plan.new else f"{partner} has been invited. Its leader can accept."
 
     return form_page(
         request,
@@ -24,8 +24,8 @@ def add_partner(request, group):
         lambda form: actions.add(group, **form.settled, by=request.user),
         title="Add an organisation",
         happens=[
-            "Whoever leads it gets an email and decides whether it joins",
-            "While nobody there uses the portal, it is a member by name only: it can’t answer or agree a cost",
+            "Its leader gets an email and decides whether to join",
+            "Until somebody there signs up, it’s a member in name only: it can’t answer or agree a cost",
         ],
         refusal=group.why_closed,
         button="Add it",

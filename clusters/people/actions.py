@@ -327,7 +327,7 @@ def _refuse_unless_offered(post):
     if post.is_over:
         raise ValidationError(_already_ended(post))
     if post.accepted_at:
-        raise ValidationError(f"{post.holder} has accepted meanwhile, and is {post.title}.")
+        raise ValidationError(f"{post.holder} has already accepted, and is {post.title}.")
 
 
 def _refuse_unless_passes(post, to):

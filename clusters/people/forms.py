@@ -88,7 +88,7 @@ class InvitationForm(forms.Form):
     job = forms.ChoiceField(label="Role")
     user = PersonField(label="Who", required=False, empty_label="Somebody else")
     name = NameField()
-    email = AddressField(help_text="Their own address, not one that several people read: they sign in with it")
+    email = AddressField(help_text="Use their own address, not a shared inbox: they’ll sign in with it")
     category = CategoryField(help_text="Only if you invite a governor")
     starts_on = DateField(
         label="From", called="the start date", initial=timezone.localdate, validators=[refuse_unlikely]
@@ -134,7 +134,9 @@ class RepresentativesForm(forms.Form):
         for seat in self.seats:
             self.fields[f"{seat}_name"] = NameField(required=False)
             self.fields[f"{seat}_email"] = AddressField(required=False)
-            self.fields[f"{seat}_last_on"] = TermField(required=False, help_text="Leave this empty if it has no end")
+            self.fields[f"{seat}_last_on"] = TermField(
+                required=False, help_text="Leave this empty if there’s no end date"
+            )
             if seat in BOARD:
                 self.fields[f"{seat}_category"] = CategoryField()
         names = ("name", "email", "last_on", "category")
@@ -179,7 +181,7 @@ class JobsForm(forms.Form):
         jobs = list({job.casefold(): job for job in self.cleaned_data["jobs"]}.values())
         for job in jobs:
             if job.casefold() in known:
-                raise ValidationError(f"“{job}” is there already: delete that line")
+                raise ValidationError(f"“{job}” is already listed: delete that line")
         return jobs
 
 
@@ -197,7 +199,7 @@ class HandOverForm(forms.Form):
         required=False,
         max_length=4000,
         widget=forms.Textarea({"rows": 8}),
-        help_text="What has been promised, what is waiting, who to ask. The portal adds dates and contacts by itself",
+        help_text="What’s been promised, what’s outstanding and who to ask. We add dates and contacts automatically",
     )
 
     def __init__(self, *args, post, **kwargs):

@@ -84,7 +84,7 @@ def _invite(request, place, jobs, **page):
         request,
         InvitationForm(request.POST or None, initial=request.GET.dict(), place=place, jobs=jobs),
         lambda form: actions.offer(place, **form.cleaned_data, by=request.user),
-        lead="You see who gets an email before anything is sent.",
+        lead="You’ll see who gets an email before anything is sent.",
         check=lambda form: _check(place, form.cleaned_data),
         refusal=f"{place} is closed, so nobody can be given a role there." if place.is_closed else "",
         done="The invitation is on its way.",
@@ -108,7 +108,7 @@ def _check(place, invitation):
             *([("Type of governor", Category(category).label)] if category else []),
         ],
         "happens": [
-            f"{name} gets an email that says you invite them",
+            f"{name} gets an email invitation from you",
             "Nothing changes until they accept",
             "You can withdraw the invitation at any time",
         ],
@@ -128,7 +128,7 @@ def invite_representatives(request, membership):
         RepresentativesForm(request.POST or None, group=group),
         lambda form: actions.offer_all(school, form.invitations, by=request.user),
         title=f"Invite representatives of {school}",
-        lead="Leave empty what you don’t know. You see who gets an email before anything is sent.",
+        lead="Leave out anything you don’t know. You’ll see who gets an email before anything is sent.",
         check=lambda form: {
             "title": "Check the invitations",
             "lead": "",
@@ -184,7 +184,7 @@ def hand_over(request, post):
             happens=[f"{post.user} carries on", f"{offered.user} will be told"],
             button="Withdraw the offer",
             stops=True,
-            done="The offer is withdrawn.",
+            done="The offer has been withdrawn.",
             back=group,
         )
     return form_page(
@@ -193,7 +193,7 @@ def hand_over(request, post):
         lambda form: actions.hand_over(post, **form.cleaned_data, by=request.user),
         title=f"Hand over: {post.title}",
         warnings=[
-            f"{post.user} is also {each.title}. That doesn’t go with it: hand it over on the page of {each.group}."
+            f"{post.user} is also {each.title}. That role isn’t included: hand it over on the page for {each.group}."
             for each in Post.objects.current().accepted().of_parts(group, user=post.user)
         ],
         happens=[
@@ -223,14 +223,14 @@ def term(request, post):
             by=request.user,
         ),
         title=f"Term of office of {post.holder}",
-        lead=f"It ends on {dates.day(post.last_day)}." if post.ends_on else "It has no end.",
+        lead=f"It ends on {dates.day(post.last_day)}." if post.ends_on else "It has no end date.",
         happens=[
             "60 days before it ends, they, the head teacher, the clerk and the governance officers get an email",
             "After that day they no longer see the school’s groups, unless the term is renewed in time",
         ],
         button="Save the term of office",
         refusal=f"This term ended on {dates.day(post.last_day)}. Invite them again." if post.is_over else "",
-        done=f"Saved. {post.user} is being told.",
+        done=f"Saved. We’re telling {post.user}.",
         back=post.school,
     )
 
@@ -250,7 +250,7 @@ def join(request):
     """Accept an invitation and create the account, or learn why that isn't possible."""
     opened = Invitation.objects.with_hash(request.session.get(OPENED, ""))
     if opened and request.user == opened.user:
-        messages.info(request, "You have joined already.")
+        messages.info(request, "You’ve already joined.")
         return redirect("home")
     problem = "unknown" if opened is None else "foreign" if request.user.is_authenticated else opened.problem
     if problem:

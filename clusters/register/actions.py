@@ -22,7 +22,7 @@ KEPT_FOR = timedelta(days=7)
 """A file that was only tried out is deleted after this; one that was brought in, at once. Files name head teachers."""
 READ_WITHIN = timedelta(hours=1)
 """A file that stops every worker that reads it is given up after this."""
-GONE = "This file is not kept any more. Upload it again."
+GONE = "We no longer have this file. Upload it again."
 
 
 @transaction.atomic
@@ -103,11 +103,11 @@ def refuse_older(codes, file_on):
     dates = ImportRun.objects.imported(codes).filter(file_on__isnull=False).values_list("file_on", flat=True)
     newest = max(dates, default=None)
     if newest and file_on is None:
-        raise WrongFile(f"A file of {short_day(newest)} was brought in before. Enter the date of this one.")
+        raise WrongFile(f"A file dated {short_day(newest)} has already been imported. Enter the date of this one.")
     if newest and file_on < newest:
         raise WrongFile(
-            f"The file is of {short_day(file_on)}, older than the one of {short_day(newest)} that was brought in "
-            "before. Import the newer one."
+            f"This file is dated {short_day(file_on)}, but one dated {short_day(newest)} has already been "
+            "imported. Import the newer one."
         )
 
 
@@ -133,7 +133,7 @@ def _read(run, file):
     except Exception:  # whatever went wrong, the officer must see that it ended and that nothing was changed
         logger.exception("Import %s", run.pk)
         run.state = ImportRun.State.FAILED
-        run.refusal = "A fault of the portal stopped this. Nothing was changed. Tell whoever runs the portal."
+        run.refusal = "Something went wrong with the portal, and nothing was changed. Tell your IT team."
     run.finished_at = timezone.now()
     run.authority = run.authority or LocalAuthority.objects.filter(code__in=first_code).first()
     run.save()

@@ -66,7 +66,7 @@ class RegisterFile:
         if not start.strip():
             raise WrongFile("The file is empty. Choose one with something in it.")
         if start.startswith(b"\x1f\x8b") or (start.startswith(b"PK") and not re.search(rb"Content_Types|xl/", start)):
-            raise WrongFile("The file is packed. Unpack it, and choose the CSV file in it.")
+            raise WrongFile("The file is zipped. Unzip it, and choose the CSV file inside.")
         if start.startswith((b"PK", b"%PDF", b"<")) or b"\0" in start:
             raise WrongFile(f"This is not a CSV file. {AS_CSV}")
         self.text = io.TextIOWrapper(file, "utf-8-sig", errors="cp1252", newline="")

@@ -23,9 +23,9 @@ class RegisterForm(forms.Form):
         required=False,
         called="the date of the file",
         label="Date of the file",
-        help_text="Leave empty if the file’s name says it, such as edubasealldata20261101.csv",
+        help_text="Leave this empty if the date is in the file name, such as edubasealldata20261101.csv",
     )
-    is_forced = forms.BooleanField(required=False, label="Read the file even if a newer one was brought in before")
+    is_forced = forms.BooleanField(required=False, label="Read the file even if a newer one has already been imported")
 
     def __init__(self, *args, authority, **kwargs):
         super().__init__(*args, **kwargs)
@@ -53,7 +53,7 @@ class RegisterForm(forms.Form):
             if cleaned["file_on"] and cleaned["file_on"] > timezone.localdate():
                 self.add_error("file_on", "The date of the file must be today or in the past")
             elif cleaned["kind"] == REGISTER and not cleaned["file_on"]:
-                self.add_error("file_on", "Enter the date of the file, because its name doesn’t say it")
+                self.add_error("file_on", "Enter the date of the file, because it isn’t in the file name")
             elif cleaned["kind"] == REGISTER and not cleaned["is_forced"]:
                 refuse_older([self.authority.code], cleaned["file_on"])
         return cleaned

@@ -51,7 +51,7 @@ def day(cell):
     except ValueError:
         raise ValueError("is not a date like 31-08-2026") from None
     if found.year > 2200:
-        raise ValueError("is too far ahead to be meant")
+        raise ValueError("is too far in the future")
     return found
 
 

@@ -22,7 +22,7 @@ def register(request, authority):
         title="School register",
         lead=f"Keep the schools of {authority} up to date with the Department for Education’s register.",
         happens=[
-            "You see what would change. Nothing changes until you say so",
+            "You’ll see what would change. Nothing changes until you confirm",
             f"Only schools of {authority} ({authority.code}) are read, and names that people corrected here stay",
             "The names of head teachers and governors are never read, and the file is deleted afterwards",
         ],
@@ -39,13 +39,13 @@ def register_run(request, run):
     """What a file would change or changed, with the button that brings it in."""
     refusal = ""
     if not run.is_finished:
-        refusal = "The file is being read. This page updates by itself; you can leave it and come back."
+        refusal = "The file is being read. This page updates automatically; you can leave it and come back."
     elif not run.is_done:
         refusal = run.refusal
     elif not run.is_dry_run:
-        refusal = f"These changes were brought in on {dates.moment(run.finished_at)}."
+        refusal = f"These changes were imported on {dates.moment(run.finished_at)}."
     elif not run.has_changes:
-        refusal = "The portal has all that this file says already, so there is nothing to bring in."
+        refusal = "The portal already matches this file, so there’s nothing to import."
     elif not run.file:
         refusal = actions.GONE
     return form_page(
@@ -60,7 +60,7 @@ def register_run(request, run):
         ],
         about="clusters/register/_report.html",
         refusal=refusal,
-        button="Bring in these changes",
+        button="Import these changes",
         done="",
         back=reverse("clusters:register", args=[run.authority.code]),
         back_name="School register",

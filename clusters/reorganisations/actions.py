@@ -122,7 +122,7 @@ def ask(plan, *, by):
     there is none."""
     plan = _locked(plan)
     if not plan.parts.filter(is_own=False).exists():
-        raise ValidationError("Say first which council takes over schools.")
+        raise ValidationError("First choose which council takes over the schools.")
     refuse_day(plan.takes_effect_on)
     _ask(plan, by=by)
     _record("asked the other councils to agree to the reorganisation", plan, by=by)

@@ -24,9 +24,9 @@ def ask(asked, *, by=None):
     cluster = Group.objects.lock_open(asked.cluster)
     officers = list(members.officers_of(cluster.authority))
     if group := Group.objects.governor_groups().filter(matched_cluster=cluster).first():
-        raise ValidationError(f"{cluster} has a governor group already: {group}. Write to its organisers instead.")
+        raise ValidationError(f"{cluster} already has a governor group: {group}. Write to its organisers instead.")
     if not officers:
-        raise ValidationError(f"Nobody at {cluster.authority} could read your request here at the moment.")
+        raise ValidationError(f"There’s nobody at {cluster.authority} to read your request at the moment.")
     if waiting := cluster.requests.waiting().filter(email=asked.email).first():
         return _add_to(waiting, asked, officers, by=by)
     asked.asked_by = by

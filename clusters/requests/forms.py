@@ -21,7 +21,7 @@ class RequestForm(forms.ModelForm):
             "why": "Why should this cluster have a governor group?",
         }
         help_texts = {
-            "email": "The answer comes to this address. Only the governance officers see it",
+            "email": "We’ll send the reply to this address. Only the governance officers see it",
             "role": "For example, chair of governors at Moss Bank Primary School",
             "why": "What governors would do together, and who supports it. Leave out anything about a child",
         }
@@ -48,8 +48,8 @@ class MessageForm(forms.ModelForm):
 
 class DeclineForm(forms.Form):
     reason = ReasonField(
-        label="Why is the request declined?",
-        help_text="Whoever asked reads this, and it goes on record",
+        label="Why are you declining the request?",
+        help_text="The person who asked will see this, and it goes on record",
         missing="Enter why the request is declined",
         max_length=1000,
     )

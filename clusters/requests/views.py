@@ -34,7 +34,7 @@ def request_group(request, slug):
 
     refusal = ""
     if group := getattr(cluster, "governor_group", None):
-        has = '{} has a governor group already: <a href="{}">{}</a>.'
+        has = '{} already has a governor group: <a href="{}">{}</a>.'
         refusal = format_html(has, cluster, group.get_absolute_url(), group)
     return form_page(
         request,
@@ -45,11 +45,11 @@ def request_group(request, slug):
         happens=[
             "You get an email to confirm your request",
             f"The governance officers of {cluster.authority} read it. They may ask you something",
-            "They set up the group and invite representatives, or tell you why they don’t",
+            "They set up the group and invite representatives, or tell you why not",
         ],
         button="Send the request",
         refusal=refusal,
-        done="Your request is on its way. If no email confirms it within a few minutes, look in your junk mail.",
+        done="Your request is on its way. If you don’t get an email in a few minutes, check your junk mail.",
         back=cluster,
     )
 
@@ -94,7 +94,7 @@ def decline_request(request, asked):
         request,
         DeclineForm(request.POST or None),
         lambda form: actions.decline(asked, **form.cleaned_data, by=request.user),
-        title=f"Decline the request of {asked.name}",
+        title=f"Decline {asked.name}’s request",
         happens=[
             f"{asked.name} gets an email with your reason, and can ask again later",
             f"The reason goes into the history of {asked.cluster}",
@@ -102,7 +102,7 @@ def decline_request(request, asked):
         button="Decline the request",
         stops=True,
         refusal=asked.outcome,
-        done=f"The request is declined. {asked.name} is being told why.",
+        done=f"You’ve declined the request. We’re telling {asked.name} why.",
         back=asked,
     )
 

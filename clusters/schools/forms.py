@@ -48,7 +48,7 @@ class FindForm(forms.Form):
         label="Name, former name, URN or postcode",
         min_length=2,
         max_length=100,
-        help_text="For example: Moss Bank, 105148 or BL3 4BG. A small slip in a name does no harm",
+        help_text="For example: Moss Bank, 105148 or BL3 4BG. Small spelling mistakes don’t matter",
         error_messages={
             "required": "Enter a name, a URN or a postcode",
             "min_length": "Enter at least two letters or digits",

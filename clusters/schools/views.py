@@ -62,7 +62,7 @@ def rename_school(request, school):
         lambda form: actions.rename(form.instance, seen=form.seen, by=request.user),
         title="Correct the name",
         lead=f"{source} {school.name}. If people know it by another name, enter that one.",
-        done=lambda _: f"It is shown as {school} now.",
+        done=lambda _: f"It’s now shown as {school}.",
         back=school,
     )
 

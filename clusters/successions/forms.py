@@ -17,7 +17,7 @@ class SuccessionForm(forms.Form):
     people = forms.ModelMultipleChoiceField(
         Post.objects.none(),
         required=False,
-        label="Who works at the new school too?",
+        label="Who will also work at the new school?",
         widget=forms.CheckboxSelectMultiple({"class": "govuk-checkboxes--small"}),
         help_text="Each person you tick is invited to the same role there",
     )

@@ -37,7 +37,7 @@ def succession(request, succession):
         about="clusters/successions/_about.html",
         happens=[
             "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then",
-            "A new school of another council is invited instead. Groups of other councils decide whom they invite",
+            "A new school of another council is invited instead. Other councils’ groups decide who they invite",
             "If you dismiss it, nothing moves, and a closed school leaves its groups",
         ],
         refusal=refusal,

@@ -17,7 +17,7 @@ def transfer(request, transfer):
         None,
         lambda _: actions.agree(transfer, by=request.user),
         title=f"Should {school} move to {to}?",
-        lead=f"{transfer.asked_by} uploaded a register file on {dates.day(transfer.asked_at)} that says so.",
+        lead=f"{transfer.asked_by} uploaded a register file on {dates.day(transfer.asked_at)} that shows this move.",
         happens=[
             f"If you agree, the governance officers of {to} look after the school, and you no longer do",
             "The school stays in its groups",

@@ -190,7 +190,7 @@ def test_a_school_leaves_on_a_day_once_and_can_come_back(cast, membership):
     assert cast.moss_bank not in members.member_schools(cast.cluster, SOON)
     line = HistoryLine.objects.get(school=cast.moss_bank)
     assert line.text == "took Moss Bank Primary School out of North cluster from Monday 4 January 2027"
-    with pytest.raises(ValidationError, match="leaves the group on Monday 4 January 2027 already"):
+    with pytest.raises(ValidationError, match="is already leaving the group on Monday 4 January 2027"):
         actions.take_out(membership, ends_on=SOON, by=cast.officer)
     assert actions.put_in(cast.cluster, [cast.moss_bank], starts_on=SOON, by=cast.officer).new == [cast.moss_bank]
 

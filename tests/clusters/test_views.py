@@ -169,7 +169,7 @@ def test_an_answer_that_was_not_offered_is_refused(cast, officer):
         ({}, "Tick at least one school, or enter a URN or a name"),
         ({"text": "x", "starts_on_year": "2206"}, "Check the year"),
         ({"text": "\n".join(map(str, range(1000, 1301)))}, "Paste 300 lines or fewer at a time"),
-        ({"text": "Moss Bank Primary School"}, "These schools are in the group already, or invited."),
+        ({"text": "Moss Bank Primary School"}, "These schools are already in the group, or have been invited."),
         ({"text": "Hill\0Top", "schools": "9" * 5000}, "to put right"),
     ],
 )
@@ -194,7 +194,7 @@ def test_a_school_is_taken_out_from_a_day(cast, officer, membership):
     left = send(officer, page, **today_in("ends_on"))
 
     assert "Enter the day" in text(missing)
-    assert "The day must be the same as or after the day on which it joined" in text(early)
+    assert "The day must be the same as or after the day it joined" in text(early)
     assert "Moss Bank Primary School is no longer in North cluster from" in text(left)
     assert "left the group on" in text(officer.get(page))
 
@@ -232,7 +232,7 @@ def test_an_organiser_withdraws_an_invitation(cast, invitation, sign_in):
 
     send(client, page, invitation=invitation.pk)
 
-    assert "Nobody has an invitation to answer." in text(client.get(page))
+    assert "No invitations are waiting for a reply." in text(client.get(page))
     assert "This invitation was withdrawn" in text(sign_in(cast.outsider).get(invitation.get_absolute_url()))
 
 

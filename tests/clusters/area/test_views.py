@@ -157,4 +157,4 @@ def test_an_address_that_takes_no_email_shows_next_to_its_school(cast, sign_in):
 
     said = text(client.get(page))
     assert "Email didn’t arrive" in said
-    assert "wrong@school.example doesn’t take it" in said
+    assert "wrong@school.example isn’t accepting emails" in said

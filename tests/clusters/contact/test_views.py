@@ -66,7 +66,7 @@ def test_with_nobody_at_all_the_page_says_whom_to_ask(cast, client):
 
     page = text(client.post(page_of(cast.cluster), typed()))
 
-    assert "Nobody who could read a message looks after North cluster" in page
+    assert "There’s nobody at North cluster to read your message" in page
     assert "Moss Bank Primary School, 01204 000000" in page
     assert "<textarea" not in page
     assert not Email.objects.exists()

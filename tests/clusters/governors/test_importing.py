@@ -53,7 +53,7 @@ def test_terms_and_certificates_come_from_one_list_once(cast, sign_in, page, cle
         (clerk.user_id, "Clerking", date(2026, 1, 14), None),
     }
     again = press(client, client.get(page), text="\n".join([HEADINGS, *rows]))
-    assert "Everything in the list is on record already" in text(again)
+    assert "Everything in the list is already on record" in text(again)
 
 
 def test_the_national_register_of_governors_can_be_pasted(cast, sign_in, page):
@@ -93,8 +93,8 @@ def test_what_is_no_date_is_said_and_a_term_that_is_over_is_left_out(cast, sign_
     over = press(client, client.get(page), text=f"{HEADINGS}\n,,{email},,,31/8/2020,,,")
 
     assert "“soon” isn’t a date like 31/8/2030" in text(refused)
-    assert "Row 1 names nobody" in text(nobody)
-    assert "Everything in the list is on record already" in text(over)
+    assert "Row 1 has no name" in text(nobody)
+    assert "Everything in the list is already on record" in text(over)
     assert cast.governor.posts.get().ends_on is None
 
 

@@ -42,7 +42,7 @@ def test_the_matched_group_is_let_in_and_told(cast, sign_in, page, told):
 
     shown = [text(send(browser, page, reader="group", what="papers")) for _ in range(2)]
 
-    assert "North governors can read the papers of North cluster and is being told." in shown[0]
+    assert "North governors can now read the papers of North cluster. We’re letting them know." in shown[0]
     assert "That group may read this already." in shown[1]
     assert may_view_meetings(cast.governor, cast.cluster)
     lines = told()
@@ -62,7 +62,7 @@ def test_the_page_is_the_same_whoever_is_behind_the_address(cast, sign_in, page,
     typed = {"reader": "person", "name": "An auditor", "email": "auditor@firm.example", "what": "accounts"}
     shown = text(send(sign_in(cast.organiser), page, **typed))
 
-    assert "An auditor can read the accounts of North cluster and is being told." in shown
+    assert "An auditor can now read the accounts of North cluster. We’re letting them know." in shown
     assert "Somebody in person" not in shown
     assert HistoryLine.objects.get().text == "let one person from outside the group read the accounts of North cluster"
     emails = [(email.address, email.subject) for email in Email.objects.all()]

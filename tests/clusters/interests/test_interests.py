@@ -90,7 +90,7 @@ def test_governors_are_asked_once_a_year_in_their_summary(cast, news_to, in_sept
         tasks.ask_for_interests()
 
     (line,) = news_to(cast.governor)
-    assert "Have you any interests to declare as a governor for 2026/27?" in line
+    assert "Do you have any interests to declare as a governor for 2026/27?" in line
     assert news_to(cast.member) == []
     actions.declare([], by=cast.governor)
     in_september.move_to("2027-09-01T08:00Z")

@@ -90,7 +90,7 @@ def test_doubtful_rows_are_asked_about(cast, schools, page, sign_in):
 
     asked = press(client, client.get(page), text=pasted)
     said = text(asked)
-    assert "Which school is C. Whitaker’s?" in said
+    assert "Which school is C. Whitaker at?" in said
     assert "What is L. Baxter’s email address?" in said
     answers = {"school-1": schools[3].pk, "email-2": "l.baxter@abbeyroad.example", "school-3": "leave-out"}
     press(client, press(client, asked, **answers))
@@ -132,7 +132,7 @@ def test_who_has_joined_or_is_invited_gets_no_second_email(cast, schools, page, 
     press(client, checked)
     again = press(client, client.get(page), text=pasted)
 
-    assert "Everybody in the list has joined or is invited already" in text(again)
+    assert "Everybody in the list has already joined or been invited" in text(again)
     assert Email.objects.filter(address="head@abbeyroad.example").count() == 1
 
 

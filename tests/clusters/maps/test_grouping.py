@@ -96,7 +96,7 @@ def test_visitors_share_a_copy_and_people_who_are_signed_in_see_what_changed(cas
 
 
 def test_an_empty_portal_says_so(db, client):
-    assert "There is no group yet." in text(client.get(PAGE))
+    assert "There are no groups yet." in text(client.get(PAGE))
 
 
 @pytest.mark.parametrize("count", [1, 5])

@@ -15,7 +15,7 @@ def started(cast, browser, **typed):
 def test_sencos_of_a_cluster_meet_as_its_head_teachers_do(cast, sign_in):
     page = started(cast, sign_in(cast.organiser), job="senco")
     network = Group.objects.get(kind="network")
-    assert f"{network} is started, and you organise it." in text(page)
+    assert f"{network} has been set up, and you’re its organiser." in text(page)
     assert (str(network), network.managed_by) == (f"SENCO network of {cast.cluster}", cast.cluster)
 
     head = sign_in(cast.member)

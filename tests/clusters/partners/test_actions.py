@@ -29,7 +29,7 @@ def add(cast):
 
 def test_a_partner_without_people_is_a_member_by_name_once(cast, add):
     (college,) = add().new
-    with pytest.raises(ValidationError, match="South College is in Learning partnership already, or invited"):
+    with pytest.raises(ValidationError, match="South College is already in Learning partnership, or has been invited"):
         add(college)
 
     assert cast.partnership.memberships.get(school=college).accepted_at is None
@@ -43,7 +43,7 @@ def test_a_partner_joins_once_its_own_leader_accepts(cast, add, told):
         "maya@college.example": ["Invitation: principal at South College"],
         cast.officer.email: ["Lead, Learning partnership invited Maya Patel to be principal at South College"],
     }
-    with pytest.raises(ValidationError, match="Only whoever leads it can answer"):
+    with pytest.raises(ValidationError, match="Only its own leader can answer"):
         groups.accept(invitation, by=cast.officer)
     assert not waiting_for(cast.officer)
 
@@ -75,7 +75,7 @@ def test_nobody_lets_a_friend_speak_for_a_partner_that_others_know(cast, add):
     posts.offer(alone, job="head", name="Maya Patel", email="maya@college.example", by=cast.officer)
 
     for college in (cast.college, alone):
-        with pytest.raises(ValidationError, match="Ask a governance officer of Ashworth"):
+        with pytest.raises(ValidationError, match="Ask a governance officer at Ashworth"):
             actions.invite_leader(college, cast.partnership, "A friend", "friend@home.example", by=cast.lead)
 
     assert actions.invite_leader(cast.college, cast.partnership, *LEADER, by=cast.officer).job == "head"
@@ -101,7 +101,7 @@ def test_nobody_lets_a_friend_speak_for_a_partner_that_was_in_another_group(cast
     (college,) = add().new
     factories.membership(cast.cluster, college, ends_on=timezone.localdate())
 
-    with pytest.raises(ValidationError, match="Ask a governance officer of Ashworth"):
+    with pytest.raises(ValidationError, match="Ask a governance officer at Ashworth"):
         actions.invite_leader(college, cast.partnership, "A friend", "friend@home.example", by=cast.lead)
 
 

@@ -24,12 +24,12 @@ def test_an_organisation_is_added_by_name_or_from_the_list(cast, organiser):
     assert "Choose what sort of organisation it is" in add(name="College")
     assert "Enter both the name and the email address" in add(name="College", kind="college", leader_name="Maya Patel")
     assert "South College is in North cluster." in add(name="South College", kind="college")
-    assert "South College is a member already" in add(name="south college", kind="college")
+    assert "South College is already a member" in add(name="south college", kind="college")
     assert "South College" not in text(organiser.get(page))
     west = factories.partner("West College", area=cast.ashworth)
     assert "There is an organisation with this name already" in add(name="west college", kind="college")
     assert "West College is in North cluster." in add(organisation=west.pk)
-    assert "in North cluster already, or invited" in add(organisation=west.pk)
+    assert "already in North cluster, or has been invited" in add(organisation=west.pk)
 
 
 def test_an_organiser_invites_the_leader_of_a_member_by_name(cast, organiser):

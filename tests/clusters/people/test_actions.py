@@ -227,7 +227,7 @@ def test_what_was_to_begin_later_never_begins_once_it_is_withdrawn(cast, invite)
 
 @pytest.mark.parametrize("act", [actions.resend, actions.withdraw])
 def test_who_accepted_is_neither_invited_again_nor_withdrawn(cast, act):
-    with pytest.raises(ValidationError, match="has accepted meanwhile"):
+    with pytest.raises(ValidationError, match="has already accepted"):
         act(cast.sbm.posts.get(), by=cast.member)
 
 
@@ -242,7 +242,7 @@ def test_ending_a_post_tells_its_holder_how_to_undo_it(cast):
     post.refresh_from_db()
     assert post.ends_on == TODAY()
     email = Email.objects.get()
-    assert (email.recipient, email.subject) == (cast.sbm, f"You are no longer {post.title}")
+    assert (email.recipient, email.subject) == (cast.sbm, f"You’re no longer {post.title}")
     text = " ".join(email.text.split())
     assert "Head teacher, Moss Bank (head teacher, Moss Bank Primary School) recorded that you have left." in text
     assert "your reply goes to Head teacher, Moss Bank, who can invite you again" in text

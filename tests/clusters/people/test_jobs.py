@@ -27,6 +27,6 @@ def test_people_can_have_a_role_that_the_council_added(cast, sign_in):
 def test_no_added_role_can_pass_for_one_of_the_portal(cast, sign_in, name):
     page = send(sign_in(cast.officer), reverse("clusters:jobs", args=[cast.ashworth.code]), jobs=name)
 
-    assert "is there already" in text(page)
+    assert "is already listed" in text(page)
     cast.ashworth.refresh_from_db()
     assert cast.ashworth.added_jobs == []

@@ -119,7 +119,7 @@ def test_a_weak_password_is_refused_beside_its_field(client, link, password, err
     [
         ({"expires_at": timezone.now() - timedelta(days=1)}, "This invitation has expired"),
         ({"withdrawn_at": timezone.now()}, "This invitation was withdrawn"),
-        ({"accepted_at": timezone.now()}, "You have joined already"),
+        ({"accepted_at": timezone.now()}, "You’ve already joined"),
     ],
 )
 def test_an_invitation_that_cannot_be_used_says_why(client, link, moments, says):

@@ -90,7 +90,7 @@ def test_sixty_days_before_those_who_look_after_the_school_are_told_once(cast, p
     emails = Email.objects.order_by("pk")
     assert [email.recipient for email in emails] == [cast.governor, clerk, cast.member, cast.officer]
     assert f"Your term as governor at Moss Bank Primary School ends on {post.last_day:%A}" in emails[0].text
-    assert "The term of Governor, Moss Bank" in emails[1].text
+    assert "Governor, Moss Bank’s term" in emails[1].text
 
 
 def test_a_renewed_term_is_told_of_again_in_its_time(post, cast):

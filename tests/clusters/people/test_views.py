@@ -203,7 +203,7 @@ def test_a_post_ends_at_once(cast, sign_in):
 
     ended = send(browser, at("end_post", post), **today_in("last_on"))
 
-    assert "Business manager, Moss Bank is being told." in text(ended)
+    assert "We’re telling Business manager, Moss Bank." in text(ended)
     assert holder.get(history).status_code == 403
     assert "This ended on" in text(browser.get(at("end_post", post)))
 
@@ -211,7 +211,7 @@ def test_a_post_ends_at_once(cast, sign_in):
 def test_an_invitation_is_withdrawn_on_the_page_that_ends_posts(cast, sign_in, post):
     page = send(sign_in(cast.officer), at("end_post", post))
 
-    assert "The invitation of Jo Smith is withdrawn." in text(page)
+    assert "The invitation to Jo Smith has been withdrawn." in text(page)
     assert not post.user.invitations.open().exists()
 
 

@@ -52,7 +52,7 @@ def test_a_cell_that_cannot_be_read_leaves_what_was_there(bring_in):
     [
         ("PercentageFSM", "NaN", "is not between 0 and 100"),
         ("NumberOfPupils", "9" * 5000, "is not a whole number up to 99,999"),
-        ("OpenDate", "31-12-9999", "is too far ahead to be meant"),
+        ("OpenDate", "31-12-9999", "is too far in the future"),
     ],
 )
 def test_a_cell_that_no_program_expects_stops_nothing(bring_in, column, cell, reason):

@@ -109,7 +109,7 @@ def test_refuses_an_older_file_unless_it_is_forced(bring_in):
     bring_in(school(1), name="edubasealldata20261201.csv", dry_run=True)
     bring_in(school(1, "New name"), name="edubasealldata20261101.csv", authority=["801"])
 
-    with pytest.raises(CommandError, match="The file is of 31 October 2026, older than the one of 1 November 2026"):
+    with pytest.raises(CommandError, match="This file is dated 31 October 2026, but one dated 1 November 2026"):
         bring_in(school(1, "Old name"), name="edubasealldata20261031.csv")
 
     assert School.objects.get().name == "New name"
@@ -126,7 +126,7 @@ def test_the_order_of_files_is_judged_for_each_authority(bring_in):
     ours = bring_in(school(2, **{"LA (code)": "802"}), name="edubasealldata20261101.csv", authority=["802"])
 
     assert ours.is_done
-    with pytest.raises(CommandError, match="older than the one of 1 December 2026"):
+    with pytest.raises(CommandError, match="but one dated 1 December 2026"):
         bring_in(school(1), name="edubasealldata20261101.csv", authority=["801"])
 
 

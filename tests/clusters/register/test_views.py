@@ -48,12 +48,12 @@ def run(officer):
 def test_an_upload_is_tried_out_and_then_brought_in_once(officer, cast):
     assert "The file is being read." in upload(officer, written([school(1), school(2, **{"LA (code)": "802"})]))
     run = ImportRun.objects.get()
-    assert "This page updates by itself" in text(officer.get(run.get_absolute_url()))
+    assert "This page updates automatically" in text(officer.get(run.get_absolute_url()))
 
     tasks.read_file(run.pk)
     report = text(officer.get(run.get_absolute_url()))
     assert "In another authority: 1" in report
-    assert "Bring in these changes" in report
+    assert "Import these changes" in report
     assert not School.objects.filter(urn=1).exists()
 
     for _ in range(2):
@@ -61,7 +61,7 @@ def test_an_upload_is_tried_out_and_then_brought_in_once(officer, cast):
         tasks.read_file(run.pk)
 
     assert set(School.objects.filter(urn__in=[1, 2]).values_list("urn", flat=True)) == {1}
-    assert "These changes were brought in on" in text(officer.get(run.get_absolute_url()))
+    assert "These changes were imported on" in text(officer.get(run.get_absolute_url()))
     run.refresh_from_db()
     assert (run.is_dry_run, run.started_by, bool(run.file)) == (False, cast.officer, False)
 
@@ -73,7 +73,7 @@ def test_a_file_that_closed_schools_leads_on_to_the_file_of_links(officer, cast)
     send(officer, run.get_absolute_url())
     tasks.read_file(run.pk)
 
-    assert "bring in the file of links" in text(officer.get(run.get_absolute_url()))
+    assert "import the links file" in text(officer.get(run.get_absolute_url()))
 
 
 def test_a_file_that_says_nothing_new_offers_nothing_to_bring_in(officer, run):
@@ -85,7 +85,7 @@ def test_a_file_that_says_nothing_new_offers_nothing_to_bring_in(officer, run):
     again = ImportRun.objects.latest("pk")
     tasks.read_file(again.pk)
 
-    assert "so there is nothing to bring in" in text(officer.get(again.get_absolute_url()))
+    assert "so there’s nothing to import" in text(officer.get(again.get_absolute_url()))
 
 
 def test_a_file_of_links_is_known_by_its_header(officer):
@@ -98,7 +98,7 @@ def test_a_file_of_links_is_known_by_its_header(officer):
     ("name", "content", "typed", "sentence"),
     [
         (TODAY_S, b"date,amount\r\n1,2\r\n", {}, "The file has no column"),
-        ("a.csv", written([school(1)]), {}, "Enter the date of the file, because its name doesn’t say it"),
+        ("a.csv", written([school(1)]), {}, "Enter the date of the file, because it isn’t in the file name"),
         ("a.csv", written([school(1)]), {}, "Choose the file again: browsers don’t keep it"),
         ("edubasealldata20991101.csv", written([school(1)]), {}, "The date of the file must be today or in the past"),
         (
@@ -128,7 +128,7 @@ def test_an_older_file_is_refused_unless_somebody_insists(officer, run):
     upload(officer, written([school(1)]), is_forced="on")
     tasks.read_file(ImportRun.objects.latest("pk").pk)
 
-    assert "The file is of 1 November 2026, older than the one of 1 December 2026" in refused
+    assert "This file is dated 1 November 2026, but one dated 1 December 2026" in refused
     assert ImportRun.objects.latest("pk").is_done
 
 
@@ -155,7 +155,7 @@ def test_a_file_that_cannot_be_read_ends_with_a_sentence(officer, reason):
     tasks.read_file(run.pk)
 
     run.refresh_from_db()
-    assert (run.state, run.refusal) == ("failed", "This file is not kept any more. Upload it again.")
+    assert (run.state, run.refusal) == ("failed", "We no longer have this file. Upload it again.")
 
 
 @pytest.mark.django_db(transaction=True)
@@ -167,7 +167,7 @@ def test_a_file_is_deleted_once_it_was_brought_in_or_after_a_week(officer, run, 
     tasks.sweep()
 
     assert list(tmp_path.rglob("*.csv")) == []
-    assert "is not kept any more" in text(officer.get(run.get_absolute_url()))
+    assert "We no longer have this file" in text(officer.get(run.get_absolute_url()))
 
 
 @pytest.mark.django_db(transaction=True)

@@ -51,11 +51,11 @@ def test_a_member_need_not_say_who_they_are_and_sees_the_request(cast, client, s
 
 def test_where_nobody_can_decide_nothing_is_asked(cast, client, south, page):
     has_one = reverse("clusters:request_group", kwargs={"slug": cast.cluster.slug})
-    assert "North cluster has a governor group already" in text(client.get(has_one))
+    assert "North cluster already has a governor group" in text(client.get(has_one))
 
     Post.objects.filter(authority=cast.ashworth).delete()
     refused = text(send(client, page, **STRANGER, why=WHY))
-    assert "Nobody at Ashworth could read your request here at the moment" in refused
+    assert "There’s nobody at Ashworth to read your request at the moment" in refused
     assert WHY in refused
 
     south.closed_at = "2026-01-05T09:00Z"
@@ -107,7 +107,7 @@ def test_an_officer_declines_with_a_reason(cast, sign_in, ask):
     assert "Enter why the request is declined" in text(send(browser, at("decline_request", asked)))
     declined = text(send(browser, at("decline_request", asked), reason="Too few schools"))
 
-    assert "A parent governor is being told why." in declined
+    assert "We’re telling A parent governor why." in declined
     assert "Governance officer, Ashworth declined this request on" in declined
 
 

@@ -154,7 +154,7 @@ def rename(cast, sign_in):
 
 
 def test_the_head_teacher_corrects_the_name(cast, rename):
-    assert "It is shown as Moss Bank School now." in rename("  Moss  Bank School ")
+    assert "It’s now shown as Moss Bank School." in rename("  Moss  Bank School ")
     assert cast.moss_bank.local_name == "Moss Bank School"
     line = HistoryLine.objects.get()
     assert str(line) == (

@@ -34,7 +34,7 @@ def test_confirming_moves_memberships_on_the_day_the_new_school_opened(old, acad
     assert periods(academy) == BOTH_GROUPS
     assert not academy.posts.exists()
     assert HistoryLine.objects.filter(group=cast.cluster).count() == 2
-    with pytest.raises(ValidationError, match="decided this already"):
+    with pytest.raises(ValidationError, match="already decided this"):
         actions.confirm(succession, by=cast.officer)
 
 
