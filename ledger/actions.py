@@ -33,8 +33,8 @@ DAYS_TO_ANSWER = 10  # school days. No answer may count as agreement, so no scho
 # Rows that need not be looked up again to be validated.
 CHECKED = ["group", "into_fund", "from_fund", "decision", "drafted_by", "cancels", "corrects"]
 NUMBERED_MEANWHILE = (
-    "Another shared invoice of this group was added meanwhile, perhaps this very one. Look in the group’s list. If it "
-    "isn’t there, check each share once more, because the odd pennies may fall differently."
+    "Another shared invoice has just been added to this group, and it may be the same one. Look in the group’s list. "
+    "If it isn’t there, check each share once more, because the odd pennies may fall differently."
 )
 
 
@@ -206,7 +206,7 @@ def ask(invoice, *, by, answer_by=None):
     invoice = SharedInvoice.objects.locked(invoice)
     _refuse(invoice.why_closed)
     if invoice.is_asked:
-        raise ValidationError(f"The schools were asked on {dates.day(invoice.asked_at)}. They get no second email.")
+        raise ValidationError(f"The schools were asked on {dates.day(invoice.asked_at)}. They won’t get another email.")
     earliest = earliest_answer_day(invoice)
     if answer_by and answer_by < earliest:
         raise ValidationError(f"Schools have at least 10 school days to answer. Choose {dates.day(earliest)} or later.")
@@ -322,7 +322,7 @@ def cancel(invoice, *, reason, by):
     recharges = invoice.recharges.for_listing().with_paid()
     _refuse(why_not_cancelled(invoice, recharges, by=by))
     if not reason.strip():
-        raise ValidationError("Enter why it is cancelled. The schools read it.")
+        raise ValidationError("Enter a reason for cancelling. The schools will see it.")
     totals = {name: -getattr(invoice, name) for name in AMOUNTS}
     mirror = follow_up(invoice, reason=reason, by=by, cancels=invoice, from_fund=invoice.from_fund, **totals)
     Share.objects.bulk_create(_mirrored(share, mirror, "school", "weight") for share in shares)
@@ -348,11 +348,11 @@ def why_not_cancelled(invoice, recharges, *, by):
     anything.
     """
     if not invoice.is_issued:
-        return "The recharges aren’t issued yet. Withdraw the shared invoice instead."
+        return "The recharges haven’t been issued yet. Withdraw the shared invoice instead."
     if invoice.is_credit_note:
         return "This is a credit, which can’t be cancelled. Add the shared invoice again instead."
     if invoice.is_cancelled:
-        return f"This was cancelled already, by number {invoice.credit_note.number}."
+        return f"This has already been cancelled, by number {invoice.credit_note.number}."
     if SharedInvoice.objects.correcting(invoice).not_cancelled().exists():
         return "Its shares were changed later. Cancel or withdraw those changes first, starting with the latest."
     if any(recharge.to_confirm_pence for recharge in recharges):

@@ -72,7 +72,9 @@ def split(invoice, parts):
     else:
         weights = {school: _weight(part) for school, part in parts.items()}
         if invoice.split == invoice.Split.PERCENT and sum(weights.values()) != 100:
-            raise ValidationError(f"The percentages must add up to 100. Now that is {sum(weights.values()):f}.")
+            raise ValidationError(
+                f"The percentages must add up to 100. The current total is {sum(weights.values()):f}."
+            )
         nets, vats = (_by_weight(total, weights, invoice.number) for total in totals)
         shares = {school: (weight, nets[school], vats[school]) for school, weight in weights.items()}
     return {school: shares[school] for school in sorted(shares, key=place_of)}
@@ -117,7 +119,9 @@ def check_sum(totals, amounts, what):
     for name, got, wanted in zip((f"The {what}", f"The VAT of the {what}"), sums, totals, strict=True):
         if got != wanted:
             rest = f"{pounds(abs(wanted - got))} too {'little' if abs(got) < abs(wanted) else 'much'}"
-            raise ValidationError(f"{name} must add up to {pounds(wanted)}. Now that is {pounds(got)}, {rest}.")
+            raise ValidationError(
+                f"{name} must add up to {pounds(wanted)}. The current total is {pounds(got)}, {rest}."
+            )
 
 
 @dataclass(frozen=True)

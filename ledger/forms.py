@@ -70,7 +70,7 @@ class SharesForm:
         common |= {"label": label, "min_value": 0, "max_value": LARGEST_FIGURE}
         if split in (Split.PLACES, Split.ATTENDED, Split.PUPILS):
             return forms.IntegerField(**common)
-        errors = {"max_decimal_places": f"{label} must have two decimals or fewer"}
+        errors = {"max_decimal_places": f"{label} must have no more than 2 decimal places"}
         return forms.DecimalField(decimal_places=2, error_messages=errors, **common)
 
     @property
@@ -112,7 +112,7 @@ class SharesForm:
             return 1
         if self.rule.counts == "pupils":
             if not row.school.pupils:
-                says = f"The register gives no pupils for {row.school}. Untick it, or split the cost another way"
+                says = f"The register has no pupil numbers for {row.school}. Untick it, or split the cost another way"
                 self.add_error(row.takes_part.name, says)
             return row.school.pupils
         figure = self.cleaned_data.get(row.figure.name)
@@ -280,12 +280,12 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         net, vat = self.cleaned_data.get("net"), self.cleaned_data.get("vat")
         if payer != SEVERAL:
             if self.paid_so_far and payer:
-                self.add_error("payer", "Choose “Several of them”, or empty the boxes of what each paid")
+                self.add_error("payer", "Choose “Several of them”, or clear the amounts each one paid")
             return {row.school: (net, vat) for row in self.rows if key_of(row.school) == payer}
         boxes = {row.school: (row.paid_net.name, row.paid_vat.name) for row in self.rows}
         paid = {school: tuple(self.cleaned_data.get(name) or 0 for name in names) for school, names in boxes.items()}
         if None not in (net, vat) and tuple(map(sum, zip(*paid.values(), strict=True))) != (net, vat):
-            self.add_error("payer", f"Enter what each of them paid, up to the whole. {self.paid_so_far}".strip())
+            self.add_error("payer", f"Enter what each of them paid, adding up to the total. {self.paid_so_far}".strip())
         return {school: amounts for school, amounts in paid.items() if any(amounts)}
 
 
@@ -320,14 +320,14 @@ class IssueForm(forms.Form):
     posting_on = DateField(
         required=False,
         label="Posting date",
-        help_text="The day on which it counts in everybody’s accounts",
+        help_text="The date it’s posted to every school’s accounts",
         initial=timezone.localdate,
     )
 
 
 class CancelForm(forms.Form):
     reason = ReasonField(
-        label="Why is it cancelled?",
-        help_text="Every school that shares it reads this",
-        missing="Enter why it is cancelled",
+        label="Why are you cancelling it?",
+        help_text="Every school that shares it will see this",
+        missing="Enter a reason for cancelling",
     )

@@ -84,9 +84,7 @@ def _late(user):
     number, pence, first_day = Recharge.objects.payable_to(schools).late().in_sum()
     if number:
         url = reverse("ledger:owed") + "?show=owed"
-        yield ToDo(
-            f"{pounds(pence)} should have been paid to you", count(number, "recharge"), "See who", url, first_day
-        )
+        yield ToDo(f"{pounds(pence)} owed to you is overdue", count(number, "recharge"), "See who", url, first_day)
 
 
 def _to_confirm(user):

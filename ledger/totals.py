@@ -28,12 +28,12 @@ class Rule:
 
 RULES = {
     "equal": Rule(counts="schools", sentence="Sharing equally: {got}."),
-    "places": Rule("Places", sentence="Places in all: {got}."),
-    "attended": Rule("Places", sentence="Places in all: {got}."),
-    "pupils": Rule(counts="pupils", sentence="Pupils in all: {got}."),
+    "places": Rule("Places", sentence="Total places: {got}."),
+    "attended": Rule("Places", sentence="Total places: {got}."),
+    "pupils": Rule(counts="pupils", sentence="Total pupils: {got}."),
     "percent": Rule("Percent", unit="%"),
     "exact": Rule("Amount without VAT", unit="£"),
-    "use": Rule("Hours, days or miles", sentence="In all: {got}."),
+    "use": Rule("Hours, days or miles", sentence="Total: {got}."),
 }
 
 

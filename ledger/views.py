@@ -146,7 +146,7 @@ def draft(request, group):
     )
     groups = Group.objects.where(request.user, may=Permission.INVOICE_DRAFT).active()
     is_draft = "draft" in request.GET
-    done = "The draft is saved. Nobody has been told yet." if is_draft else "The schools are being asked to agree."
+    done = "The draft is saved. Nobody has been told yet." if is_draft else "We’re asking the schools to agree."
     return _invoice_page(
         request,
         form,
@@ -239,7 +239,7 @@ def ask(request, invoice):
         told=told,
         refusal=invoice.why_closed or actions.who_cannot_agree(shares),
         button="Ask the schools",
-        done="The schools are being asked to agree.",
+        done="We’re asking the schools to agree.",
         back=invoice,
     )
 
@@ -255,12 +255,12 @@ def withdraw(request, invoice):
         happens=[
             "It stays in the list as withdrawn, and nobody owes anything for it",
             "You can’t undo this. You can add it again",
-            *(["The schools read in their daily summary that there is nothing to pay"] if invoice.is_asked else []),
+            *(["The schools will see in their daily summary that there’s nothing to pay"] if invoice.is_asked else []),
         ],
         refusal=invoice.why_closed,
         button="Withdraw it",
         stops=True,
-        done="The shared invoice is withdrawn.",
+        done="The shared invoice has been withdrawn.",
         back=invoice,
     )
 
@@ -278,7 +278,7 @@ def issue(request, invoice):
     payee = "the fund" if invoice.is_fee else "whoever paid the supplier"
     owes = f"Each school owes its share to {payee}"
     if invoice.corrects_id:
-        owes = f"Schools that pay more owe the difference to {payee}, from whom the others get money back"
+        owes = f"Schools that pay more owe the difference to {payee}, who refunds the others"
     told, _ = _who_is_told(shares, recharges)
     return form_page(
         request,
@@ -290,7 +290,7 @@ def issue(request, invoice):
         told=told,
         refusal=refusal,
         button="Issue the recharges",
-        done="The recharges are issued. Each school is being told what it owes, and to whom.",
+        done="The recharges have been issued. We’re telling each school what it owes and who to pay.",
         back=invoice,
     )
 
@@ -306,15 +306,15 @@ def cancel(request, invoice):
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
         title=f"Cancel and credit {invoice}?",
         happens=[
-            "What nobody has paid yet is no longer owed",
-            "What was paid is to be paid back",
+            "Anything unpaid is no longer owed",
+            "Anything already paid must be refunded",
             "You can’t undo this, but you can add it again, starting from what was entered",
         ],
         told=told,
         refusal=actions.why_not_cancelled(invoice, recharges, by=request.user),
         button="Cancel and credit it",
         stops=True,
-        done="It is cancelled. Each school is being told.",
+        done="It’s been cancelled. We’re telling each school.",
         back=invoice,
     )
 

@@ -72,7 +72,7 @@ def differences(invoice, totals, parts, before):
         line.net_pence -= share.net_pence
         line.vat_pence -= share.vat_pence
     if not any(line.net_pence or line.vat_pence for line in lines):
-        raise ValidationError("With these figures every share stays as it is. Change something, or go back.")
+        raise ValidationError("These figures don’t change any shares. Change something, or go back.")
     return lines
 
 
@@ -95,12 +95,14 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
     if refusal := why_not_corrected(invoice):
         raise ValidationError(refusal)
     if seen not in (None, last_correction(invoice)):
-        raise ValidationError("This was corrected meanwhile. Check the differences from the shares as they are now.")
+        raise ValidationError(
+            "This has been corrected since you opened the page. Check the differences against the current shares."
+        )
     before, now = shares_now(invoice), totals_now(invoice)
     totals = totals or now
     lines = [line for line in differences(invoice, totals, parts, before) if _is_change(line, before)]
     if not reason.strip():
-        raise ValidationError("Enter why this is corrected. The schools read it.")
+        raise ValidationError("Enter a reason for the correction. The schools will see it.")
     net, vat = (new - old for new, old in zip(totals, now, strict=True))
     correction = follow_up(invoice, reason=reason, by=by, corrects=invoice, net_pence=net, vat_pence=vat)
     for line in lines:
@@ -120,7 +122,7 @@ def add(invoice, *, by, **correction):
 def why_not_corrected(invoice):
     """Why `invoice` can't be corrected like this; empty if it can."""
     if not invoice.is_issued:
-        return "The recharges aren’t issued yet, so change the shared invoice itself."
+        return "The recharges haven’t been issued yet, so change the shared invoice itself."
     if invoice.is_credit_note or invoice.is_cancelled:
         return "This was cancelled. Add a new shared invoice instead."
     if invoice.is_payout and invoice.about:

@@ -12,15 +12,15 @@ class CorrectionForm(SharesForm, forms.Form):
     """What the issued `invoice` costs and who shares it from now on, with the figures as they are. Once valid, `totals`
     is (net, VAT) in pence and `parts` {school: weight}."""
 
-    RULES = {**totals.RULES, Split.PUPILS: totals.Rule("Pupils", sentence="Pupils in all: {got}.")}
+    RULES = {**totals.RULES, Split.PUPILS: totals.Rule("Pupils", sentence="Total pupils: {got}.")}
     """The numbers of pupils by which it was split stay, whatever the register says by now. So they have boxes."""
 
     net = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=1)
     vat = PoundsField(label="VAT", called="the VAT")
     reason = ReasonField(
-        label="Why is it corrected?",
-        help_text="For example, Park Road joined the course late. Every school whose share changes reads this",
-        missing="Enter why it is corrected",
+        label="Why are you correcting it?",
+        help_text="For example, Park Road joined the course late. Every school whose share changes will see this",
+        missing="Enter a reason for the correction",
     )
     seen = forms.IntegerField(required=False, widget=forms.HiddenInput)
     """The `last_correction` of the invoice when the differences were checked."""

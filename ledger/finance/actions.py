@@ -13,4 +13,4 @@ def save_settings(settings, codes, *, by):
     constraints.save(settings)
     OwnCode.objects.filter(school=settings.school).delete()
     OwnCode.objects.bulk_create(codes)
-    history.record("changed the settings for finance", by=by, school=settings.school)
+    history.record("changed the finance settings", by=by, school=settings.school)

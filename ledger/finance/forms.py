@@ -45,7 +45,7 @@ class FinanceForm(forms.ModelForm):
         for line in self.cleaned_data["codes"]:
             cfr, code, centre = ([part.strip() for part in line.split(",", 2)] + ["", ""])[:3]
             if cfr not in CfrCode.values:
-                raise forms.ValidationError(f"“{cfr}” is no CFR code. Begin each line with one, such as E09")
+                raise forms.ValidationError(f"“{cfr}” isn’t a CFR code. Begin each line with one, such as E09")
             if max(len(code), len(centre)) > LONGEST_CODE:
                 raise forms.ValidationError(f"The codes for {cfr} must be {LONGEST_CODE} characters or fewer")
             found[cfr] = OwnCode(school=self.instance.school, cfr_code=cfr, code=code, cost_centre=centre)

@@ -18,7 +18,7 @@ def finance(request, school):
         request,
         FinanceForm(request.POST or None, instance=FinanceSettings.of(school)),
         lambda form: actions.save_settings(form.instance, form.cleaned_data.get("codes", []), by=request.user),
-        title="Settings for finance",
+        title="Finance settings",
         lead=f"For {school}",
         done="The settings are saved.",
         back=reverse("ledger:statement", args=[school.pk]),

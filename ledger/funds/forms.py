@@ -7,7 +7,7 @@ from common.forms import PoundsField
 
 class EntryForm(forms.Form):
     way = forms.ChoiceField(
-        label="Which way?",
+        label="Money in or out?",
         choices=[("in", "Into the fund"), ("out", "Out of the fund")],
         widget=forms.RadioSelect,
         initial="in",

@@ -132,7 +132,7 @@ def why_not_undone_by(user, payment):
         who = f"Somebody who manages the group’s money, and doesn’t work at {payee},"
         return f"This payment is confirmed. {who} must undo it."
     if SharedInvoice.objects.filter(cancels=payment.recharge.invoice).exists():
-        return "This was cancelled, so what was paid is to be paid back. Record that payment."
+        return "This was cancelled, so anything already paid must be refunded. Record that payment."
     return ""
 
 
@@ -145,7 +145,7 @@ def why_not_payable(recharge):
     if not recharge.left_pence:
         return f"{recharge.payer} has paid for {recharge.invoice}."
     if not recharge.unrecorded_pence:
-        return f"Somebody has recorded that {recharge.payer} paid for {recharge.invoice}. It is to be confirmed."
+        return f"Somebody has recorded that {recharge.payer} paid for {recharge.invoice}. It’s waiting to be confirmed."
     return ""
 
 
@@ -160,7 +160,7 @@ def why_not_confirmed_by(user, payment):
         return ""
     payer, payee = payment.payer, payment.payee
     if is_member(payee):
-        return f"Whoever leads {payee}, or its business manager, must confirm this payment."
+        return f"{payee}’s leader or business manager must confirm this payment."
     other = f", and doesn’t work at {payer}," if is_member(payer) else ""
     return f"Somebody who manages the group’s money{other} must confirm this payment."
 

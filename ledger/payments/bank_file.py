@@ -89,7 +89,7 @@ def _line(row, columns, number):
     if not pence:
         return None
     if not (day := _day(written)):
-        raise ValidationError(f"Line {number}: “{written}” is no date that we can read. Write it like 14/01/2027")
+        raise ValidationError(f"Line {number}: “{written}” isn’t a date we can read. Write it like 14/01/2027")
     said = [" ".join(str(cells[each]).split()) for each in columns["text"] if cells.get(each)]
     reference = " ".join(dict.fromkeys(said)) or f"Bank, {day:%d/%m/%Y}"
     return BankLine(day, pence, reference[:80].strip(), " ".join(str(cell) for cell in row if cell))
@@ -103,7 +103,7 @@ def _amount(cells, columns, number):
             try:
                 pence = _pence(written)
             except NotAnAmount as unreadable:
-                problem = f"Line {number}: “{written}” is no amount that we can read. Write it like 1,250.00"
+                problem = f"Line {number}: “{written}” isn’t an amount we can read. Write it like 1,250.00"
                 raise ValidationError(problem) from unreadable
             if pence:
                 return -abs(pence) if kind == "debit" else pence

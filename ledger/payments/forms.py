@@ -20,7 +20,7 @@ class PaymentForm(forms.Form):
 
 class UndoForm(forms.Form):
     reason = ReasonField(
-        label="Why is the payment undone?",
+        label="Why are you undoing the payment?",
         help_text="Both sides read this. For example, the journal was returned",
         missing="Enter why the payment is undone",
     )

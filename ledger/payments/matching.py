@@ -107,7 +107,7 @@ class _Open:
         codes = [*words, *(one + two for one, two in pairwise(words))]
         named = [self.by_code[code] for code in dict.fromkeys(codes) if code in self.by_code]
         paid = [recharge for recharge in named if self.left[recharge]]
-        return paid, "It is more than is left to pay" if pence > self._total(paid) else ""
+        return paid, "It’s more than is left to pay" if pence > self._total(paid) else ""
 
     def by_name(self, line, pence):
         """What the school owes that the line names: one recharge of this amount, or all together."""
@@ -115,12 +115,12 @@ class _Open:
         same = [recharge for recharge in named if self.left[recharge] == pence]
         if not same and pence == self._total(named):
             return named, ""
-        return same[:1], "Another one fits as well" if len(same) > 1 else ""
+        return same[:1], "Another recharge also matches" if len(same) > 1 else ""
 
     def by_amount(self, line, pence):
         """The only one of this amount, unless the line names a school."""
         same = [recharge for recharge, left in self.left.items() if left == pence]
-        return same if len(same) == 1 and not self._named(line) else [], "Only the amount fits"
+        return same if len(same) == 1 and not self._named(line) else [], "Only the amount matches"
 
     def _named(self, line):
         """The recharges of the school whose name the line says best."""

@@ -59,7 +59,7 @@ def _record_matched(request, recharges):
     else:
         if paid:
             total = pounds(sum(abs(payment.amount_pence) for payment in paid))
-            messages.success(request, f"{total} is marked as paid. Somebody else is asked to confirm it.")
+            messages.success(request, f"{total} is marked as paid. We’ll ask somebody else to confirm it.")
             return redirect("ledger:list")
         messages.info(request, "Nothing was ticked, so nothing is recorded.")
     return redirect("ledger:match")
@@ -92,6 +92,6 @@ def undo_payment(request, payment):
         refusal=actions.why_not_undone_by(request.user, payment),
         button="Undo the payment",
         stops=True,
-        done="The payment is undone. Both sides are being told.",
+        done="The payment has been undone. We’re telling both sides.",
         back=payment.recharge,
     )

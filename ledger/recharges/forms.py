@@ -16,13 +16,13 @@ class PaidForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
         error_messages={
             "required": "Tick what was paid",
-            "invalid_choice": "One of these isn’t to be paid any more. Check the list, then press again",
+            "invalid_choice": "One of these no longer needs paying. Check the list, then try again",
         },
     )
     reference = forms.CharField(
         label="Journal or bank reference",
         max_length=80,
-        error_messages={"required": "Enter the journal or bank reference, so that the other side finds it"},
+        error_messages={"required": "Enter the journal or bank reference, so that the other side can find it"},
     )
     paid_on = DateField(label="Date of the payment", initial=timezone.localdate)
 
@@ -49,7 +49,7 @@ class TermsForm(forms.ModelForm):
         model = PaymentTerms
         fields = ["days_to_pay", "remind_every", "small_up_to_pence", "decision", "closed_until"]
         labels = {"days_to_pay": "Days to pay", "remind_every": "Days between reminders"}
-        help_texts = {"remind_every": "Enter 0 if the portal shouldn’t remind schools by itself"}
+        help_texts = {"remind_every": "Enter 0 if the portal shouldn’t remind schools automatically"}
 
     def __init__(self, *args, decisions, **kwargs):
         super().__init__(*args, **kwargs)
@@ -58,5 +58,5 @@ class TermsForm(forms.ModelForm):
     def clean_closed_until(self):
         day = self.cleaned_data["closed_until"]
         if day and day >= timezone.localdate():
-            raise forms.ValidationError("Choose a day that is over")
+            raise forms.ValidationError("Choose a date in the past")
         return day

@@ -137,7 +137,7 @@ def _mark_as_paid(request, form):
         form.add_error(None, refusal)
         return False
     total = pounds(sum(abs(payment.amount_pence) for payment in paid))
-    messages.success(request, f"{total} is marked as paid. Somebody else is asked to confirm it.")
+    messages.success(request, f"{total} is marked as paid. We’ll ask somebody else to confirm it.")
     return True
 
 
@@ -185,7 +185,7 @@ def terms(request, group):
         TermsForm(request.POST or None, instance=terms, decisions=decisions),
         lambda form: actions.set_terms(form.instance, by=request.user),
         title="Days to pay, and closing the year",
-        lead=f"For {group}. What was issued before stays as it is.",
+        lead=f"For {group}. Recharges already issued won’t change.",
         done="Saved.",
         back=reverse("ledger:accounts", args=[group.slug]),
         back_name="Costs",

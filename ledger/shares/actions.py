@@ -52,7 +52,7 @@ def reply(share, *, text, by):
     and if there is no question any more."""
     share = _locked(share)
     if not share.answer or not share.answer.is_question:
-        raise ValidationError(f"{share.school} has no question any more.")
+        raise ValidationError(f"{share.school} no longer has a question.")
     answer = share.answer
     answer.reply, answer.replied_at, answer.replied_by = text.strip(), timezone.now(), by
     answer.clean_fields(exclude=["share", "given_by", "replied_by"])
@@ -74,7 +74,7 @@ def remind(invoice, *, by):
         raise ValidationError("They were reminded today. You can remind them again tomorrow.")
     people = members.budget_holders(_ask_again(invoice, by=by))
     if not people:
-        raise ValidationError("No school that can be reminded still has to answer.")
+        raise ValidationError("There are no schools left to remind.")
     history.record(f"reminded the schools to agree “{invoice}”", by=by, about=invoice)
     return len(people)
 
@@ -119,7 +119,7 @@ def why_closed(share):
     if share.invoice.is_withdrawn:
         return "This shared invoice was withdrawn, so there is nothing to agree."
     if not share.needs_agreement:
-        return "This share is nothing, so there is nothing to agree."
+        return "This share is £0.00, so there’s nothing to agree."
     return "" if share.invoice.is_asked else "The schools haven’t been asked yet. You get an email when they are."
 
 

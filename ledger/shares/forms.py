@@ -17,7 +17,7 @@ class AnswerForm(forms.Form):
     answer = forms.ChoiceField(
         widget=forms.RadioSelect,
         choices=[
-            ("agree", Choice("Yes, we agree", "Your colleagues needn’t answer too")),
+            ("agree", Choice("Yes, we agree", "Your colleagues don’t need to answer as well")),
             ("query", Choice("No, we have a question", "The recharges aren’t issued until it is answered")),
         ],
         error_messages={"required": "Choose what the school answers"},
@@ -26,7 +26,7 @@ class AnswerForm(forms.Form):
         label="Your question",
         required=False,
         max_length=500,
-        help_text="Or what should change. Those who manage the shared invoice read it",
+        help_text="Or say what should change. The people who manage the shared invoice will see it",
     )
 
     version = forms.CharField(widget=forms.HiddenInput, required=False)

@@ -32,9 +32,9 @@ def agree(request, share):
 
     def done(_):
         if form.cleaned_data["answer"] == "agree":
-            return f"The answer of {share.school} is saved. You can change it until the recharges are issued."
+            return f"{share.school}’s answer has been saved. You can change it until the recharges are issued."
         asked = [str(person) for person in managers_of(invoice) if person != request.user]
-        return f"Your question is sent to {listed(asked)}." if asked else "Your question is saved."
+        return f"Your question has been sent to {listed(asked)}." if asked else "Your question is saved."
 
     initial = {"answer": "query"} if "ask" in request.GET else {}
     form = AnswerForm(request.POST or None, initial=initial, share=share)
@@ -67,7 +67,7 @@ def reply(request, invoice):
         title="Answer a question",
         button="Send the answer",
         refusal=invoice.why_closed,
-        done="The answer is sent, and the school is asked again to agree.",
+        done="We’ve sent your answer and asked the school to agree again.",
         back=invoice,
     )
 

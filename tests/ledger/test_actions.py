@@ -69,7 +69,7 @@ def test_partners_and_schools_that_have_left_can_share_and_pay(seven):
         ({"net_pence": 0, "vat_pence": 0}, "Enter what it cost"),
         ({"net_pence": 100, "vat_pence": -20}, "must be"),
         ({"payers": {}}, "Say who paid the supplier"),
-        ({"payers": {0: (124_000, 25_000)}}, "The payments must add up to £1,250.00. Now that is £1,240.00"),
+        ({"payers": {0: (124_000, 25_000)}}, "The payments must add up to £1,250.00. The current total is £1,240.00"),
         ({"payers": {0: (125_000, 25_500)}}, "The VAT of the payments must add up to £250.00"),
         ({"payers": {0: (130_000, 25_000), 1: (-5_000, 0)}}, "The payments must be £0.00 or more, like the cost"),
     ],
@@ -376,13 +376,13 @@ def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_
 def test_only_what_is_issued_and_confirmed_can_be_cancelled_once_and_for_a_reason(seven):
     draft, invoice, waiting = seven.drafted(), seven.issued(), seven.issued()
     payments.record(waiting.recharges.all()[0], reference="J1", by=seven.heads[1])
-    with pytest.raises(ValidationError, match="Enter why it is cancelled"):
+    with pytest.raises(ValidationError, match="Enter a reason for cancelling"):
         actions.cancel(invoice, reason=" ", by=seven.organiser)
     mirror = actions.cancel(invoice, reason="Wrong supplier", by=seven.organiser)
 
     for row, problem in [
-        (draft, "aren’t issued yet"),
-        (invoice, f"cancelled already, by number {mirror.number}"),
+        (draft, "haven’t been issued yet"),
+        (invoice, f"already been cancelled, by number {mirror.number}"),
         (mirror, "This is a credit"),
         (waiting, "Confirm or undo it first"),
     ]:

@@ -193,18 +193,22 @@ def test_exact_credits_are_negative():
         ("equal", (1, -1, 1), "A school’s part must be 0 or more."),
         ("equal", (10**12, 1, 1), "A school’s part is too large. Give all parts in a larger unit."),
         ("equal", (Decimal("0.1234567"), 1, 1), "Enter each part with six decimals at most."),
-        ("percent", (Decimal("45.5"), 25, 25), "The percentages must add up to 100. Now that is 95.5."),
+        ("percent", (Decimal("45.5"), 25, 25), "The percentages must add up to 100. The current total is 95.5."),
         (
             "exact",
             (5_000, 3_000, 1_000),
-            "The shares must add up to £100.00. Now that is £90.00, £10.00 too little.",
+            "The shares must add up to £100.00. The current total is £90.00, £10.00 too little.",
         ),
-        ("exact", (5_000, 3_000, 3_000), "The shares must add up to £100.00. Now that is £110.00, £10.00 too much."),
+        (
+            "exact",
+            (5_000, 3_000, 3_000),
+            "The shares must add up to £100.00. The current total is £110.00, £10.00 too much.",
+        ),
         ("exact", (12_000, -2_000, 0), "The shares must be £0.00 or more, like the cost."),
         (
             "exact",
             ((5_000, 1_000), (5_000, 500), (0, 0)),
-            "The VAT of the shares must add up to £20.00. Now that is £15.00, £5.00 too little.",
+            "The VAT of the shares must add up to £20.00. The current total is £15.00, £5.00 too little.",
         ),
     ],
 )

@@ -82,7 +82,7 @@ def test_a_school_whose_pupils_are_not_known_cannot_share_by_pupils(seven, typed
 
     form = typed(split="pupils")
 
-    assert said(form) == ["The register gives no pupils for School 103. Untick it, or split the cost another way"]
+    assert said(form) == ["The register has no pupil numbers for School 103. Untick it, or split the cost another way"]
 
 
 @pytest.mark.parametrize(
@@ -99,7 +99,7 @@ def test_a_school_whose_pupils_are_not_known_cannot_share_by_pupils(seven, typed
         ("places", ["0", "0"], "Enter a figure above 0 for at least one school"),
         ("places", ["2", ""], "Enter a figure for School 102, or untick it"),
         ("places", ["2", "1.5"], "Places of School 102 must be a whole number, such as 12"),
-        ("percent", ["50", "50.001"], "Percent of School 102 must have two decimals or fewer"),
+        ("percent", ["50", "50.001"], "Percent of School 102 must have no more than 2 decimal places"),
         ("exact", ["1,250", "lots"], "The amount of School 102 must be in pounds, such as 1,250.00"),
         ("use", ["3", "-1"], "Hours, days or miles of School 102 must be 0 or more"),
     ],
@@ -142,15 +142,15 @@ def test_several_payers_who_paid_too_little_are_told_how_much_is_missing(typed):
     form = typed(split="equal", payer="several", paid_net_school_101="1000", paid_vat_school_101="250")
 
     assert said(form) == [
-        "Enter what each of them paid, up to the whole. Net: £1,000.00 of £1,250.00 so far: £250.00 still to share out."
-        " VAT: £250.00 of £250.00: it adds up."
+        "Enter what each of them paid, adding up to the total. Net: £1,000.00 of £1,250.00 so far:"
+        " £250.00 still to share out. VAT: £250.00 of £250.00: it adds up."
     ]
 
 
 def test_one_payer_and_amounts_of_several_contradict_each_other(typed):
     form = typed(split="equal", paid_net_school_102="1000")
 
-    assert said(form) == ["Choose “Several of them”, or empty the boxes of what each paid"]
+    assert said(form) == ["Choose “Several of them”, or clear the amounts each one paid"]
 
 
 def test_a_partner_that_is_no_school_can_share_and_pay(seven):

@@ -157,7 +157,7 @@ class Run:
             {"reason": "Misprint", "by": self.seven.organiser},
         )
         if not difference:
-            with pytest.raises(ValidationError, match="stays as it is"):
+            with pytest.raises(ValidationError, match="don’t change any shares"):
                 correct(invoice, totals=(new, vat), parts=self.members(weights), **details)
             return
         if entry.is_fee and self.plain.fund + new - net < 0:
@@ -206,7 +206,7 @@ class Run:
         if paid:
             payment = paid[index % len(paid)]
             if SharedInvoice.objects.filter(cancels=payment.recharge.invoice).exists():
-                with pytest.raises(ValidationError, match="to be paid back"):
+                with pytest.raises(ValidationError, match="must be refunded"):
                     payments.undo(payment, reason="Returned", by=self.everybodys)
                 return
             payments.undo(payment, reason="Returned", by=self.everybodys)

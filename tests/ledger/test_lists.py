@@ -23,7 +23,7 @@ def test_the_list_shows_what_there_is_to_do_and_leads_there(seven, sign_in, cast
     assert invoice.get_absolute_url() in text(head)
     assert "IOSH" not in outsider
     assert "You’re up to date." in outsider
-    assert "No invoice has been shared yet." in outsider
+    assert "No shared invoices yet." in outsider
 
 
 def test_older_ones_are_a_link_away(seven, sign_in):
@@ -58,7 +58,7 @@ def test_a_head_teacher_reads_the_accounts_of_a_group_that_their_school_is_in_wi
     client, accounts = sign_in(cast.member), page("accounts", cast.governors)
 
     assert accounts in text(client.get(reverse("ledger:list")))
-    assert "No invoice has been shared yet." in words(client.get(accounts))
+    assert "No shared invoices yet." in words(client.get(accounts))
 
 
 @pytest.mark.parametrize("costs", [1, 5])

@@ -40,7 +40,7 @@ def test_a_cost_saved_twice_at_one_moment_is_drafted_once(seven):
     outcomes = at_once(*[save] * 4)
 
     assert len(constraints(outcomes)) == 3
-    assert all("added meanwhile, perhaps this very one" in text for text in constraints(outcomes))
+    assert all("just been added to this group, and it may be the same one" in text for text in constraints(outcomes))
     assert SharedInvoice.objects.count() == 1
 
 

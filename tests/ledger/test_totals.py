@@ -33,8 +33,8 @@ def test_what_was_typed_is_read_in_hundredths(typed, figure):
         ("exact", 125000, 125000, "£1,250.00 of £1,250.00: it adds up."),
         ("exact", 125001, 125000, "£1,250.01 of £1,250.00: £0.01 too much."),
         ("percent", 3333, 10000, "33.33% of 100% so far: 66.67% still to share out."),
-        ("places", 140000, None, "Places in all: 1,400."),
-        ("use", 1250, None, "In all: 12.5."),
+        ("places", 140000, None, "Total places: 1,400."),
+        ("use", 1250, None, "Total: 12.5."),
     ],
 )
 def test_the_sentence_says_what_is_missing_or_too_much(split, got, wanted, sentence):

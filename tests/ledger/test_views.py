@@ -109,7 +109,7 @@ def test_an_invoice_added_meanwhile_makes_people_check_the_odd_pennies_again(sev
 
     refused = client.post(draft, shown)
 
-    assert "Another shared invoice of this group was added meanwhile" in words(refused)
+    assert "Another shared invoice has just been added to this group" in words(refused)
     assert SharedInvoice.objects.count() == 1
     client.post(draft, hidden(client.get(draft)) | typed | {"step": "save"})
     assert SharedInvoice.objects.count() == 2
@@ -122,7 +122,7 @@ def test_whatever_is_refused_keeps_all_that_was_typed(seven, sign_in, typed):
     refused = client.post(draft, {**typed, "split": "exact", "step": "save"})
 
     assert 'value="Heads &amp; deputies"' in text(looked)
-    assert "Places in all: 14." in text(looked)
+    assert "Total places: 14." in text(looked)
     assert "Error: " not in text(looked)
     assert "£14.00 of £1,250.00 so far: £1,236.00 still to share out." in text(refused)
     assert text(looked).count('value="2"') == text(refused).count('value="2"') == 7
@@ -356,7 +356,7 @@ def test_issuing_names_the_schools_whose_silence_counts_and_tells_whoever_paid_t
     cancelling = words(client.get(page("cancel", invoice)))
 
     assert "School 102 and School 103 didn’t answer by" in opened
-    assert "The recharges are issued." in words(issued)
+    assert "The recharges have been issued." in words(issued)
     emails = Email.objects.filter(subject__startswith="Recharges issued").select_related("recipient")
     told = {str(email.recipient) for email in emails}
     assert told == {str(person) for person in (*seven.heads[:3], seven.organiser)}
@@ -368,7 +368,7 @@ def test_withdrawing_and_cancelling_are_confirmed_first(seven, sign_in):
     drafted, issued, client = seven.drafted(), seven.issued(title="First aid"), sign_in(seven.organiser)
 
     assert "You can’t undo this." in words(client.get(page("withdraw", drafted)))
-    assert "Enter why it is cancelled" in words(client.post(page("cancel", issued), {"reason": ""}))
+    assert "Enter a reason for cancelling" in words(client.post(page("cancel", issued), {"reason": ""}))
     client.post(page("withdraw", drafted))
     response = client.post(page("cancel", issued), {"reason": "Billed twice"}, follow=True)
 

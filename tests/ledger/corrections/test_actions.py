@@ -116,12 +116,12 @@ def test_what_is_not_issued_or_counts_no_more_or_would_not_change_is_refused(sev
     more, cancelled = {**seven.parts, late: 2}, seven.issued()
     mirror = actions.cancel(cancelled, reason="Wrong supplier", by=seven.organiser)
 
-    with pytest.raises(ValidationError, match="every share stays as it is"):
+    with pytest.raises(ValidationError, match="don’t change any shares"):
         correct(invoice, parts=dict.fromkeys(seven.schools, 4), reason="Joined", by=seven.organiser)
-    with pytest.raises(ValidationError, match="Enter why this is corrected"):
+    with pytest.raises(ValidationError, match="Enter a reason for the correction"):
         correct(invoice, parts=more, reason=" ", by=seven.organiser)
     for row, problem in [
-        (seven.drafted(), "aren’t issued yet"),
+        (seven.drafted(), "haven’t been issued yet"),
         (changed(invoice, more), "correction of another shared invoice"),
         (cancelled, "was cancelled"),
         (mirror, "was cancelled"),

@@ -37,7 +37,7 @@ def test_the_form_opens_with_the_shares_as_they_are(seven, sign_in, invoice, lat
     assert row_of(response, "School 107").startswith("School 107 Shares £178.57 now")
     assert row_of(response, "School 108") == "School 108 Shares nothing now Places of School 108"
     assert len(re.findall(r'name="takes_school_\d+"[^>]* checked', text(response))) == 7
-    assert "Places in all: 14." in text(response)
+    assert "Total places: 14." in text(response)
 
 
 def test_each_difference_is_checked_before_who_pays_more_is_asked(seven, sign_in, invoice, typed):
@@ -83,8 +83,8 @@ def test_what_is_refused_keeps_all_that_was_typed(seven, sign_in, invoice, typed
 
     assert 'name="figure_school_103" value="5"' in text(refused)
     assert 'value="many"' in text(refused)
-    assert "Enter why it is corrected" in words(refused)
-    assert "every share stays as it is" in words(unchanged)
+    assert "Enter a reason for the correction" in words(refused)
+    assert "don’t change any shares" in words(unchanged)
 
 
 def test_a_correction_issued_meanwhile_is_checked_anew(seven, sign_in, invoice, late, typed):
@@ -92,7 +92,7 @@ def test_a_correction_issued_meanwhile_is_checked_anew(seven, sign_in, invoice, 
     checked = client.post(page("correct", invoice), {**typed, "figure_school_108": "4"})
     seven.issued(correct(invoice, parts={**seven.parts, late: 2}, reason="Late", by=seven.organiser))
 
-    assert "This was corrected meanwhile." in words(confirm(client, checked))
+    assert "This has been corrected since you opened the page." in words(confirm(client, checked))
     assert SharedInvoice.objects.filter(corrects=invoice).count() == 1
 
 
@@ -105,7 +105,7 @@ def test_pupils_stay_as_they_were_when_the_cost_was_shared(seven, sign_in, late)
 
     assert html.count('value="200"') == 7
     assert 'name="figure_school_108" value="100"' in html
-    assert "Pupils in all: 1,400." in html
+    assert "Total pupils: 1,400." in html
 
 
 def test_exact_amounts_are_shared_anew_up_to_the_same_total(seven, sign_in, late):
@@ -126,7 +126,7 @@ def test_exact_amounts_are_shared_anew_up_to_the_same_total(seven, sign_in, late
 def test_what_cannot_be_corrected_says_why_and_offer_no_form(seven, sign_in):
     response = sign_in(seven.organiser).get(page("correct", seven.drafted()))
 
-    assert "The recharges aren’t issued yet, so change the shared invoice itself." in words(response)
+    assert "The recharges haven’t been issued yet, so change the shared invoice itself." in words(response)
     assert "Continue" not in words(response)
 
 

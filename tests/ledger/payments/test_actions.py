@@ -76,7 +76,7 @@ def test_only_the_school_that_is_paid_says_so(seven, recharge, colleague, stewar
     payment = record(recharge, reference="J1", by=seven.heads[1])
 
     for person in (colleague(seven.schools[1]), seven.heads[2], steward):
-        with pytest.raises(ValidationError, match="Whoever leads School 101, or its business manager, must confirm"):
+        with pytest.raises(ValidationError, match="School 101’s leader or business manager must confirm"):
             confirm(payment, by=person)
 
     assert confirm(payment, by=seven.heads[0]).confirmed_at
@@ -94,7 +94,7 @@ def test_a_steward_who_works_at_the_school_that_pays_speaks_for_that_school(seve
     factories.post(steward, seven.schools[1], Job.DEPUTY)
     payment = record(recharge, reference="J1", by=steward)
 
-    with pytest.raises(ValidationError, match="Whoever leads School 101, or its business manager"):
+    with pytest.raises(ValidationError, match="School 101’s leader or business manager"):
         confirm(payment, by=seven.heads[1])
 
     assert confirm(payment, by=seven.heads[0]).confirmed_at
@@ -165,7 +165,7 @@ def test_a_payment_of_what_was_cancelled_is_paid_back_not_undone(seven, recharge
     payment = seven.pay(recharge)
     actions.cancel(recharge.invoice, reason="Wrong supplier", by=seven.organiser)
 
-    with pytest.raises(ValidationError, match="is to be paid back"):
+    with pytest.raises(ValidationError, match="must be refunded"):
         undo(payment, reason="Returned", by=seven.heads[1])
     with pytest.raises(ValidationError, match="was cancelled, so there is nothing to pay"):
         record(recharge.invoice.recharges.exclude(pk=recharge.pk)[0], reference="J1", by=seven.heads[2])

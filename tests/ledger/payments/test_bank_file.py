@@ -74,8 +74,8 @@ def test_money_that_went_out_is_negative(amount):
 @pytest.mark.parametrize(
     ("content", "refusal"),
     [
-        ("Date,Amount\n01/14/2026,5.00\n", "Line 2: “01/14/2026” is no date"),
-        ('Date,Amount\n14/01/2026,5.00\n14/01/2026,"1.250,00"\n', "Line 3: “1.250,00” is no amount"),
+        ("Date,Amount\n01/14/2026,5.00\n", "Line 2: “01/14/2026” isn’t a date"),
+        ('Date,Amount\n14/01/2026,5.00\n14/01/2026,"1.250,00"\n', "Line 3: “1.250,00” isn’t an amount"),
         ("Name,Balance\nWhinfield,5.00\n", "needs a column for the date"),
         ("Date,Amount\n", "has no payments"),
         ("Date,Amount\n14/01/2026," + 200_000 * "5", "Choose a CSV or XLSX file"),

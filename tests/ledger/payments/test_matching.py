@@ -90,7 +90,7 @@ def test_a_file_is_matched_looked_at_and_recorded_once(seven, recharges, sign_in
     ]
     assert [line.partition("confirm ")[2][:7] for line in news_to(seven.heads[0])] == ["£178.58", "£100.00"]
     confirm(paid[1], by=seven.heads[0])
-    assert "No line of this file pays anything" in words(upload(client, lines)[0])
+    assert "Nothing in this file matches an unpaid recharge" in words(upload(client, lines)[0])
 
     undo(paid[0], reason="Returned", by=seven.heads[1])
     assert len(upload(client, lines)[1]) == 1
@@ -105,7 +105,7 @@ def test_nobody_records_what_they_may_not(seven, recharges, sign_in):
     )
     forged = other.post(reverse("ledger:match"), {"matched": 1, "payment": "1"}, follow=True)
     assert "Choose the file again" in words(forged)
-    assert "No line of this file" in words(upload(other, [f"14/01/2026,{recharges[0].reference},178.58"])[0])
+    assert "Nothing in this file" in words(upload(other, [f"14/01/2026,{recharges[0].reference},178.58"])[0])
     assert not Recharge.objects.exclude(to_confirm_pence=0).exists()
 
 

@@ -72,7 +72,7 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
 
     assert "School 102 gets an email." in words(said[0])
     assert "were reminded in the last day" in words(said[1])
-    reminders = [email for email in emails_to(seven.heads[1]) if "should have been paid" in email.subject]
+    reminders = [email for email in emails_to(seven.heads[1]) if "is overdue" in email.subject]
     assert ["First aid" in email.text for email in reminders] == [False, True]
     assert emails_to(seven.heads[2])[-1].text.count("School 101 for") == 2
     assert remind(late) == []
@@ -90,7 +90,7 @@ def test_a_school_that_must_give_money_back_owes_it_and_is_reminded(seven, email
     remind_of_late_payments()
 
     assert [Recharge.objects.left_for([school]) for school in (first, second)] == [(0, 10_000), (10_000, 0)]
-    assert ["should have been paid" in emails_to(head)[-1].subject for head in seven.heads[:2]] == [True, False]
+    assert ["is overdue" in emails_to(head)[-1].subject for head in seven.heads[:2]] == [True, False]
 
 
 def test_late_payers_beyond_the_first_batch_are_reminded_too(seven, time_machine, monkeypatch):
@@ -214,7 +214,7 @@ def test_a_long_list_has_pages_and_its_figures_are_of_all(seven, sign_in, monkey
 
     said, late = words(client.get(url)), sum(each.left_pence for each in first.recharges.all())
     assert f"owed by 6 schools {pounds(sum(each.left_pence for each in Recharge.objects.all()))}" in said
-    assert f"of it is late {pounds(late)}" in said
+    assert f"of it is overdue {pounds(late)}" in said
     assert ticked(all=1) == {each.pk for each in first.recharges.all()}
     assert ticked(all=2, page=2) == ticked(invoice=second.pk) == {each.pk for each in second.recharges.all()}
     assert ticked(all=1, page=2) == ticked(invoice="9" * 5000) == set()

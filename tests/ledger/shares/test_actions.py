@@ -48,7 +48,7 @@ def test_nobody_answers_before_they_are_asked_for_nothing_or_once_it_is_issued(s
 
     for invoice, problem in [
         (seven.drafted(), "haven’t been asked yet"),
-        (nothing, "This share is nothing"),
+        (nothing, "This share is £0.00"),
         (withdrawn, "was withdrawn"),
         (seven.issued(), "The recharges are issued"),
     ]:
@@ -112,7 +112,7 @@ def test_schools_are_reminded_once_before_the_last_day_and_not_at_a_weekend(seve
 
 def test_nobody_is_reminded_who_need_not_answer(seven):
     for invoice, problem in [
-        (seven.drafted(), "No school that can be reminded still has to answer"),
+        (seven.drafted(), "There are no schools left to remind"),
         (seven.issued(), "The recharges are issued"),
     ]:
         with pytest.raises(ValidationError, match=problem):

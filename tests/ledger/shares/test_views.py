@@ -24,7 +24,7 @@ def test_a_head_teacher_agrees_the_share_of_their_school(seven, sign_in):
     assert "Cost to your budget £178.58 (£35.72 VAT reclaimed)" in opened
     assert "If it goes ahead: Pay £178.58 to School 101 by journal." in opened
     assert response.redirect_chain == [(share.invoice.get_absolute_url(), 302)]
-    assert "The answer of School 102 is saved." in words(response)
+    assert "School 102’s answer has been saved." in words(response)
     assert share_of(share.invoice, seven.schools[1]).agreement.is_agreed
 
 
@@ -39,13 +39,13 @@ def test_a_question_reaches_those_who_manage_the_shared_invoice_and_is_answered(
 
     assert "Enter your question, so that it can be answered" in words(refused)
     assert "(optional)" not in words(refused)
-    assert f"Your question is sent to {seven.organiser}" in words(sent)
+    assert f"Your question has been sent to {seven.organiser}" in words(sent)
     manager = sign_in(seven.organiser)
     shown = words(manager.get(share.invoice.get_absolute_url()))
     assert shown.index("Only one of us came") < shown.index("Who pays what")
     answered = manager.post(page("reply", share.invoice), {"share": share.pk, "reply": "Two were booked"}, follow=True)
-    assert "the school is asked again to agree" in words(answered)
-    assert emails_to(seven.heads[1])[-1].subject == "Your question about “IOSH Managing Safely” is answered"
+    assert "asked the school to agree again" in words(answered)
+    assert emails_to(seven.heads[1])[-1].subject == "Your question about “IOSH Managing Safely” has been answered"
     assert "Two were booked" in words(client.get(share.invoice.get_absolute_url()))
 
 
@@ -60,7 +60,7 @@ def test_nobody_agrees_to_an_amount_that_they_have_not_seen(seven, sign_in):
     assert "This was changed since you opened the page." in words(refused)
     assert "Cost to your budget £625.00" in words(refused)
     assert not Agreement.objects.filter(share__school=seven.schools[1]).exists()
-    assert "is saved" in words(client.post(button, hidden(refused) | {"answer": "agree"}, follow=True))
+    assert "has been saved" in words(client.post(button, hidden(refused) | {"answer": "agree"}, follow=True))
 
 
 def test_a_share_that_cannot_be_answered_says_why(seven, sign_in):

@@ -119,7 +119,7 @@ def test_files_add_up_to_the_statement_and_name_what_a_credit_belongs_to(seven, 
 def test_a_statement_without_costs_says_so(seven, sign_in):
     text = words(sign_in(seven.heads[1]).get(page("statement", seven.schools[1])))
 
-    assert "No recharge was issued to you in this year." in text
+    assert "No recharges were issued to you in this financial year." in text
 
 
 @pytest.mark.parametrize("costs", [1, 5])
