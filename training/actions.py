@@ -47,7 +47,7 @@ def open_for_places(course, *, by):
     if course.opened_at:
         raise ValidationError(f"This course was opened on {dates.day(course.opened_at)}.")
     if course.decide_on < timezone.localdate():
-        raise ValidationError("The decision date has gone. Change it to a later day, then open the course.")
+        raise ValidationError("The decision date has passed. Change it to a later day, then open the course.")
     _refuse_late_decision(course)
     course.opened_at, course.version = timezone.now(), course.version + 1
     course.save()
@@ -143,7 +143,7 @@ def cancel(course, *, reason, seen=None, by):
     if begun := course.sessions.not_cancelled().begun().first():
         raise ValidationError(
             f"The session on {dates.moment(begun.starts_at)} has begun, so the course can no longer be cancelled. "
-            "Cancel the sessions that lie ahead instead."
+            "Cancel the remaining sessions instead."
         )
     course.cancelled_at, course.cancel_reason, course.version = timezone.now(), reason, course.version + 1
     course.save()
@@ -192,7 +192,7 @@ def change_session(session, *, seen, by):
         raise ValidationError(before.why_fixed)
     _refuse_unless_possible(session, before)
     if session.capacity < (taken := session.places.count()):
-        raise ValidationError({"capacity": f"{taken} places are in this session already. Enter {taken} or more."})
+        raise ValidationError({"capacity": f"This session already has {taken} places booked. Enter {taken} or more."})
     changed = changes(before, session)
     session.sequence = before.sequence + bool(changed)
     session.full_clean()
@@ -249,10 +249,10 @@ def _refuse_fewer_than_taken(course):
     """The database refuses this too; here it is said with the numbers."""
     held = course.places.held().count()
     if course.maximum < held:
-        raise ValidationError({"maximum": f"Schools have {held} places already. Enter {held} or more."})
+        raise ValidationError({"maximum": f"Schools already have {held} places. Enter {held} or more."})
     most = course.places.most_of_a_school()
     if course.places_per_school < most and not course.confirmed_at:
-        raise ValidationError({"places_per_school": f"A school has {most} places already. Enter {most} or more."})
+        raise ValidationError({"places_per_school": f"A school already has {most} places. Enter {most} or more."})
 
 
 def _refuse_late_decision(course):

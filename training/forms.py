@@ -168,7 +168,9 @@ class ChangeSessionForm(SharedForm, SessionForm):
 
 class CancelForm(forms.Form):
     reason = ReasonField(
-        label="Why is it cancelled?", help_text="Everyone who is told reads this", missing="Enter why it is cancelled"
+        label="Why are you cancelling it?",
+        help_text="Everyone we tell will see this",
+        missing="Enter a reason for cancelling",
     )
 
 

@@ -142,7 +142,7 @@ def open_(request, course):
         told=[person for people in told_of_opening(course.groups) for person in people if person != request.user],
         button="Open the course",
         refusal=course.why_closed,
-        done="The course is open, and the schools are being told.",
+        done="The course is open, and we’re telling the schools.",
         back=course,
     )
 
@@ -171,10 +171,10 @@ def invite(request, course):
         check=check,
         happens=[
             f"Their schools reserve places like those of {course.group}, from the same {course.maximum}",
-            f"{course.group} goes on running the course",
+            f"{course.group} still runs the course",
         ],
-        refusal=course.why_closed or ("" if groups else "There is no other group that you can invite."),
-        done="They are invited.",
+        refusal=course.why_closed or ("" if groups else "There are no other groups you can invite."),
+        done="They’ve been invited.",
         back=course,
     )
 
@@ -182,7 +182,9 @@ def invite(request, course):
 @requires(Permission.COURSE_RUN, on=Course)
 def change(request, course):
     """Change what is said of a course."""
-    told = "Schools that have places or wait for one are told what changed." if course.opened_at else "Nobody is told."
+    told = (
+        "Schools with places or on the waiting list are told what changed." if course.opened_at else "Nobody is told."
+    )
     return form_page(
         request,
         ChangeCourseForm(
@@ -214,13 +216,13 @@ def confirm(request, course):
         title=f"Confirm {course}?",
         about="training/_numbers.html",
         happens=[
-            "Each school is told which places it has, and names who comes",
+            "Each school is told which places it has, and says who’s going",
             "Each person named gets an email with the session for their calendar",
         ],
         warnings=warnings,
         button="Confirm the course",
         refusal=course.why_closed,
-        done="The course is confirmed. The schools and the people named are being told.",
+        done="The course is confirmed. We’re telling the schools and the people named.",
         back=course,
         course=course,
     )
@@ -236,7 +238,7 @@ def cancel(request, course):
         lambda form: actions.cancel(course, **form.cleaned_data, by=request.user),
         title=f"Cancel {course}?",
         happens=[
-            "A cancelled course can’t be brought back",
+            "A cancelled course can’t be reinstated",
             told if course.opened_at else "Nobody is told, because the course isn’t open for places yet",
         ],
         button="Cancel the course",
@@ -259,11 +261,11 @@ def add_session(request, course):
         SessionForm(request.POST or None, instance=session, initial=initial),
         lambda form: actions.add_session(form.instance, by=request.user),
         title="Add a session",
-        lead="Schools whose places are in no session yet are told." if course.opened_at else "Nobody is told yet.",
+        lead="We’ll tell schools that haven’t chosen a session yet." if course.opened_at else "Nobody is told yet.",
         check=_closed_schools,
         button="Add the session",
         refusal=course.why_closed,
-        done="The session is added.",
+        done="The session has been added.",
         back=course,
     )
 
@@ -271,7 +273,9 @@ def add_session(request, course):
 @requires(Permission.COURSE_RUN, on=Session)
 def change_session(request, session):
     """Move a session or change where it is."""
-    told = "The schools with places in it are told." if session.taken else "No place is in it yet, so nobody is told."
+    told = (
+        "The schools with places in it are told." if session.taken else "Nobody is booked on it yet, so nobody is told."
+    )
     return form_page(
         request,
         ChangeSessionForm(request.POST or None, instance=copy.copy(session)),
@@ -320,7 +324,7 @@ def cancel_session(request, session):
         happens=[
             f"Schools keep the {places} in it, and choose another session"
             if session.taken
-            else "Nobody is told, because no place is in it"
+            else "Nobody is told, because nobody is booked on it"
         ],
         button="Cancel the session",
         stops=True,

@@ -47,7 +47,7 @@ def test_opening_tells_the_leaders_of_every_school_what_the_course_is(cast, cour
         "- Thursday 14 January 2027, 9am to 4pm, Hall, Brook Lane Primary School",
         "Qualification: IOSH Managing Safely\nRenewal: Every 36 months",
         "Expected price: £1,250.00 plus £250.00 VAT",
-        "If every place is taken, one costs £500.00 with VAT.",
+        "If every place is taken, each costs £500.00 with VAT.",
     ):
         assert line in text
 
@@ -56,7 +56,7 @@ def test_a_course_is_opened_once_and_decided_between_now_and_its_first_session(c
     with pytest.raises(ValidationError, match="This course was opened on Monday 23 November 2026"):
         actions.open_for_places(course, by=cast.organiser)
     for day, refusal in (
-        (date(2026, 11, 22), "The decision date has gone"),
+        (date(2026, 11, 22), "The decision date has passed"),
         (date(2027, 1, 15), "must not be after the first session, Thursday 14 January 2027"),
     ):
         other = actions.commission(draft(decide_on=day), sessions=[on()], by=cast.organiser)
@@ -106,9 +106,9 @@ def test_a_larger_course_takes_schools_from_the_waiting_list(cast, course, reser
 def test_a_course_keeps_the_places_that_schools_have(cast, course, reserve):
     reserve(cast.moss_bank, 2)
 
-    with pytest.raises(ValidationError, match="Schools have 2 places already"):
+    with pytest.raises(ValidationError, match="Schools already have 2 places"):
         change(course, by=cast.organiser, maximum=1, minimum=1, places_per_school=1)
-    with pytest.raises(ValidationError, match="A school has 2 places already"):
+    with pytest.raises(ValidationError, match="A school already has 2 places"):
         change(course, by=cast.organiser, places_per_school=1)
 
 
@@ -317,7 +317,7 @@ def test_a_session_must_be_possible(cast, course, session, on, reserve, now):
             {"starts_at": datetime(2026, 12, 1, 8, tzinfo=UTC)},
             "not be before the decision date, Monday 14 December 2026",
         ),
-        ({"capacity": 1}, "2 places are in this session already"),
+        ({"capacity": 1}, "This session already has 2 places booked"),
     ):
         with pytest.raises(ValidationError, match=refusal):
             change_session(session, by=cast.organiser, **fields)

@@ -85,7 +85,7 @@ def test_only_groups_that_one_commissions_courses_for_can_be_invited(cast, sign_
 
     refused = send(sign_in(cast.officer), page, groups=far.pk)
 
-    assert "There is no other group that you can invite" in text(refused)
+    assert "There are no other groups you can invite" in text(refused)
     assert course.groups == [cast.governors]
 
 

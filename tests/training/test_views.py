@@ -81,12 +81,12 @@ def test_the_list_shows_what_is_to_come_and_on_another_page_what_was(cast, cours
     client, of_group = sign_in(cast.sbm), reverse("training:group", args=[cast.cluster.slug])
     assert "Managing safely" in text(client.get("/training/"))
     assert "Managing safely" in text(client.get(of_group))
-    assert "No course is over yet." in text(client.get("/training/?when=past"))
+    assert "No past courses yet." in text(client.get("/training/?when=past"))
 
     now.move_to(session.ends_at)
 
     client = sign_in(cast.sbm)
-    assert "No course is planned." in text(client.get("/training/"))
+    assert "No courses are planned." in text(client.get("/training/"))
     assert "Managing safely" in text(client.get("/training/?when=past"))
     assert "Commission a course" in text(client.get(of_group))
 
@@ -282,13 +282,13 @@ def test_a_refusal_of_the_action_is_shown_in_the_form(cast, course, reserve, fil
     reserve(cast.moss_bank, 2)
 
     few = filled(maximum="1", minimum="1", places_per_school="1")
-    assert "Schools have 2 places already. Enter 2 or more." in text(send(client, page("change", course), **few))
+    assert "Schools already have 2 places. Enter 2 or more." in text(send(client, page("change", course), **few))
 
 
 def test_a_course_is_cancelled_with_a_reason_and_then_shows_no_form(cast, course, session, sign_in):
     client = sign_in(cast.organiser)
 
-    assert "Enter why it is cancelled" in text(send(client, page("cancel", course), reason=""))
+    assert "Enter a reason for cancelling" in text(send(client, page("cancel", course), reason=""))
     shown = send(client, page("cancel", course), reason="Too few")
 
     rows = {course: ("open", "change", "confirm", "cancel", "add_session", "reserve", "share_cost")}

@@ -24,7 +24,7 @@ def share_cost(course, *, split, payer, by, **invoice):
     """
     Group.objects.locked().get(pk=course.group_id)
     if earlier := invoice_of(course):
-        raise ValidationError(f"This course has a shared invoice already, number {earlier.number}. Change that one.")
+        raise ValidationError(f"This course already has a shared invoice, number {earlier.number}. Change that one.")
     invoice = SharedInvoice(
         group=course.group,
         title=course.title,
@@ -46,7 +46,7 @@ def places_by_school(course, split):
     places = (course.places.held().attended() if split == ATTENDED else course.places.paid()).of_schools()
     if not places:
         raise ValidationError(
-            "Nobody is recorded as attended. Record who came first."
+            "Nobody is marked as having attended. Record who came first."
             if split == ATTENDED
             else "No school has a place, so there is nobody to share the cost."
         )

@@ -14,7 +14,7 @@ class CostForm(forms.Form):
         label="How is it split?",
         choices=[
             (BOOKED, Choice("By places booked", "Places cancelled too late count, unless another school took them")),
-            (ATTENDED, Choice("By places attended", "Only people who are recorded as attended count")),
+            (ATTENDED, Choice("By places attended", "Only people marked as having attended count")),
         ],
         initial=BOOKED,
         widget=forms.RadioSelect,

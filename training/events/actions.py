@@ -81,7 +81,7 @@ def change(event, items, *, seen, by):
         raise ValidationError("This event has begun, so it can no longer be changed.")
     taken = session.places.count()
     if course.maximum < taken:
-        raise ValidationError({"maximum": f"{taken} people have a place already. Enter {taken} or more."})
+        raise ValidationError({"maximum": f"{taken} people already have a place. Enter {taken} or more."})
     _fit(course, session)
     constraints.save(course)
     changed = changes(before, session)

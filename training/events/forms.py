@@ -21,7 +21,7 @@ class ProgrammeField(LinesField):
     def clean(self, value):
         items = [self._read(line, number) for number, line in enumerate(super().clean(value), start=1)]
         if len({(item.at, item.title) for item in items}) < len(items):
-            raise ValidationError("Two lines say the same. Remove one of them")
+            raise ValidationError("Two lines are the same. Remove one of them")
         return sorted(items, key=lambda item: item.at)
 
     def _read(self, line, number):
@@ -60,12 +60,12 @@ class EventForm(forms.ModelForm):
         label="Who is it for?",
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="Leave all empty if it’s for everybody at your schools",
+        help_text="Leave these unticked if it’s for everybody at your schools",
     )
     is_public = forms.BooleanField(
         label="Anybody else can book too, even without an account",
         required=False,
-        help_text="The page is then on the internet, for example for parents",
+        help_text="The page will be public, for example for parents",
     )
     price = forms.CharField(
         label="What does it cost?",

@@ -151,7 +151,7 @@ def plan_event(request, group):
 @requires(Permission.COURSE_RUN, on=Event)
 def change_event(request, event):
     """Change what is said of an event."""
-    told = "Everybody with a ticket is told if the time or the place changes." if event.taken else "Nobody is told."
+    told = "We’ll tell everybody with a ticket if the time or the place changes." if event.taken else "Nobody is told."
     return form_page(
         request,
         ChangeEventForm(request.POST or None, event=event),
@@ -159,7 +159,7 @@ def change_event(request, event):
         title="Change the event",
         lead=told,
         refusal=event.why_closed,
-        done=lambda told: "Saved, and people with a ticket are being told." if told else "Saved.",
+        done=lambda told: "Saved. We’re telling everybody with a ticket." if told else "Saved.",
         back=event,
     )
 
@@ -179,8 +179,8 @@ def publish_event(request, event):
         ],
         told=told,
         button="Publish it",
-        refusal=event.why_closed or ("It is published already." if event.is_published else ""),
-        done="It’s published, and people are being told.",
+        refusal=event.why_closed or ("It’s already been published." if event.is_published else ""),
+        done="It’s published, and we’re letting people know.",
         back=event,
     )
 
@@ -189,7 +189,7 @@ def publish_event(request, event):
 def invite_groups(request, event):
     """Invite other groups. All their people share the places."""
     groups = Group.objects.where(request.user, may=Permission.COURSE_COMMISSION).beside(event.course.groups)
-    told = "Those it is for get an email." if event.is_published else "Nobody is told before you publish it."
+    told = "The people it’s for get an email." if event.is_published else "Nobody is told before you publish it."
     return form_page(
         request,
         GroupsForm(request.POST or None, groups=groups),
@@ -197,8 +197,8 @@ def invite_groups(request, event):
         title="Invite other groups",
         lead=told,
         button="Invite them",
-        refusal=event.why_closed or ("" if groups else "There is no other group that you can invite."),
-        done="They are invited.",
+        refusal=event.why_closed or ("" if groups else "There are no other groups you can invite."),
+        done="They’ve been invited.",
         back=event,
     )
 
@@ -214,7 +214,7 @@ def cancel_event(request, event):
         title=f"Cancel {event}?",
         happens=[
             f"{count(tickets, 'person gets', 'people get')} an email with your reason" if tickets else "Nobody is told",
-            "A cancelled event can’t be brought back",
+            "A cancelled event can’t be reinstated",
         ],
         button="Cancel the event",
         stops=True,

@@ -23,8 +23,8 @@ def feedback(request, token):
         form(request.POST or None, instance=getattr(place, "feedback", None)),
         lambda form: actions.answer(place, **form.cleaned_data),
         title=str(place.course),
-        lead="Whoever organised it reads this without your name, and may quote it.",
+        lead="The organiser will see this without your name, and may quote it.",
         button="Send",
-        done="Thank you. You can change what you said by the same link.",
+        done="Thank you. You can use the same link to change your answers.",
         back=request.path,
     )

@@ -43,7 +43,7 @@ def accept(membership, *, by):
         _record(f"agreed to book training for {membership.school}", membership, by=by)
         emails.accepted(membership, by=by)
     elif not Membership.objects.with_training_help().filter(pk=membership.pk).exists():
-        raise ValidationError(f"{membership.school} doesn’t ask for this any more.")
+        raise ValidationError(f"{membership.school} no longer needs this.")
 
 
 @transaction.atomic
@@ -52,7 +52,7 @@ def end(membership, *, by):
     theirs = Membership.objects.filter(pk=membership.pk, training_help_asked_at__isnull=False)
     if theirs.update(training_help_asked_at=None, training_help_accepted_at=None):
         outbox.withdraw(about=membership)
-        _record(f"ended that the business manager of {membership.group} books its training", membership, by=by)
+        _record(f"stopped the business manager of {membership.group} booking its training", membership, by=by)
         emails.ended(membership, by=by)
 
 

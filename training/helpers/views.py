@@ -9,8 +9,8 @@ from training.helpers.forms import AskForm
 
 THEY_MAY = [
     "They can reserve places for your school, say who goes, swap and cancel places",
-    "They see and enter your staff’s qualifications, and see nothing of your money",
-    "Your school pays for its places as before, and reads in the daily summary what was booked",
+    "They see and enter your staff’s qualifications, but can’t see your finances",
+    "Your school pays for its places as before, and sees what was booked in the daily summary",
     "You can end it at any time, and so can they",
 ]
 
@@ -31,7 +31,7 @@ def let_book(request, school):
         happens=["They get an email and agree or decline", *THEY_MAY],
         button="Ask them",
         refusal="" if posts else "None of your groups has a business manager yet.",
-        done="They are being asked.",
+        done="We’re asking them.",
         back=school,
     )
 
@@ -48,16 +48,16 @@ def book_for(request, membership):
         None,
         lambda _: actions.accept(membership, by=request.user),
         title=f"Book training for {school}?",
-        lead="Its head teacher asks you to.",
+        lead="Its head teacher has asked you to.",
         happens=[
             "You can reserve places for the school, say who goes, swap and cancel places",
-            "You see and enter its staff’s qualifications, and see nothing else of the school",
+            "You see and enter its staff’s qualifications, but nothing else about the school",
             "Either of you can end it at any time",
         ],
         button="Agree",
         instead=("Decline", lambda _: actions.end(membership, by=request.user), "You declined."),
-        refusal="" if is_asked else f"{school} doesn’t ask for this any more.",
-        done=f"You can now book training for {school}: it’s on the page of each course.",
+        refusal="" if is_asked else f"{school} no longer needs this.",
+        done=f"You can now book training for {school}: go to any course’s page.",
         back="training:list",
         back_name="Training",
     )
@@ -69,7 +69,7 @@ def _end(request, membership, title, back):
         None,
         lambda _: actions.end(membership, by=request.user),
         title=title,
-        lead="You can end this. What is booked stays booked.",
+        lead="You can end this. Existing bookings aren’t affected.",
         button="End it",
         stops=True,
         done="It has ended.",

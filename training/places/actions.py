@@ -254,7 +254,9 @@ def _refuse_strangers(place):
         return
     User.objects.select_for_update(no_key=True).get(pk=place.person_id)
     if not Post.objects.current().filter(school=place.school, user=place.person).exists():
-        raise ValidationError({"person": f"{place.person} has no post at {place.school}. Choose somebody who has."})
+        raise ValidationError(
+            {"person": f"{place.person} doesn’t have a role at {place.school}. Choose somebody who does."}
+        )
 
 
 def refuse_clashes(session, people):

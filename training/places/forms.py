@@ -113,7 +113,7 @@ class NamesForm(SharedForm, forms.Form):
             self.add_error(None, "A place was cancelled while you had this page open. Check the others, then save.")
         for key in self.places:
             if cleaned.get(f"person_{key}") == SOMEBODY_ELSE and not cleaned.get(f"typed_{key}"):
-                self.add_error(f"typed_{key}", "Enter who goes")
+                self.add_error(f"typed_{key}", "Enter who’s going")
         return cleaned
 
     @property

@@ -37,7 +37,7 @@ def reserve(request, course):
         ReserveForm(request.POST or None, course=course, allowed=row.allowed),
         lambda form: actions.reserve(course, row.school, **form.cleaned_data, by=request.user),
         title="Reserve places",
-        lead=f"For {row.school}. You can name who comes later.",
+        lead=f"For {row.school}. You can say who’s going later.",
         about="training/_numbers.html",
         happens=[
             left if course.left else full,
@@ -82,7 +82,7 @@ def names(request, course):
     if row is None:
         return redirect(course)
     form = NamesForm(request.POST or None, course=course, row=row, sessions=sessions)
-    refusal = "" if form.places else f"No place of {row.school} is left to fill in."
+    refusal = "" if form.places else f"{row.school} has no places left to fill in."
     return form_page(
         request,
         form,
@@ -118,7 +118,7 @@ def take(request, course):
         title=f"Book your place on {course}",
         about="training/_numbers.html",
         happens=[
-            "Your school’s head teacher and business manager read it in their daily summary",
+            "Your school’s head teacher and business manager will see this in their daily summary",
             _cancelling(course, "your school pays"),
         ],
         button="Book my place" if course.left else "Join the waiting list",
@@ -135,7 +135,7 @@ def cancel(request, place):
     title = "Leave the waiting list" if place.is_waiting else "Cancel the place"
     pays = f"{place.school.short_name} pays" if place.school else "You pay"
     if place.is_waiting:
-        follows = "You lose your turn on the waiting list"
+        follows = "You’ll lose your place in the queue"
     elif place.course.places.waiting().exists():
         follows = "The first school on the waiting list gets it and pays for it"
     elif place.is_free_to_cancel:
@@ -163,7 +163,7 @@ def _why_no_attendance(session, places):
     if not session.is_on_last_day:
         closed = f"You can record who came from {dates.moment(session.marked_from)}."
     else:
-        closed = "" if places else "No place was in this session, so there is nothing to record."
+        closed = "" if places else "Nobody was booked on this session, so there’s nothing to record."
     return session.course.why_closed or closed
 
 
@@ -172,9 +172,9 @@ def attendance(request, session):
     """Record who came. Whoever did gets the qualification that the course awards."""
     course, places = session.course, session.places.for_listing()
     if course.pass_mark:
-        awards = f"Whoever reaches {course.pass_mark}% gets a qualification, once you enter the results"
+        awards = f"Anyone who scores at least {course.pass_mark}% gets a qualification, once you enter the results"
     else:
-        awards = f"Whoever attended gets a qualification: {course.award}. They and their schools are told"
+        awards = f"Everyone who attended gets a qualification: {course.award}. They and their schools are told"
     return form_page(
         request,
         AttendanceForm(request.POST or None, places=places, by=request.user),

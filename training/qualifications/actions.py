@@ -18,7 +18,7 @@ from training.models import Course
 from training.qualifications import emails
 from training.qualifications.models import EARLY, LAST, Certificate, RenewalReminder
 
-OWN = "You can’t enter your own qualification. Ask somebody else who leads your school."
+OWN = "You can’t enter your own qualification. Ask another head teacher or business manager at your school."
 OWN_RESULT = "You can’t enter your own result. Ask somebody else who runs the course."
 
 

@@ -82,7 +82,11 @@ def correct_qualification(request, pk):
         actions.remove(entered, school=schools[0], by=request.user)
 
     return _entry(
-        request, entered, schools[0], title="Correct a qualification", instead=("Delete it", delete, "It is deleted.")
+        request,
+        entered,
+        schools[0],
+        title="Correct a qualification",
+        instead=("Delete it", delete, "The qualification has been deleted."),
     )
 
 
@@ -112,10 +116,10 @@ def results(request, session):
     attended = [place for place in all_places if not place.is_of(user)]
     refusal = course.why_closed or ("" if attended else "Record who came first.")
     if not course.award:
-        refusal = "This course awards no qualification. Change the course if it does."
-    happens = ["Only they, the leaders of their school and whoever runs the course see this"]
+        refusal = "This course doesn’t lead to a qualification. Change the course if it does."
+    happens = ["Only they, their school’s leaders and the course’s organisers can see this"]
     if course.pass_mark:
-        happens.insert(0, f"Whoever reaches {course.pass_mark}% gets a qualification: {course.award}")
+        happens.insert(0, f"Anyone who scores at least {course.pass_mark}% gets a qualification: {course.award}")
     if len(attended) < len(all_places):
         happens.append(actions.OWN_RESULT.rstrip("."))
     return form_page(

@@ -73,7 +73,7 @@ def accept(swap, *, own=None, by):
     if swap.to_school not in course.schools():
         raise ValidationError(f"{swap.to_school} is no longer in {course.for_whom}.")
     if not swap.session and course.places.waiting().exists():
-        raise ValidationError("Schools are waiting for a place, so this one can’t be given to another any more.")
+        raise ValidationError("Schools are waiting for a place, so you can no longer give this one to another school.")
     swap.place.course, day = course, swap.place.session
     if swap.session:
         _change_days(swap, own, by=by)

@@ -76,7 +76,7 @@ class Swap(models.Model):
         if self.accepted_at:
             return f"{self.to_school} accepted this on {dates.day(self.accepted_at)}."
         if self.ended_at:
-            return f"This offer was declined or taken back on {dates.day(self.ended_at)}."
+            return f"This offer was declined or withdrawn on {dates.day(self.ended_at)}."
         is_changed = self.place.version != self.place_version or (self.session and not self.place.session)
         if is_changed:
             return f"{self.from_school} has changed or cancelled this place since, so it’s no longer offered."

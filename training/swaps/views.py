@@ -56,7 +56,7 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
         lead=", ".join(str(each) for each in (place.school, place.who, place.session) if each),
         happens=["They get an email. Nothing changes unless they accept", *happens],
         refusal=place.why_closed or refusal,
-        done="They are being asked. You get an email when they accept.",
+        done="We’re asking them. You’ll get an email when they accept.",
         back=place.course,
         **page,
     )
@@ -71,11 +71,11 @@ def swap(request, swap):
             request,
             None,
             lambda _: actions.end(swap, by=request.user),
-            title="Take back your offer",
+            title="Withdraw your offer",
             lead=f"{swap}: {course}.",
-            button="Take it back",
+            button="Withdraw it",
             refusal=swap.why_closed,
-            done="The offer is taken back.",
+            done="The offer has been withdrawn.",
             back=course,
         )
     form, happens = None, [f"{swap.to_school} says who goes", _who_pays(place, swap.from_school, swap.to_school)]
@@ -99,7 +99,7 @@ def swap(request, swap):
         button="Swap days" if swap.session else "Take the place",
         instead=("Decline", lambda _: actions.end(swap, by=request.user), "You declined."),
         refusal=swap.why_closed,
-        done="Done. Both schools are being told.",
+        done="Done. We’re telling both schools.",
         back=course,
     )
 
@@ -110,5 +110,5 @@ def _who_pays(place, before, after):
     if not course.net_pence:
         return "The course is free"
     if invoice_of(course):
-        return f"The cost was shared before, so {before} still pays for it"
+        return f"The cost has already been shared, so {before} still pays for it"
     return f"{after} pay{'' if after == 'They' else 's'} for it: {pounds(course.pence_per_place)} as things stand today"

@@ -51,10 +51,10 @@ def cancel_ticket(request, token):
         None,
         lambda _: actions.cancel(ticket),
         title="Cancel your place?" if ticket.place else "Leave the waiting list?",
-        happens=["Somebody else can have it", "We delete what you told us"],
+        happens=["Somebody else can have it", "We’ll delete your details"],
         button="Cancel my place" if ticket.place else "Leave the waiting list",
         stops=True,
-        done="It’s cancelled, and we have deleted what you told us.",
+        done="It’s cancelled, and we’ve deleted your details.",
         **_about(ticket) | {"about": ""},
     )
 
@@ -113,10 +113,10 @@ def remove_guest(request, event):
         None,
         lambda _: actions.cancel(ticket),
         title=f"Remove {ticket}?",
-        happens=["They get an email that their place is cancelled", "Somebody else can have it"],
+        happens=["They’ll get an email saying their place is cancelled", "Somebody else can have it"],
         button="Remove",
         stops=True,
         refusal=event.why_closed,
-        done=f"{ticket} is removed.",
+        done=f"{ticket} has been removed.",
         back=back,
     )

@@ -62,7 +62,7 @@ def test_split_by_places_attended_only_those_who_came_count(cast, session, reser
     (came,), (absent,) = reserve(cast.moss_bank), reserve(cast.brook_lane)
     name(came, typed_name="Caretaker", by=cast.sbm)
     now.move_to(session.ends_at)
-    with pytest.raises(ValidationError, match="Nobody is recorded as attended"):
+    with pytest.raises(ValidationError, match="Nobody is marked as having attended"):
         share(ATTENDED)
     places.record_attendance(session, {came: ("attended", ""), absent: ("absent", "")}, by=cast.organiser)
 
@@ -75,7 +75,7 @@ def test_a_course_has_one_shared_invoice_and_another_once_that_was_withdrawn(cas
     reserve(cast.moss_bank)
     first = share()
 
-    with pytest.raises(ValidationError, match="has a shared invoice already, number 1"):
+    with pytest.raises(ValidationError, match="already has a shared invoice, number 1"):
         share()
     ledger.withdraw(first, by=cast.organiser)
 

@@ -61,7 +61,7 @@ def test_the_head_asks_and_the_business_manager_agrees(cast, ferndale, manager, 
 def test_nobody_helps_a_school_that_did_not_ask(cast, ferndale, manager, sign_in):
     page = reverse("training:book_for", args=[ferndale.pk])
 
-    assert "doesn’t ask for this any more" in text(sign_in(manager).get(page))
+    assert "no longer needs this" in text(sign_in(manager).get(page))
     sign_in(manager).post(page)
     assert not fresh(ferndale).training_help_accepted_at
 

@@ -117,7 +117,7 @@ def test_nobody_is_named_from_elsewhere_or_before_they_accept_their_post(cast, r
     factories.post(invited, cast.moss_bank, "teacher")
 
     for person in (cast.organiser, invited):
-        with pytest.raises(ValidationError, match="has no post at Moss Bank Primary School"):
+        with pytest.raises(ValidationError, match="doesn’t have a role at Moss Bank Primary School"):
             name(place, person=person, by=cast.sbm)
 
 

@@ -67,7 +67,7 @@ def test_a_full_course_offers_the_waiting_list(cast, course, reserve, sign_in):
 
     assert "The course is full," in asked
     assert "Join the waiting list" in asked
-    assert "You lose your turn on the waiting list" in leaving
+    assert "You’ll lose your place in the queue" in leaving
     assert "The first school on the waiting list gets it" in cancelling
 
 
@@ -139,7 +139,7 @@ def test_nothing_typed_is_lost_when_a_name_is_refused(cast, course, reserve, sig
     nameless = text(send(client, address, **typed))
     too_many = text(send(client, address, **typed, typed_new1="Ann Lee"))
 
-    assert "Enter who goes" in nameless
+    assert "Enter who’s going" in nameless
     assert "Places left: 1." in too_many
     assert "Sam Fox, cook" in nameless
     assert "Sam Fox, cook" in too_many

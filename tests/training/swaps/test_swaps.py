@@ -82,9 +82,9 @@ def test_only_the_school_that_was_asked_accepts(cast, ours, theirs, sign_in):
 
     shown = send(sign_in(cast.sbm), swap.get_absolute_url())
 
-    assert "The offer is taken back." in text(shown)
+    assert "The offer has been withdrawn." in text(shown)
     assert fresh(ours).school == cast.moss_bank
-    with pytest.raises(ValidationError, match="declined or taken back"):
+    with pytest.raises(ValidationError, match="declined or withdrawn"):
         actions.accept(swap, by=cast.organiser)
 
 

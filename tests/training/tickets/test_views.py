@@ -131,7 +131,7 @@ def test_organisers_remove_whoever_takes_a_place_from_others(cast, event, sign_i
     removed = [send(client, remove) for _ in range(2)]
 
     assert not event.tickets.exists()
-    assert "Head teacher, Moss Bank is removed." in text(removed[0])
+    assert "Head teacher, Moss Bank has been removed." in text(removed[0])
     assert emails_to(cast.member)[-1].subject.startswith("Your place is cancelled")
 
 
