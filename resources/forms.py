@@ -49,7 +49,7 @@ class RateField(PoundsField):
 class ReasonForm(forms.Form):
     """Asks `question`, and others read the answer."""
 
-    reason = ReasonField(help_text="Everyone who is told reads this")
+    reason = ReasonField(help_text="Everyone we tell will see this")
 
     def __init__(self, *args, question, **kwargs):
         super().__init__(*args, **kwargs)
@@ -79,7 +79,7 @@ class TimeForm(forms.ModelForm):
             return None
         moments = dates.instants(day, time)
         if not moments:
-            self.add_error(name, f"The clocks go forward that night. Enter another time than {dates.clock(time)}")
+            self.add_error(name, f"The clocks go forward that night. Enter a time other than {dates.clock(time)}")
         return moments[0] if moments else None
 
 
@@ -123,8 +123,8 @@ class ResourceForm(forms.ModelForm):
         labels = {"at_weekends": "At weekends and in school holidays too"}
         field_classes = {"opens_at": TimeField, "closes_at": TimeField}
         error_messages = {
-            "opens_at": {"required": "Enter from what time it can be booked"},
-            "closes_at": {"required": "Enter until what time it can be booked"},
+            "opens_at": {"required": "Enter the earliest time it can be booked"},
+            "closes_at": {"required": "Enter the latest time it can be booked"},
         }
         widgets = {
             "shared_with": forms.CheckboxSelectMultiple,

@@ -81,7 +81,7 @@ def _contracts(user):
     if not (user.is_superuser or roles_of(user).anywhere(MONEY_MANAGERS)):
         return
     for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).to_give_notice()[:AT_MOST]:
-        text = f"{contract.title}: does it go on? It does unless you give notice"
+        text = f"{contract.title}: it continues unless you give notice"
         yield ToDo(text, contract.supplier, "See", contract.get_absolute_url(), contract.notice_on, "file-text")
     invoices = (
         SharedInvoice.objects.where(user, may=Permission.INVOICE_CHANGE)

@@ -146,13 +146,13 @@ class Resource(Priced):
             models.CheckConstraint(
                 condition=Q(closes_at__gt=F("opens_at")),
                 name="resource_closes_after_it_opens",
-                violation_error_message="The time until which it can be booked must be after the time from which.",
+                violation_error_message="The latest booking time must be after the earliest.",
             ),
             models.UniqueConstraint(
                 fields=["owner", "name"],
                 condition=Q(withdrawn_at__isnull=True),
                 name="resource_name_once_per_school",
-                violation_error_message="Your school shares something of this name already. Choose another name.",
+                violation_error_message="Your school already shares something with this name. Choose another name.",
             ),
         ]
         indexes = [models.Index(fields=["name", "id"], name="resource_by_name")]

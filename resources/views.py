@@ -119,7 +119,7 @@ def offer(request, school):
         title=f"Share a {Resource.Kind(kind).label.lower()}",
         lead="Head teachers and business managers of the groups you choose can find and book it.",
         button="Share it",
-        refusal="" if form.fields["shared_with"].queryset else f"{school} is in no group yet.",
+        refusal="" if form.fields["shared_with"].queryset else f"{school} isn’t in a group yet.",
         done=lambda resource: f"{resource} is shared.",
         back=school,
     )
@@ -151,7 +151,7 @@ def withdraw(request, resource):
     bookings = Booking.objects.to_cancel_with(resource).for_listing()
     return form_page(
         request,
-        ReasonForm(request.POST or None, question="Why is it no longer shared?"),
+        ReasonForm(request.POST or None, question="Why are you no longer sharing it?"),
         lambda form: actions.withdraw(resource, **form.cleaned_data, by=request.user),
         title=f"Stop sharing {resource}",
         happens=[f"{each.school}’s booking is cancelled: {each.when}" for each in bookings] or ["Nobody has booked it"],

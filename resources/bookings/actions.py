@@ -109,7 +109,7 @@ def warn_of_papers(before, after, *, by):
     for booking in Booking.objects.to_cancel_with(after).for_guard():
         day = dates.in_london(booking.starts_at).date()
         if (expired := after.expired_on(day)) and not before.expired_on(day) and not booking.is_own:
-            emails.in_doubt(booking, f"A paper that it needs runs out before: {expired[0]}.", by=by)
+            emails.in_doubt(booking, f"A required document expires before then: {expired[0]}.", by=by)
 
 
 def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
@@ -117,7 +117,7 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
     booking = Booking.objects.locked(booking)
     _refuse_closed(booking)
     if state != State.CANCELLED and not booking.is_asked:
-        raise ValidationError("This booking is approved already.")
+        raise ValidationError("This booking has already been approved.")
     if seen and seen != str(times_of(booking)):
         raise ValidationError(f"{booking.school} has changed the times since. Open this page again.")
     weeks = list(Booking.objects.later_weeks(booking).for_guard()) if later_too else []

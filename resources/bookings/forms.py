@@ -84,7 +84,7 @@ class BookingForm(SlotForm):
             cleaned |= {"date": starts.date(), "start": cleaned.get("start") or starts.time()}
             cleaned["end"] = cleaned.get("end") or ends.time()
             if any(one.ends_at != other.starts_at for one, other in pairwise(ticked)):
-                self.add_error("times", "Choose times of one day that follow each other. Book any others separately")
+                self.add_error("times", "Choose back-to-back times on one day. Book any others separately")
         elif not cleaned.get("date"):
             self.add_error("times", "Choose a time that is free")
         cleaned = super().clean()
@@ -92,7 +92,7 @@ class BookingForm(SlotForm):
             self.add_error("start", f"You chose {whole.hours} above. Enter times within that, or choose others")
         first, last = cleaned.get("date"), cleaned.get("until")
         if first and last and not first < last < first + (weekly.MOST + 1) * weekly.WEEK:
-            self.add_error("until", "The last day must be within a year after the first")
+            self.add_error("until", "The last day must be within a year of the first")
         return cleaned
 
 
@@ -107,12 +107,14 @@ class MoveForm(SharedForm, SlotForm):
 
 class DecideForm(forms.Form):
     decision = forms.ChoiceField(
-        label="May the school have it?",
+        label="Can the school have it?",
         choices=[("approve", "Approve"), ("reject", "Reject")],
         widget=forms.RadioSelect,
         error_messages={"required": "Choose whether you approve or reject the booking"},
     )
-    reason = ReasonField(label="Reason, if you reject it", required=False, help_text="The school that asked reads this")
+    reason = ReasonField(
+        label="Reason, if you reject it", required=False, help_text="The school that asked will see this"
+    )
     seen = forms.CharField(widget=forms.HiddenInput, required=False)
 
 
@@ -122,7 +124,7 @@ class CancelForm(ReasonForm):
     later_too = forms.BooleanField(required=False)
 
     def __init__(self, *args, later, **kwargs):
-        super().__init__(*args, question="Why is the booking cancelled?", **kwargs)
+        super().__init__(*args, question="Why are you cancelling the booking?", **kwargs)
         if later:
             weeks = "following week" if len(later) == 1 else f"{len(later)} following weeks"
             self.fields["later_too"].label = f"Cancel the {weeks} too"

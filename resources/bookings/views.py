@@ -100,7 +100,7 @@ def _weekly(booking, weeks):
 def room_page(request, thing, act, *, schools, refusal):
     """Choose a room for `thing`, and call `act(room)`."""
     free, held = rooms.rooms_for(thing, schools, request.user), Booking.objects.held_for(thing).first()
-    has = f"It has {held.resource} now, which you would give back." if held else ""
+    has = f"{held.resource} is currently booked for it. That booking will be cancelled." if held else ""
     return form_page(
         request,
         RoomForm(request.POST or None, rooms=free),
@@ -113,7 +113,7 @@ def room_page(request, thing, act, *, schools, refusal):
         ],
         button="Book the room",
         refusal=refusal or ("" if free else "No room that you can book is free then. Ask the host school for one."),
-        done="The room is booked, or its school is being asked for it.",
+        done="The room is booked, or we’ve asked its school to approve it.",
         back=thing,
     )
 
@@ -173,7 +173,7 @@ def decide(request, booking):
         rows=_rows(booking, asked[1:]),
         told=_told(booking),
         button="Save the answer",
-        refusal=booking.why_closed or ("" if booking.is_asked else "This booking is approved already."),
+        refusal=booking.why_closed or ("" if booking.is_asked else "This booking has already been approved."),
         done=f"The answer is saved. {booking.school} gets an email.",
         back=booking,
     )

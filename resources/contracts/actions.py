@@ -90,7 +90,7 @@ def owed(member, last_day):
     """Pence that the school of `member` still owes if it leaves after `last_day`. Raises ValidationError for a day that
     has gone or isn't before the contract's last, and for a school that is leaving already."""
     if member.ends_on:
-        raise ValidationError(f"{member.school} leaves on {dates.day(member.last_day)} already.")
+        raise ValidationError(f"{member.school} is already leaving on {dates.day(member.last_day)}.")
     if member.is_to_come:
         return 0
     if not timezone.localdate() <= last_day < member.contract.last_day:

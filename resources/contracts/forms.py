@@ -68,10 +68,10 @@ class RecordForm(ContractForm):
 
     schools = forms.ModelMultipleChoiceField(
         queryset=School.objects.none(),
-        label="Schools to ask whether they join",
+        label="Schools to invite",
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="Each decides for itself, yours too. Untick those you don’t ask: they can still join later",
+        help_text="Each decides for itself, yours too. Untick any you don’t want to invite: they can still join later",
     )
 
     def __init__(self, *args, schools, **kwargs):
@@ -110,7 +110,7 @@ class JoinForm(forms.ModelForm):
 
 
 class LeaveForm(forms.Form):
-    last_day = DateField(label="Last day of your school", help_text="For example, 31 3 2027")
+    last_day = DateField(label="Your school’s last day", help_text="For example, 31 3 2027")
 
 
 class TrainedUserForm(forms.ModelForm):

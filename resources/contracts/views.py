@@ -88,7 +88,7 @@ def record_contract(request, group):
 
     contract = Contract(group=group, recorded_by=request.user)
     form = RecordForm(request.POST or None, instance=contract, schools=members.member_schools(group))
-    asked = " The schools are being asked to join."
+    asked = " We’re asking the schools to join."
     return form_page(
         request,
         form,
@@ -109,7 +109,7 @@ def change_contract(request, contract):
         ChangeForm(request.POST or None, instance=copy.copy(contract)),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title=f"Change {contract}",
-        happens=["Schools that are in it keep their prices", "Reminders follow the new days"],
+        happens=["Schools that are in it keep their prices", "Reminders will use the new dates"],
         back=contract,
     )
 
@@ -141,7 +141,7 @@ def join_contract(request, contract):
         title=f"Join “{contract}”",
         rows=[(fact.label, fact.value) for fact in facts(contract)],
         check=check,
-        refusal="" if schools else "Your school is in it already, or the contract has ended.",
+        refusal="" if schools else "Your school is already in it, or the contract has ended.",
         done=lambda _: f"{member.school} is in the contract.",
         back=contract,
     )
@@ -157,7 +157,7 @@ def leave_contract(request, member):
         return {
             "title": "Check before you leave",
             "rows": [
-                ("Last day of your school", dates.day(last_day) if last_day else "It never begins"),
+                ("Your school’s last day", dates.day(last_day) if last_day else "It won’t start"),
                 ("Still owed", pounds(actions.owed(member, last_day))),
             ],
             "button": "Leave the contract",
@@ -171,7 +171,7 @@ def leave_contract(request, member):
         happens=[] if member.is_to_come else [LEAVING_EARLY.format(dates.day(contract.last_day))],
         check=check,
         stops=True,
-        refusal=f"{school} leaves on {dates.day(member.last_day)} already." if member.ends_on else "",
+        refusal=f"{school} is already leaving on {dates.day(member.last_day)}." if member.ends_on else "",
         done=f"{school} leaves the contract.",
         back=contract,
     )
@@ -189,7 +189,7 @@ def add_trained_user(request, contract):
         lead=f"The schools of {contract.group} see their name, school and email address.",
         happens=["Somebody else gets an email, and is listed once they agree", "They can stop at any time"],
         button="Add them",
-        done=lambda _: "Thank you. Whoever you asked is listed once they agree.",
+        done=lambda _: "Thank you. The person you asked will be listed once they agree.",
         back=contract,
     )
 

@@ -70,12 +70,12 @@ class AcceptForm(forms.Form):
 
     school = forms.ChoiceField(label="From which school?")
     name = forms.CharField(
-        label="Who will come?", max_length=120, help_text="First and last name. Only the school that asked reads it"
+        label="Who will come?", max_length=120, help_text="First and last name. Only the school that asked will see it"
     )
     who = forms.ChoiceField(label="Who will come?", widget=forms.RadioSelect)
     checks = forms.BooleanField(
-        label="We have made the safeguarding checks that the law asks for on this person",
-        error_messages={"required": "Confirm that your school has made the checks, or do not send this person"},
+        label="We have made the safeguarding checks that the law requires for this person",
+        error_messages={"required": "Confirm that your school has made the checks, or don’t send this person"},
     )
 
     def __init__(self, *args, schools, candidates, **kwargs):

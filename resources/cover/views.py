@@ -80,7 +80,7 @@ def ask_cover(request, group):
         told=_asked(asked(cover))["told"] if len(own) == 1 else None,
         button="Ask them now",
         check=check,
-        done="The schools that could help are being asked. You get an email when one accepts.",
+        done="We’re asking the schools that could help. You’ll get an email when one accepts.",
         back=reverse("resources:cover", args=[group.slug]),
         back_name="Cover",
     )
@@ -130,7 +130,7 @@ def widen_cover(request, cover):
         title="Ask all other schools too?",
         button="Ask them now",
         refusal=cover.why_closed,
-        done="All schools that could help are being asked.",
+        done="We’re asking all the schools that could help.",
         back=cover,
     )
 
@@ -170,7 +170,7 @@ def _offer(request, cover, person, *, then):
         title=f"Cover at {cover.school}",
         rows=_rows(cover),
         happens=[
-            "The first school that accepts sends somebody, and goes on paying them",
+            "The first school that accepts sends somebody, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",
             "Both schools get an email. Until it starts you can still say that nobody can come after all",
         ],
@@ -186,7 +186,7 @@ def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
     return form_page(
         request,
-        ReasonForm(request.POST or None, question="Why can nobody come after all?"),
+        ReasonForm(request.POST or None, question="Why can’t anybody come?"),
         lambda form: actions.withdraw(cover, **form.cleaned_data, by=request.user),
         title="Nobody can come after all",
         rows=_rows(cover),
@@ -195,7 +195,7 @@ def withdraw_cover(request, cover):
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",
-        done=f"{cover.school} is being told, and the other schools are asked again.",
+        done=f"We’re telling {cover.school} and asking the other schools again.",
         back=cover,
     )
 

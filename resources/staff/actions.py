@@ -119,7 +119,7 @@ def leave(sharing, *, by):
     """Take a school out once its notice is over."""
     shared, sharing = _locked(sharing)
     if not sharing.agreed_at or sharing.ends_on:
-        raise ValidationError(f"{sharing} is leaving already.")
+        raise ValidationError(f"{sharing} is already leaving.")
     sharing.ends_on = min(day_after_notice(), shared.ends_on)
     constraints.save(sharing)
     _record(f"stops sharing somebody after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
@@ -177,7 +177,7 @@ def be_away(absence, *, by):
     shared = absence.shared = SharedPerson.objects.locked(absence.shared)
     if not shared.charged_until <= absence.starts_on < absence.ends_on <= shared.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
-        raise ValidationError({"starts_on": f"Choose days from {runs}. What was before is charged already"})
+        raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
     absence.said_by = by
     constraints.save(absence)
     emails.away(absence, by=by)
@@ -192,7 +192,7 @@ def come_after_all(absence, *, by):
     is_employers = absence.school_id == shared.employer_id
     first = max(absence.starts_on, timezone.localdate() if is_employers else shared.charged_until)
     if first >= absence.ends_on:
-        raise ValidationError("These days are over or charged already.")
+        raise ValidationError("These days have passed or have already been charged.")
     same = shared.absences.filter(pk=absence.pk, ends_on__gt=first)
     if same.update(ends_on=first) if absence.starts_on < first else same.delete()[0]:
         absence.starts_on = first

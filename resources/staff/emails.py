@@ -32,7 +32,7 @@ def away(absence, *, by, is_back=False):
     says, the employer reads in its summary."""
     shared = absence.shared
     if absence.school_id != shared.employer_id:
-        line = f"{absence.school} says: {absence}" if not is_back else f"{absence.school} takes back: {absence}"
+        line = f"{absence.school} says: {absence}" if not is_back else f"{absence.school} has withdrawn this: {absence}"
         outbox.tell(line, to=members.budget_holders([shared.employer]), about=shared, by=by)
         return
     missed = {}

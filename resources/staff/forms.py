@@ -37,7 +37,7 @@ class ShareForm(PeriodForm):
     post = StaffField(
         Post.objects.none(), label="Who is it?", required=False, empty_label="Somebody without an account"
     )
-    rate_pence = RateField(label="Price an hour")
+    rate_pence = RateField(label="Price per hour")
     helper = FormLayout(
         IfAsked("employer"),
         "post",

@@ -134,11 +134,14 @@ def ask_to_share(request, shared):
         title=f"Ask {count(len(schools), 'school')} to agree",
         rows=[("Schools", "\n".join(map(str, schools)))],
         warnings=[f"{school} hasn’t signed up yet. Please contact them" for school in nobody],
-        happens=["Each reads its times and what it would pay", "It gets and pays nothing until it agrees"],
+        happens=[
+            "Each school sees its times and what it would pay",
+            "Nothing starts, and it pays nothing, until it agrees",
+        ],
         told=members.budget_holders(schools),
         button="Ask them",
         refusal="" if schools else "All schools in the timetable have been asked.",
-        done="The schools are being asked.",
+        done="We’re asking the schools.",
         back=shared,
     )
 
@@ -158,8 +161,10 @@ def agree_to_share(request, sharing):
         lead=f"{shared.job_title}, employed by {shared.employer}, until {dates.day(shared.last_day)}.",
         rows=[*_why(shared, sharing), *([] if shared.is_free else months)],
         happens=[
-            "You pay nothing" if shared.is_free else f"{FREE_DAYS}. A recharge for each month follows a week after it",
-            f"You can leave at any time. Notice is until the end of the next month, today {_last_day_of_notice()}",
+            "You pay nothing"
+            if shared.is_free
+            else f"{FREE_DAYS}. Recharges are issued a week after the end of each month",
+            f"You can leave at any time. Notice runs to the end of next month, currently {_last_day_of_notice()}",
         ],
         button="Agree",
         instead=("No, thank you", lambda _: actions.decline(sharing, by=request.user), "You’ve said no."),
@@ -195,10 +200,10 @@ def leave_shared_person(request, sharing):
         lambda _: actions.leave(sharing, by=request.user),
         title=f"Stop sharing {shared.name}",
         rows=[("Last day", _last_day_of_notice())],
-        happens=["You pay for the times until then", f"{shared.employer} reads it in its daily summary"],
+        happens=["You pay for the times until then", f"{shared.employer} will see this in its daily summary"],
         button="Stop sharing",
         stops=True,
-        refusal="" if sharing.agreed_at and not sharing.ends_on else f"{sharing} is leaving already, or hasn’t agreed.",
+        refusal="" if sharing.agreed_at and not sharing.ends_on else f"{sharing} is already leaving, or hasn’t agreed.",
         done="Your school is leaving.",
         back=shared,
     )
@@ -225,7 +230,7 @@ def _end_page(request, shared, title, act, *, back=None):
         title=title,
         happens=[
             "Schools that agreed get an email, and pay nothing for later days",
-            "What no school has agreed to is deleted at once",
+            "Any times that no school has agreed to are deleted straight away",
         ],
         button="End it",
         stops=True,
@@ -247,11 +252,11 @@ def be_away(request, shared):
         lambda form: actions.be_away(form.instance, by=request.user),
         title=f"{shared.name} is away" if is_employer else f"{shared.name} didn’t come, or isn’t coming",
         happens=[
-            "The schools of these days get an email, and don’t pay for them"
+            "The schools affected get an email, and don’t pay for those days"
             if is_employer
-            else f"You don’t pay for these days. {shared.employer} reads it in its daily summary"
+            else f"You don’t pay for these days. {shared.employer} will see this in its daily summary"
         ],
-        refusal="This has ended and is charged." if shared.charged_until >= shared.ends_on else refusal,
+        refusal="This has ended and has already been charged." if shared.charged_until >= shared.ends_on else refusal,
         done="Saved.",
         back=shared,
     )
@@ -268,7 +273,7 @@ def remove_absence(request, absence):
         lambda _: actions.come_after_all(absence, by=request.user),
         title=f"{absence.shared.name} is coming after all?",
         rows=[("Days", dates.near_days(absence.starts_on, absence.last_day))],
-        happens=[count_again, "Everybody who was told reads it"],
+        happens=[count_again, "We’ll tell everybody who was told before"],
         button="Yes, coming after all",
         done="Saved.",
         back=absence.shared,

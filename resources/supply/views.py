@@ -41,7 +41,7 @@ def ask_supply_person(request, group):
         happens=["The person gets an email, and is on the list once they agree", "They can leave it at any time"],
         button="Ask them",
         refusal=group.why_closed,
-        done="The person is being asked.",
+        done="We’re asking them.",
         back=reverse("resources:supply", args=[group.slug]),
         back_name="Supply and specialist staff",
     )

@@ -10,7 +10,7 @@ def stated(row, school, *, by):
     if they have to confirm it."""
     net, vat = row.cost_of(row.used_quantity)
     cost = f" for {pounds(net)}" + (f" plus {pounds(vat)} VAT" if vat else "") if net else ""
-    line = f"{school} says it was {row.used_amount}{cost}. Please confirm it, or enter what you have"
+    line = f"{school} says it was {row.used_amount}{cost}. Please confirm it, or enter your own figure"
     if row.agreed_at:
         line = f"{school} confirmed {row.used_amount}{cost}"
     outbox.tell(line, to=members.budget_holders([row.other_side(school)]), about=row, by=by)

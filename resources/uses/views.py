@@ -10,7 +10,7 @@ def used_page(request, row, *, title, rows):
     answers = row.answers_for(request.user)
     own = answers or next(iter(row.sides_of(request.user)), row.school)
     other = row.other_side(own)
-    happens = [f"{other} confirms it or enters what it has. Nothing is charged until both say the same"]
+    happens = [f"{other} confirms it or enters its own figure. Nothing is charged until you both agree"]
     if answers:
         happens = [
             "It goes on this month’s recharge between the two schools, which is issued on the 1st of next month",

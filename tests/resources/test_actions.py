@@ -21,7 +21,7 @@ def test_something_is_shared_with_groups_that_its_school_is_in(cast, share):
     assert last_line() == "shared “Minibus” with North cluster"
     with pytest.raises(ValidationError, match="Choose groups that Brook Lane Primary School is in"):
         share(name="Coach", groups=[cast.foreign_cluster])
-    with pytest.raises(ValidationError, match="Your school shares something of this name already"):
+    with pytest.raises(ValidationError, match="Your school already shares something with this name"):
         share()
 
 

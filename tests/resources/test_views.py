@@ -59,7 +59,7 @@ def test_the_list_finds_what_is_free_on_a_day(cast, booking, draft, share, sign_
     assert "Free all evening" in found(part="evening")
     assert "Free all day" in found(day="2027-01-15", part="day")
     assert "Coach, Brook Lane" not in found()
-    assert "Nothing like that is free then" in found(day="2027-01-16")  # a Saturday
+    assert "Nothing like that is free at that time" in found(day="2027-01-16")  # a Saturday
     assert "Check the year" in found(day="9999-12-31")
 
 
@@ -142,7 +142,7 @@ def test_something_is_shared_in_two_steps(cast, sign_in, typed):
         ({"shared_with": []}, "Choose the groups that may book it"),
         ({"rate_unit": ""}, "Enter the price and choose what it’s for"),
         ({"rate_pence": "0"}, "The price must be £0.01 or more"),
-        ({"closes_at": "8am"}, "The time until which it can be booked must be after the time from which"),
+        ({"closes_at": "8am"}, "The latest booking time must be after the earliest"),
         ({"gap_minutes": "-5"}, "Minutes between bookings must be 0 or more"),
         (boxes("permit", "31 2 2027"), "The last day of the section 19 permit must be a real date"),
     ],

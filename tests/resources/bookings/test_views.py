@@ -55,8 +55,8 @@ def test_exact_times_shorten_what_is_ticked(cast, book):
     [
         ({}, "Choose a time that is free"),
         ({"times": ["soon"]}, "Choose one of the options listed"),
-        (tick((14, 8, 10), (14, 12, 14)), "Choose times of one day that follow each other"),
-        (tick((14, 8, 10), (15, 8, 10)), "Choose times of one day that follow each other"),
+        (tick((14, 8, 10), (14, 12, 14)), "Choose back-to-back times on one day"),
+        (tick((14, 8, 10), (15, 8, 10)), "Choose back-to-back times on one day"),
         (tick((16, 8, 10)), "Minibus can be booked 8am to 6pm, Monday to Friday"),
     ],
 )
@@ -122,7 +122,7 @@ def test_the_owner_decides_once_and_rejects_with_a_reason(cast, booking, sign_in
 
     assert "Enter the reason" in text(send(client, decide, decision="reject"))
     assert "The answer is saved" in text(send(client, decide, decision="approve"))
-    assert "This booking is approved already." in text(client.get(decide))
+    assert "This booking has already been approved." in text(client.get(decide))
 
 
 def test_a_move_that_a_colleague_overtook_shows_what_changed(cast, booking, sign_in):

@@ -50,7 +50,7 @@ def test_a_last_day_with_the_wrong_year_is_pointed_out(cast, minibus, sign_in, u
 
     answer = send(sign_in(cast.sbm), minibus.get_absolute_url(), **typed, purpose="Trip")
 
-    assert "The last day must be within a year after the first" in text(answer)
+    assert "The last day must be within a year of the first" in text(answer)
 
 
 def test_the_owner_decides_once_for_all_weeks(cast, swimming, emails_to):

@@ -71,7 +71,7 @@ def test_a_school_joins_and_leaves_once_it_has_read_what_it_pays(cast, contract,
     checked = send(client, join, **prices, **boxes("starts_on", "23 11 2026"))
     assert "£350.00 a year" in text(checked)
     assert "<strong>£350.00</strong> a year in total." in text(confirm(client, checked))
-    assert "Your school is in it already" in text(client.get(join))
+    assert "Your school is already in it" in text(client.get(join))
 
     leave = page("leave_contract", contract.members.get())
     checked = send(client, leave, **boxes("last_day", "31 12 2026"))

@@ -35,7 +35,7 @@ def test_cover_for_tomorrow_takes_one_page(cast, sign_in, third, emails_to):
     sent = press(client, shown, work="caretaker")
 
     cover = CoverRequest.objects.get()
-    assert "You get an email when one accepts." in text(sent)
+    assert "You’ll get an email when one accepts." in text(sent)
     assert cover.when == "Tuesday 24 November 2026, 8am to 3:30pm"
     assert emails_to(third)[-1].subject.startswith("Can your school cover at Moss Bank")
 

@@ -182,8 +182,10 @@ def test_what_is_charged_cannot_be_corrected(cast, therapist, add, agree, now):
     absence = actions.be_away(away(therapist, cast.moss_bank, 14, 14), by=cast.sbm)
     charged_in(now, 2)
 
-    assert "charged already" in refusal_of(actions.come_after_all, absence, by=cast.sbm)
-    assert "charged already" in refusal_of(actions.be_away, away(therapist, cast.brook_lane, 21, 21), by=cast.lender)
+    assert "already been charged" in refusal_of(actions.come_after_all, absence, by=cast.sbm)
+    assert "already been charged" in refusal_of(
+        actions.be_away, away(therapist, cast.brook_lane, 21, 21), by=cast.lender
+    )
 
 
 # --- leaving and ending ----------------------------------------------------------------------------
@@ -197,7 +199,7 @@ def test_a_school_leaves_at_the_end_of_the_next_month(cast, therapist, add, agre
     actions.leave(sharing, by=cast.sbm)
 
     assert therapist.schools.get().last_day == date(2027, 2, 28)
-    assert "leaving already" in refusal_of(actions.leave, sharing, by=cast.sbm)
+    assert "already leaving" in refusal_of(actions.leave, sharing, by=cast.sbm)
     charged_in(now, 2)
     charged_in(now, 3)
     charged_in(now, 4)

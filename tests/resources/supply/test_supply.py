@@ -31,7 +31,7 @@ def read(cast, sign_in):
 
 
 def test_others_find_somebody_once_they_agree(ask, read, sign_in, site_manager, told):
-    assert "The person is being asked." in ask()
+    assert "We’re asking them." in ask()
     assert told() == {site_manager.email: ["Can you help other schools in North cluster?"]}
     assert "Boilers" not in read()
     entry = SupplyPerson.objects.get()
