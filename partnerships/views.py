@@ -131,7 +131,7 @@ def new_working_party(request, partnership):
         title="Start a working party or network",
         lead="You become its organiser. Nobody gets an email until you book its first meeting.",
         button="Start it",
-        done=lambda party: f"{party} is started, and you organise it. Book its first meeting next.",
+        done=lambda party: f"{party} has been set up, and you’re its organiser. Book its first meeting next.",
         back=partnership,
     )
 
@@ -162,13 +162,13 @@ def add_schools(request, partnership):
     def check(form):
         plan = groups.plan(partnership, **form.settled, by=request.user)
         if not plan.button:
-            raise ValidationError("These schools are members already, or invited.")
+            raise ValidationError("These schools are already members, or have been invited.")
         heads = group_members.holders_of([Job.HEAD], plan.new)
         rows = [
             (f"Members from {dates.day(plan.starts_on)}", plan.new),
             ("Invited", plan.invited),
-            ("Invited already", plan.waiting),
-            ("Members already", [membership.school for membership in plan.already]),
+            ("Already invited", plan.waiting),
+            ("Already members", [membership.school for membership in plan.already]),
             ("Left out", form.left_out),
         ]
         told = [head for school in plan.new for head in heads[school.pk] if head != request.user]
@@ -211,7 +211,7 @@ def end_membership(request, membership):
         request,
         TakeOutForm(request.POST or None, membership=membership),
         lambda form: actions.end_membership(membership, **form.cleaned_data, by=request.user),
-        title=f"End the membership of {school}?",
+        title=f"End {school}’s membership?",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             "From that day its people no longer see the partnership’s pages for members",

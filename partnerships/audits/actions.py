@@ -40,7 +40,7 @@ def answer(audit, school, *, themes, comment="", seen=0, by):
     """
     audit = NeedsAudit.objects.select_for_update(no_key=True).get(pk=audit.pk)
     if not audit.is_open:
-        raise ValidationError("This audit of need is closed, so it takes no more answers.")
+        raise ValidationError("This audit of need is closed, so you can no longer answer.")
     given = audit.answers.of(school).first() or AuditAnswer(audit=audit, school=school)
     if given.version != seen:
         raise editing.Overtaken(given)

@@ -68,9 +68,9 @@ class AnswerForm(SharedForm, forms.ModelForm):
             if theme is None:
                 is_ended = True
             elif theme in chosen:
-                self.add_error(name, f"You have chosen “{theme}” already. Choose another theme")
+                self.add_error(name, f"You’ve already chosen “{theme}”. Choose another theme")
             elif is_ended and not self.errors:
-                self.add_error(name, "Choose a theme for the place before this one first")
+                self.add_error(name, "Choose a theme for the previous choice first")
             chosen.add(theme)
         return cleaned
 

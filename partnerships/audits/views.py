@@ -55,7 +55,7 @@ def open_audit(request, group):
         happens=["You can’t change the themes once the schools are asked"],
         told=people_with({Role.BUDGET_HOLDER}, on=group),
         button="Ask the schools",
-        done="The audit of need is open, and the schools are being asked.",
+        done="The audit of need is open, and we’re asking the schools.",
         back=reverse("partnerships:audits", args=[group.slug]),
         back_name="Audits of need",
     )
@@ -84,7 +84,7 @@ def answer_audit(request, audit):
             f"You or a colleague can change it until {dates.day(audit.closes_on)}",
             "The organisers see your answer. Others see only the combined result",
         ],
-        refusal="" if audit.is_open else "This audit of need is closed, so it takes no more answers.",
+        refusal="" if audit.is_open else "This audit of need is closed, so you can no longer answer.",
         button="Save the answer",
         done=f"You answered for {school}.",
         back=audit,
@@ -101,11 +101,11 @@ def close_audit(request, audit):
         title=f"Close the {str(audit).lower()}?",
         lead=f"{count(audit.answers.count(), 'answer has', 'answers have')} come in so far.",
         happens=[
-            "No more answers are taken. You can’t undo this",
+            "Nobody else can answer. You can’t undo this",
             "The members are told the result",
         ],
         button="Close it and tell the members",
         stops=True,
-        done="The audit of need is closed, and the members are being told the result.",
+        done="The audit of need is closed, and we’re sending members the result.",
         back=audit,
     )

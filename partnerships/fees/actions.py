@@ -71,12 +71,12 @@ def bill_of(partnership):
     if uncounted:
         names = ", ".join(uncounted)
         raise ValidationError(
-            f"The register gives no number of pupils for {names}. Ask for a fixed sum for each school instead."
+            f"The register has no pupil numbers for {names}. Ask for a fixed sum for each school instead."
         )
     amounts = {school: scheme.school_pence + scheme.pupil_pence * (school.pupils or 0) for school in schools}
     amounts |= {partner: scheme.partner_pence for partner, people in partners if people}
     if not any(amounts.values()):
-        raise ValidationError("By these rates nobody pays anything. Change the rates, or add members first.")
+        raise ValidationError("At these rates nobody pays anything. Change the rates, or add members first.")
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
     return Bill(scheme, amounts, left_out, min(dates, default=None))
@@ -98,7 +98,7 @@ def collect(partnership, *, year, seen_pence, by, decision=None):
     Group.objects.locked().get(pk=partnership.pk)
     fee = partnership.fees.of_year(year) or Fee(group=partnership, year=year)
     if fee.pk and not fee.is_cancelled:
-        raise ValidationError(f"The {fee.school_year} fee has been collected already. Cancel it first if it is wrong.")
+        raise ValidationError(f"The {fee.school_year} fee has already been collected. If it’s wrong, cancel it first.")
     bill = bill_of(partnership)
     if bill.total_pence != seen_pence:
         raise ValidationError("The members, their pupils or the rates have changed. Check the amounts again.")

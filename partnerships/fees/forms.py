@@ -16,7 +16,7 @@ class FeeSchemeForm(SharedForm, forms.ModelForm):
         label="And for each pupil on roll",
         required=False,
         at_most=MOST_PENCE,
-        help_text="By the school register. Leave this empty if every school pays the same",
+        help_text="Taken from the school register. Leave this empty if every school pays the same",
     )
     partner_pence = PoundsField(
         label="For each organisation",
@@ -44,7 +44,7 @@ class CollectForm(forms.ModelForm):
         widget=forms.RadioSelect,
         error_messages={"invalid_choice": "The fee for that year has been collected already"},
     )
-    decision = DecisionField(label="Which decision agreed it?", help_text="Every member reads it beside its part")
+    decision = DecisionField(label="Which decision agreed it?", help_text="Every member sees it next to their share")
     seen_pence = forms.IntegerField(required=False, widget=forms.HiddenInput)
 
     class Meta:

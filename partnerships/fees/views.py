@@ -64,7 +64,7 @@ def collect_fee(request, partnership):
         lead="Nobody is told until you have checked the amounts on the next page.",
         refusal="" if to_collect else "The fees for this school year and the next have been collected.",
         check=lambda form: _check(partnership, form),
-        done="The members are being asked to agree the fee.",
+        done="We’re asking members to agree the fee.",
         back=reverse("partnerships:fee", args=[partnership.slug]),
         back_name="Yearly fee",
     )
@@ -75,7 +75,7 @@ def _check(partnership, form):
     bill = actions.bill_of(partnership)
     told = dict(members.budget_holders_by_school([school for school, pence in bill.amounts.items() if pence]))
     happens = [
-        "The people above are asked to agree their own part, and can see what the others pay",
+        "The people above are asked to agree their own share, and can see what the others pay",
         "The money goes into the partnership’s fund once it is paid",
         "To undo it, cancel the invoice",
     ]

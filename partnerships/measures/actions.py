@@ -61,7 +61,7 @@ def _save_lines(measure, ours, others):
     if len(others) >= MOST_LINES:
         raise ValidationError({"others": f"Enter at most {MOST_LINES - 1} comparators, so that the chart can be read."})
     if len({name.casefold() for name in [ours, *others]}) <= len(others):
-        raise ValidationError({"others": "Give every line a name of its own."})
+        raise ValidationError({"others": "Give every line a different name."})
     Comparator.objects.update_or_create(measure=measure, is_ours=True, defaults={"name": ours})
     for position, name in enumerate(others, start=1):
         Comparator.objects.update_or_create(measure=measure, name=name, defaults={"position": position})

@@ -39,7 +39,7 @@ def new_measure(request, partnership):
         choose,
         title="Choose something to measure",
         button="Choose it",
-        done="It is measured from now on. Enter its figures.",
+        done="Measure added. Now enter its figures.",
         back=reverse("partnerships:measures", args=[partnership.slug]),
         back_name="Our impact",
     )

@@ -43,7 +43,7 @@ def add_move(request, group):
         title="Add two schools that pupils move between",
         lead="Both schools tick what they have done. Nothing on the list is about a child.",
         button="Add them",
-        done="The other school is being told.",
+        done="We’re telling the other school.",
         back=reverse("partnerships:moves", args=[group.slug]),
         back_name="Moving up",
     )
@@ -84,7 +84,7 @@ def remove_move(request, move):
         happens=["What both schools ticked is deleted", "Nobody gets an email"],
         button="Remove it",
         stops=True,
-        done="It’s removed.",
+        done="It’s been removed.",
         back=reverse("partnerships:moves", args=[move.group.slug]),
         back_name="Moving up",
     )

@@ -63,7 +63,7 @@ def remove_question(request, question):
         lambda _: actions.remove(question, by=request.user),
         title="Remove this question?",
         lead=f"“{question}”",
-        happens=["The question and its answer go from the public page for good", "Nobody gets an email"],
+        happens=["The question and its answer are permanently removed from the public page", "Nobody gets an email"],
         button="Remove it",
         stops=True,
         done=f"“{question}” is no longer on the public page.",

@@ -19,7 +19,7 @@ class StoryForm(SharedForm, forms.ModelForm):
         model = Story
         fields = ["kind", "title", "text", "school", "reach"]
         widgets = {"kind": forms.RadioSelect, "reach": forms.RadioSelect}
-        help_texts = {"reach": "A story for everybody names no person, and no child"}
+        help_texts = {"reach": "A public story mustn’t name any adult or child"}
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)

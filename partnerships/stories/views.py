@@ -128,7 +128,7 @@ def withdraw_story(request, story):
         lambda _: actions.withdraw(story, by=request.user),
         title=f"Withdraw “{story}”?",
         happens=[
-            "Only whoever shared it and those who lead the group can still read it",
+            "Only the person who shared it and the group’s leaders can still read it",
             "You can’t put it back, but you can share it again",
             "Nobody gets an email",
         ],
@@ -153,10 +153,10 @@ def add_picture(request, story):
         add,
         title=f"Add a picture to “{story}”",
         lead="The portal makes it smaller, and leaves out where and when it was taken.",
-        happens=["Whoever can read the story sees it", "You can remove it at any time"],
+        happens=["Anyone who can read the story will see it", "You can remove it at any time"],
         button="Add it",
         refusal=story.why_no_picture(request.user),
-        done="The picture is added.",
+        done="The picture has been added.",
         back=story,
     )
 
@@ -171,6 +171,6 @@ def remove_picture(request, story):
         happens=["The portal deletes it at once", "Nobody gets an email"],
         button="Remove it",
         stops=True,
-        done="The picture is deleted.",
+        done="The picture has been deleted.",
         back=story,
     )

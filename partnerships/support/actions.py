@@ -22,7 +22,9 @@ def ask(request, schools, *, by):
     members.refuse_outsiders(request.group, [request.school, *schools], field="schools")
     heads = members.holders_of([Job.HEAD], schools)
     if missing := [school.short_name for school in schools if not heads[school.pk]]:
-        raise ValidationError({"schools": f"{missing[0]} has no head teacher here yet. Choose another school."})
+        raise ValidationError(
+            {"schools": f"{missing[0]} has no head teacher on the portal yet. Choose another school."}
+        )
     request.asked_by = by
     constraints.save(request)
     for school in schools:
@@ -99,7 +101,7 @@ def write(offer, *, title, changed, figure, school, by):
     group; until then it is asked whether the text is right. Returns the offer."""
     offer = _locked_accepted(offer)
     if offer.story:
-        raise ValidationError("This is shared with the group already. Change the story instead.")
+        raise ValidationError("This has already been shared with the group. Change the story instead.")
     is_same = (offer.title, offer.changed, offer.figure) == (title, changed, figure)
     if is_same and offer.written_for == school:
         return offer  # a second press
@@ -129,9 +131,9 @@ def set_strengths(school, themes, *, by):
 def _locked_to_answer(offer):
     offer = HelpOffer.objects.locked(offer)
     if offer.accepted_at:
-        raise ValidationError("Your offer is accepted already.")
+        raise ValidationError("Your offer has already been accepted.")
     if not offer.request.is_open:
-        raise ValidationError(f"{offer.request.school} no longer asks for this.")
+        raise ValidationError(f"{offer.request.school} no longer needs help with this.")
     return offer
 
 

@@ -18,7 +18,9 @@ class AskForm(forms.ModelForm):
     help with}."""
 
     theme = forms.ChoiceField(
-        label="What with?", widget=forms.RadioSelect, error_messages={"required": "Choose what you need help with"}
+        label="What do you need help with?",
+        widget=forms.RadioSelect,
+        error_messages={"required": "Choose what you need help with"},
     )
     other = forms.CharField(
         label="What else?", required=False, max_length=80, validators=[refuse_links], help_text="For “Something else”"

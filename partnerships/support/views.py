@@ -74,7 +74,7 @@ def ask_for_help(request, group):
             "happens": ["Their head teachers get an email", "Nobody else in the group sees it"],
             "button": f"Ask {count(len(form.cleaned_data['schools']), 'school')}",
         },
-        done="The schools are being asked.",
+        done="We’re asking the schools.",
         back=reverse("partnerships:support", args=[group.slug]),
         back_name="Schools helping schools",
     )
@@ -88,11 +88,11 @@ def close_help_request(request, asked):
         None,
         lambda _: actions.close(asked, by=request.user),
         title=f"Stop asking for help with {asked.topic}?",
-        happens=["Schools can’t offer any more", "What you have accepted goes on"],
+        happens=["Schools can’t offer any more", "Any help you’ve accepted will continue"],
         button="Stop asking",
         stops=True,
-        refusal="You no longer ask for this." if asked.closed_at else "",
-        done="The schools that haven’t answered are being told.",
+        refusal="You’ve stopped asking for help with this." if asked.closed_at else "",
+        done="We’re telling the schools that haven’t answered.",
         back=asked,
     )
 
@@ -119,14 +119,14 @@ def help_offer(request, offer):
             f"Nothing is agreed until {asked.school.short_name} accepts",
             f"You can answer until {dates.day(asked.last_day)}",
         ],
-        refusal="" if asked.is_open else f"{asked.school} no longer asks for this.",
+        refusal="" if asked.is_open else f"{asked.school} no longer needs help with this.",
         button="Change the offer" if offer.offered_at else "Offer help",
         instead=(
             "We can’t this time",
             lambda _: actions.decline(offer, by=request.user),
             f"{asked.school.short_name} will hear that you can’t help this time.",
         ),
-        done=f"{asked.school.short_name} is being told.",
+        done=f"We’re telling {asked.school.short_name}.",
         back=reverse("partnerships:support", args=[asked.group.slug]),
         back_name="Schools helping schools",
     )
@@ -139,11 +139,11 @@ def accept_help(request, offer):
         request,
         None,
         lambda _: actions.accept(offer, by=request.user),
-        title=f"Accept the help of {offer.school.short_name}?",
+        title=f"Accept {offer.school.short_name}’s offer of help?",
         lead=f"“{offer.text}”" if offer.text else "",
         happens=[f"{offer.school.short_name} gets an email, and you agree on a day", "You can accept other offers too"],
         button="Accept",
-        done=f"{offer.school.short_name} is being told. Agree on a day next.",
+        done=f"We’re telling {offer.school.short_name}. Next, agree a date.",
         back=offer,
     )
 
@@ -181,8 +181,8 @@ def write_what_changed(request, offer):
             else f"Once you both agree, everybody in {group} can read it",
         ],
         button="Agree" if is_asked else "Send it",
-        refusal="This is shared with the group already." if offer.story else "",
-        done=lambda offer: f"Shared with {group}." if offer.story else f"{other.short_name} is being asked.",
+        refusal="This has already been shared with the group." if offer.story else "",
+        done=lambda offer: f"Shared with {group}." if offer.story else f"We’re asking {other.short_name}.",
         back=offer,
     )
 

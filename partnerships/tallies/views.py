@@ -79,7 +79,7 @@ def choose_tallies(request, group):
         TalliesForm(request.POST or None, initial={"titles": titles}),
         lambda form: actions.choose(group, list(dict.fromkeys(form.cleaned_data["titles"])), by=request.user),
         title="Choose what your schools count",
-        lead="Each school enters its own numbers. What you take away keeps them, in case you want it back.",
+        lead="Each school enters its own numbers. If you remove a line, we keep its numbers in case you want it back.",
         back=reverse("partnerships:numbers", args=[group.slug]),
         back_name="Numbers",
     )

@@ -120,7 +120,7 @@ def test_the_lead_starts_a_working_party(cast, lead, page):
 
     shown = text(send(lead, page("new_working_party"), **typed))
 
-    assert "Reading network is started, and you organise it." in shown
+    assert "Reading network has been set up, and you’re its organiser." in shown
     assert "Reading network" in text(lead.get(cast.partnership.get_absolute_url()))
 
 
@@ -153,7 +153,7 @@ def test_schools_are_invited_after_a_check(lead, partnership, page):
     assert "1 school is invited." in done
     assert Email.objects.get().recipient.name == "Head teacher, Green Lane"
     again = send(lead, page("add_schools"), text=str(school.urn), **today_in("starts_on"))
-    assert "These schools are members already, or invited." in text(again)
+    assert "These schools are already members, or have been invited." in text(again)
 
 
 def test_ending_a_membership_says_who_is_told(cast, lead, page, told):

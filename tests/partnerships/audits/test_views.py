@@ -40,8 +40,8 @@ def test_what_cannot_be_is_said_beside_the_field(cast, sign_in, audit, answer_pa
     client, (reading, safely) = sign_in(cast.member), audit.themes.all()[:2]
 
     for typed, refusal in [
-        ({"choice_1": reading.pk, "choice_2": reading.pk}, "You have chosen “Reading” already. Choose another theme"),
-        ({"choice_1": reading.pk, "choice_3": safely.pk}, "Choose a theme for the place before this one first"),
+        ({"choice_1": reading.pk, "choice_2": reading.pk}, "You’ve already chosen “Reading”. Choose another theme"),
+        ({"choice_1": reading.pk, "choice_3": safely.pk}, "Choose a theme for the previous choice first"),
         ({}, "Choose the theme that you need most"),
         ({"choice_1": reading.pk, "comment": "x" * 2001}, "must be 2000 characters or fewer. It has 2001"),
     ]:

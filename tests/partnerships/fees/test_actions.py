@@ -47,7 +47,7 @@ def test_a_college_pays_its_fee_by_invoice_once_its_principal_agreed(cast, partn
 def test_pupils_must_be_known_only_where_they_count(cast, partnership, scheme):
     cast.moss_bank.pupils = None
     cast.moss_bank.save()
-    with pytest.raises(ValidationError, match="no number of pupils for Moss Bank Primary School"):
+    with pytest.raises(ValidationError, match="no pupil numbers for Moss Bank Primary School"):
         actions.bill_of(partnership)
 
     FeeScheme.objects.update(pupil_pence=0)
@@ -80,7 +80,7 @@ def test_collecting_makes_one_invoice_into_the_fund_and_asks_each_school(cast, p
 
 def test_a_year_is_collected_once_until_it_is_cancelled(cast, collect):
     first = collect()
-    with pytest.raises(ValidationError, match="The 2026/27 fee has been collected already"):
+    with pytest.raises(ValidationError, match="The 2026/27 fee has already been collected"):
         collect()
     collect(year=2027)
     assert (SharedInvoice.objects.count(), Fund.objects.count()) == (2, 1)

@@ -34,7 +34,7 @@ def test_the_fee_is_collected_after_a_check_of_each_amount_and_who_is_told(cast,
     assert not Email.objects.exists()
     collected = text(confirm(lead, checked))
 
-    assert "The members are being asked to agree the fee." in collected
+    assert "We’re asking members to agree the fee." in collected
     assert "Waiting for replies" in collected
     assert f'value="{YEAR}"' not in text(lead.get(page("collect_fee")))
     assert "The fee for that year has been collected already" in text(lead.post(page("collect_fee"), typed))

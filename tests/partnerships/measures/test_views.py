@@ -48,7 +48,7 @@ def test_a_line_whose_name_stays_keeps_its_figures(cast, lead, page, progress_8)
 
 
 @pytest.mark.parametrize(
-    ("names", "refusal"), [("ABCDEFGHI", "at most 7 comparators"), (["England", "england"], "a name of its own")]
+    ("names", "refusal"), [("ABCDEFGHI", "at most 7 comparators"), (["England", "england"], "a different name")]
 )
 def test_lines_that_nobody_can_tell_apart_are_refused(choose, names, refusal):
     with pytest.raises(ValidationError, match=refusal):

@@ -80,7 +80,7 @@ def test_who_no_longer_asks_gets_no_more_offers(cast, offer, sign_in):
     press(sign_in(cast.member), sign_in(cast.member).get(at("close_help_request", HelpRequest.objects.get())))
 
     page = sign_in(cast.organiser).get(at("help_offer", offer))
-    assert f"{cast.moss_bank} no longer asks for this." in text(page)
+    assert f"{cast.moss_bank} no longer needs help with this." in text(page)
 
 
 def test_an_offer_can_be_accepted_after_the_last_day_for_offers(cast, offer, sign_in):
