@@ -21,13 +21,15 @@ def set_up(budget, *, by):
     """Save the new `budget` of its group, and a fund of the group that holds the money."""
     budget.group = Group.objects.lock_open(budget.group)
     if Group.Feature.FUNDING not in budget.group.features:
-        raise ValidationError(f"{budget.group} awards no money yet. Choose that first, where it says what it uses.")
+        raise ValidationError(
+            f"{budget.group} doesn’t award money yet. Turn that on first, under “Choose what this group uses”."
+        )
     budget.fund = open_fund(Fund(group=budget.group, name=budget.name), by=by)
     constraints.save(budget)
     enter(budget.fund, pence=budget.amount_pence, text="Money to award", by=by)
     history.record(f"can award {budget.amount}: {budget}", by=by, group=budget.group, about=budget)
     to = people_with({Role.CHAIR, Role.ORGANISER}, on=budget.group)
-    outbox.tell(f"The group can award {budget.amount}. Plan next when a panel meets", to=to, about=budget, by=by)
+    outbox.tell(f"The group can award {budget.amount}. Next, plan when a panel meets", to=to, about=budget, by=by)
     holder, authority = budget.holder, budget.group.authority
     told = members.budget_holders([holder]) if holder else members.officers_of(authority)
     line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
@@ -50,11 +52,11 @@ def change(budget, *, by):
     before = Budget.objects.locked(budget)
     purse, rest = before.purse(), budget.amount_pence - budget.reserve_pence
     if purse.from_reserve > budget.reserve_pence:
-        problem = f"{pounds(purse.from_reserve)} of the reserve is awarded already. Enter that or more."
+        problem = f"{pounds(purse.from_reserve)} of the reserve has already been awarded. Enter that or more."
         raise ValidationError({"reserve_pence": problem})
     if purse.awarded - purse.from_reserve > rest:
         least = pounds(purse.awarded - purse.from_reserve + budget.reserve_pence)
-        raise ValidationError({"amount_pence": f"With what is awarded already, it must be {least} or more."})
+        raise ValidationError({"amount_pence": f"To cover what’s already been awarded, it must be {least} or more."})
     budget.fund = before.fund
     constraints.save(budget)
     if more := budget.amount_pence - before.amount_pence:

@@ -22,7 +22,7 @@ def _panels(user):
     seats = list(PanelMember.objects.filter(person=user).select_related("budget__group"))
     for member in seats:
         if not member.accepted_at:
-            text, group = f"Will you help to decide about {member.budget}?", member.budget.group
+            text, group = f"Will you join the panel for {member.budget}?", member.budget.group
             yield ToDo(text, str(group), "Answer", member.get_absolute_url(), about=group)
     budgets = {member.budget_id: member for member in seats if member.accepted_at}
     waiting = {}
@@ -32,7 +32,7 @@ def _panels(user):
             waiting.setdefault((asks.budget_id, asks.round), []).append(asks)
     for (budget, panel), requests in waiting.items():
         detail, url = str(budgets[budget].budget), requests[0].get_absolute_url()
-        text = f"Read {count(len(requests), 'request')} for money" if panel else "Decide what can’t wait"
+        text = f"Read {count(len(requests), 'request')} for money" if panel else "Decide an urgent request"
         yield ToDo(text, detail, "Read", url, panel and panel.meets_on, budgets[budget].budget.group)
 
 
@@ -42,9 +42,9 @@ def _own(user):
     for asks in own.waiting().select_related("school"):
         if asks.sent_at:
             url = reverse("funding:review", args=[asks.pk])
-            yield ToDo(f"What came of “{asks}”?", "Others can start from it", "Say", url, asks.review_on, asks.school)
+            yield ToDo(f"What came of “{asks}”?", "Others can learn from it", "Say", url, asks.review_on, asks.school)
         else:
-            yield ToDo(f"The panel asks about “{asks}”", str(asks.school), "Answer", asks.get_absolute_url())
+            yield ToDo(f"The panel has a question about “{asks}”", str(asks.school), "Answer", asks.get_absolute_url())
 
 
 def _to_pay(user):

@@ -57,7 +57,7 @@ def new_budget(request, group):
         lambda form: actions.set_up(form.instance, by=request.user),
         title=f"Money that {group} can award",
         refusal=group.why_closed,
-        done="The money is there to be awarded. Plan next when the panel meets.",
+        done="The money is ready to award. Next, plan when the panel meets.",
         back=reverse("funding:group", args=[group.slug]),
         back_name="Money that we award",
     )
@@ -114,7 +114,7 @@ def give(request, authority):
             "lead": "",
             "rows": [(each.group, f"{each.amount}\n{each.how_worked_out}") for each in form.budgets],
             "happens": [
-                "The clusters’ chairs and organisers read it in their daily summary",
+                "The clusters’ chairs and organisers will see this in their daily summary",
                 "They plan when a panel meets and choose who decides",
             ],
             "button": "Give it",

@@ -31,7 +31,7 @@ def choose(budget, posts, *, reserve=(), by):
     own = there.get(by.pk)
     gains = (by.pk in chosen and not own) or (by.pk in reserve and not (own and own.awards_reserve))
     if gains and not is_chair:
-        problem = "Nobody puts themselves on a panel or lets themselves award from the reserve. Ask the chair."
+        problem = "You can’t put yourself on a panel or allow yourself to award from the reserve. Ask the chair."
         raise ValidationError({"posts": problem})
     for person, post in chosen.items():
         member = there.get(person) or PanelMember(budget=budget, person=post.user, invited_by=by)
@@ -129,14 +129,14 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     if request.decided_at:
         if (request.outcome, request.decided_by) == (outcome, by):
             return request  # a second press
-        raise ValidationError("Somebody has recorded a decision already.")
+        raise ValidationError("Somebody has already recorded a decision.")
     if refusal := why_not_decided_by(by, request):
         raise ValidationError(refusal)
     if seen not in (None, request.asked_pence):
         raise ValidationError(f"{request.asks} now. Open the request again before you decide.")
     pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
-        raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they ask for"})
+        raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
     if pence:
         _refuse_without_votes(request)
         _refuse_too_much(budget, request, pence)
@@ -179,5 +179,5 @@ def _refuse_too_much(budget, request, pence):
 def _locked_undecided(request):
     request = FundingRequest.objects.locked(request)
     if request.decided_at:
-        raise ValidationError("This is decided already.")
+        raise ValidationError("This has already been decided.")
     return request

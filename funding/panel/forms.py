@@ -22,7 +22,7 @@ class PanelForm(forms.Form):
     )
     reserve = forms.ModelMultipleChoiceField(
         Post.objects.none(),
-        label="Who of them can award from the reserve between panels?",
+        label="Which of them can award from the reserve between panels?",
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )
@@ -57,9 +57,9 @@ class VoteForm(forms.Form):
 class InterestForm(forms.Form):
     person = forms.ModelChoiceField(User.objects.none(), label="Who?", empty_label=None)
     interest = ReasonField(
-        label="Why do they take no part?",
+        label="What’s their interest?",
         max_length=200,
-        missing="Say why",
+        missing="Enter what their interest is",
         help_text="For example, the therapist is her sister",
     )
 
@@ -78,7 +78,7 @@ class DecideForm(forms.Form):
         widget=forms.RadioSelect,
         error_messages={"required": "Choose what was decided"},
     )
-    pence = PoundsField(label="How much, if it’s a part?", required=False, called="the part")
+    pence = PoundsField(label="If only part, how much?", required=False, called="the part")
     reason = ReasonField(label="Why?", max_length=1000, missing="Say why. The school reads this")
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
     marks_optional = False

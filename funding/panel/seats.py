@@ -8,7 +8,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from funding.models import PanelMember, Vote
 
-OWN_SCHOOL = "Their school asks."
+OWN_SCHOOL = "It’s their school’s request."
 
 
 @dataclass(frozen=True)
@@ -55,7 +55,7 @@ def count_votes(seats):
 def why_no_part(user, request):
     """Why `user` takes no part in decisions about `request`; empty if they may."""
     if own := [school.short_name for school in request.schools if school.pk in roles_of(user).jobs]:
-        return f"You work at {own[0]}, which asks, so somebody else must record this."
+        return f"You work at {own[0]}, which made the request, so somebody else must record this."
     if any(vote.interest for vote in request.votes.all() if vote.person_id == user.pk):
         return "You have an interest in this request, so somebody else must record this."
     return ""
@@ -75,7 +75,7 @@ def why_not_decided_by(user, request):
         chosen = request.budget.panel.accepted().filter(awards_reserve=True)
         if not chosen.filter(person=user).exists():
             names = ", ".join(str(each) for each in chosen.for_listing())
-            return f"Only those whom the group chose award from the reserve: {names or 'nobody yet'}."
+            return f"Only people chosen by the group can award from the reserve: {names or 'nobody yet'}."
         return ""
     if not user.has_perm(Permission.FUNDING_RUN, request):
         return "The chair or an organiser of the group records what the panel decides."

@@ -70,7 +70,7 @@ def decide(request, asks):
         act,
         title=str(asks),
         lead=f"{asks.asks}.",
-        refusal="This is decided already." if asks.decided_at else why_not_decided_by(request.user, asks),
+        refusal="This has already been decided." if asks.decided_at else why_not_decided_by(request.user, asks),
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["reason"]),
         button="Save the decision",
         done=f"Saved. {asks.by_schools} will get an email.",
@@ -105,7 +105,7 @@ def declare(request, asks):
         lead=f"They take no part in deciding about “{asks}”.",
         refusal=""
         if seats and not asks.decided_at
-        else "Only those who decide about it say so, and before it is decided.",
+        else "Only the people deciding it can declare an interest, and only before it’s decided.",
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["interest"]),
         button="Save",
         back=asks,
@@ -148,7 +148,7 @@ def choose_panel(request, budget):
             "Everybody who is new is asked by email first",
             "Anyone whose school is asking takes no part in that decision",
         ],
-        done="Saved. Anybody new is being asked.",
+        done="Saved. We’re inviting anybody new.",
         back=budget,
     )
 
@@ -161,9 +161,12 @@ def answer_panel(request, member):
         request,
         None,
         lambda _: actions.accept(member),
-        title=f"Will you help to decide about {budget}?",
-        lead=f"{member.invited_by} asks you to be on the panel of {budget.group}. It can award {budget.amount}.",
-        happens=["You read what schools ask for, and vote", "You take no part where your own school asks"],
+        title=f"Will you join the panel for {budget}?",
+        lead=f"{member.invited_by} has invited you to join the panel of {budget.group}. It can award {budget.amount}.",
+        happens=[
+            "You read what schools ask for, and vote",
+            "You take no part in decisions on your own school’s requests",
+        ],
         button="Accept",
         instead=("Decline", lambda _: actions.decline(member, by=request.user), "You’re not on the panel."),
         done="You’re on the panel.",

@@ -71,7 +71,7 @@ def move(request, *, school, by):
     left = request.instalments.unpaid()
     pence = left.aggregate(left=Sum("pence", default=0))["left"]
     if not pence:
-        raise ValidationError("All of it is paid already.")
+        raise ValidationError("It’s all been paid.")
     if school:
         if school.pk in roles_of(by).jobs:
             problem = f"You work at {school}, which would get the money, so somebody else must record this."

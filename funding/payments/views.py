@@ -27,7 +27,7 @@ def pay(request, budget):
         ],
         refusal="" if due else "Nothing is due now.",
         button="Pay it",
-        done="The schools are being told. Record each payment once the money has gone.",
+        done="We’re telling the schools. Record each payment once the money has gone.",
         back=budget,
     )
 
@@ -42,8 +42,8 @@ def move_award(request, asks):
         lambda form: actions.move(asks, **form.cleaned_data, by=request.user),
         title="Has something changed?",
         lead=f"{pounds(left)} of “{asks}” isn’t paid yet.",
-        happens=["Both schools get an email", "What was paid already stays where it is"],
-        refusal="" if left else "All of it is paid already.",
-        done="The award is changed.",
+        happens=["Both schools get an email", "Money already paid isn’t affected"],
+        refusal="" if left else "It’s all been paid.",
+        done="The award has been changed.",
         back=asks,
     )

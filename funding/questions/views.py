@@ -41,7 +41,7 @@ def remove_question(request, question):
         happens=["Schools aren’t asked this any more", "Answers that they gave stay with their requests"],
         button="Remove it",
         stops=True,
-        done="The question is removed.",
+        done="The question has been removed.",
         back=reverse("funding:questions", args=[question.authority.code]),
         back_name="Questions",
     )

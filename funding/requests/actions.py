@@ -133,7 +133,7 @@ def withdraw(request, *, by):
     if request.decided_at:
         raise ValidationError(request.why_closed)
     if request.instalments.exists():
-        raise ValidationError("Money for this is promised already. Ask the group’s chair to change the award.")
+        raise ValidationError("Money has already been promised for this. Ask the group’s chair to change the award.")
     if request.sent_at:
         history.record("withdrew a request", by=by, school=request.school, about=request)
         history.record(f"withdrew a request of {request.school}", by=by, group=request.budget.group, about=request)

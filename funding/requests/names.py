@@ -113,7 +113,7 @@ def question_about(group, *texts):
         return None
     return {
         "title": f"Is “{names[0]}” a child?",
-        "lead": f"Children have no names here. If it is one, go back and write “{INSTEAD}”.",
+        "lead": f"Don’t name children here. If it’s a child’s name, go back and write “{INSTEAD}”.",
         "happens": [],
         "button": "It isn’t a child",
     }

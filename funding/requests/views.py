@@ -158,8 +158,8 @@ def withdraw(request, asks):
         None,
         lambda _: actions.withdraw(asks, by=request.user),
         title=f"Withdraw “{asks}”?",
-        happens=["It is deleted, and nobody decides about it", "You can’t undo this. You can ask again"],
-        refusal="This is decided already." if asks.decided_at else "",
+        happens=["It’s deleted, and the panel won’t consider it", "You can’t undo this. You can ask again"],
+        refusal="This has already been decided." if asks.decided_at else "",
         button="Withdraw it",
         stops=True,
         done="The request is withdrawn.",
@@ -177,12 +177,14 @@ def remove_name(request, group):
         title="Remove a child’s name",
         lead="It is replaced by “one child” in all requests, votes, questions, reviews and emails.",
         happens=[
-            "Emails that have arrived somewhere stay there: ask their readers to delete them",
+            "We can’t change emails that have already been delivered: ask the people who got them to delete them",
             "You can’t undo this",
         ],
         button="Remove it everywhere",
         stops=True,
-        done=lambda number: f"It stood in {count(number, 'place')}, and is gone." if number else "It stands nowhere.",
+        done=lambda number: (
+            f"We’ve removed it from {count(number, 'place')}." if number else "We couldn’t find that name anywhere."
+        ),
         back=reverse("funding:group", args=[group.slug]),
         back_name="Money that we award",
     )

@@ -48,7 +48,7 @@ def why_no_disagreement(request):
     if not request.decided_at:
         return "This isn’t decided yet."
     if Disagreement.objects.filter(request=request).exists():
-        return "You’ve already said that you disagree. You can do so once."
+        return "You’ve already said that you disagree. You can only do this once."
     last_day = last_day_to_disagree(request)
     return "" if timezone.localdate() <= last_day else f"You could disagree until {dates.near_day(last_day)}."
 
@@ -82,7 +82,7 @@ def answer(disagreement, *, text, is_decided_again, by):
     request = FundingRequest.objects.locked(disagreement.request)
     disagreement = Disagreement.objects.get(pk=disagreement.pk)
     if disagreement.answered_at:
-        raise ValidationError("Somebody has answered already.")
+        raise ValidationError("Somebody has already answered.")
     if refusal := why_not_answered_by(by, request):
         raise ValidationError(refusal)
     disagreement.answer, disagreement.is_decided_again = text, is_decided_again
@@ -92,7 +92,7 @@ def answer(disagreement, *, text, is_decided_again, by):
         if request.round:
             request.round = request.budget.rounds.open().first()
             if request.round is None:
-                raise ValidationError("No panel is planned yet that could decide again. Plan one first.")
+                raise ValidationError("There’s no panel planned that could reconsider it. Plan one first.")
         request.outcome, request.decided_at, request.decided_by = "", None, None
         constraints.save(request)
         request.votes.filter(interest="").delete()

@@ -32,7 +32,7 @@ def review(request, asks):
         lead=f"“{asks}”. You said that it works if: {asks.worked_if}",
         check=lambda form: question_about(asks.budget.group, *map(form.cleaned_data.get, ("text", "before", "after"))),
         button="Save",
-        happens=["Other schools can start from what you write"],
+        happens=["Other schools can learn from what you write"],
         done="Thank you. Other schools can read it now.",
         back=asks,
     )
@@ -70,7 +70,7 @@ def answer_disagreement(request, asks):
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["text"]),
         button="Send",
         refusal=answered or actions.why_not_answered_by(request.user, asks),
-        done="The school is being told.",
+        done="We’re telling the school.",
         back=asks,
     )
 

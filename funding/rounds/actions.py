@@ -41,7 +41,7 @@ def change(round, *, by):
 def remove(round, *, by):
     """Remove `round`. Raises ValidationError if a school has sent a request for it."""
     if round.requests.exists():
-        raise ValidationError("Schools have asked already. Change the days instead.")
+        raise ValidationError("Schools have already sent requests. Change the dates instead.")
     day = dates.near_day(round.meets_on)
     history.record(f"removed the panel on {day}", by=by, group=round.budget.group, about=round.budget)
     round.delete()

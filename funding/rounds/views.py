@@ -22,18 +22,18 @@ def plan_rounds(request, budget):
         PlanForm(request.POST or None),
         lambda form: actions.plan(rounds(form), by=request.user),
         title="When does the panel meet?",
-        lead="You see all days before anything is saved.",
+        lead="You’ll see all the dates before anything is saved.",
         check=lambda form: {
-            "title": "Are these days right?",
+            "title": "Are these dates right?",
             "lead": "You can change each of them afterwards.",
             "rows": [
                 (f"Panel on {dates.near_day(each.panel_on)}", f"Schools ask by {dates.near_day(each.closes_on)}")
                 for each in rounds(form)
             ],
-            "happens": ["Everybody in the group reads the days in their daily summary"],
-            "button": "Plan these days",
+            "happens": ["Everybody in the group will see the dates in their daily summary"],
+            "button": "Save these dates",
         },
-        done="The days are planned. Invite people to each panel as to any meeting.",
+        done="The dates are saved. Invite people to each panel as you would to any meeting.",
         back=budget,
     )
 
@@ -60,6 +60,6 @@ def change_round(request, round):
         RoundForm(request.POST or None, instance=round),
         lambda form: actions.change(form.instance, by=request.user),
         title="When does this panel meet?",
-        instead=("Remove this panel", lambda _: actions.remove(round, by=request.user), "The panel is removed."),
+        instead=("Remove this panel", lambda _: actions.remove(round, by=request.user), "The panel has been removed."),
         back=round.budget,
     )

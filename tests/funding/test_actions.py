@@ -52,7 +52,7 @@ def test_an_officer_enters_it_by_formula_after_seeing_what_it_comes_to(cast, sig
 def test_a_group_that_awards_no_money_gets_none(cast):
     budget = Budget(group=cast.cluster, name="SEND money", amount_pence=100)
 
-    with pytest.raises(ValidationError, match="awards no money yet"):
+    with pytest.raises(ValidationError, match="doesn’t award money yet"):
         actions.set_up(budget, by=cast.officer)
 
 

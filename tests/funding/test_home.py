@@ -24,7 +24,7 @@ def test_each_reads_what_waits_for_them(money, cast):
         roles_of(person)
 
     assert said(cast.organiser) == ["Read 1 request for money", "Pay £1,000.00 to schools"]
-    assert said(cast.member) == ["Will you help to decide about SEND money?", "The panel asks about “Stairs”"]
+    assert said(cast.member) == ["Will you join the panel for SEND money?", "The panel has a question about “Stairs”"]
     with time_machine.travel(f"{award.review_on}T10:00Z"):
         assert "What came of “Talking groups for reception”?" in said(cast.member)
 

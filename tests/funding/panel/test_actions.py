@@ -17,17 +17,17 @@ from tests.pages import hidden, text
 def test_nobody_puts_themselves_on_a_panel_and_others_are_asked_first(money, cast, emails_to):
     own, other = cast.organiser.posts.get(school=cast.brook_lane), cast.member.posts.get()
 
-    with pytest.raises(ValidationError, match="Nobody puts themselves on a panel"):
+    with pytest.raises(ValidationError, match="You can’t put yourself on a panel"):
         actions.choose(money.budget, [own, other], by=cast.organiser)
     on_panel = money.sits(cast.organiser, cast.brook_lane)
-    with pytest.raises(ValidationError, match="lets themselves award from the reserve"):
+    with pytest.raises(ValidationError, match="allow yourself to award from the reserve"):
         actions.choose(money.budget, [own, other], reserve=[own], by=cast.organiser)
     on_panel.delete()
     actions.choose(money.budget, [other], reserve=[other], by=cast.organiser)
 
     member = money.budget.panel.get()
     assert (member.person, member.accepted_at, member.awards_reserve) == (cast.member, None, True)
-    assert emails_to(cast.member)[-1].subject == "Will you help to decide about SEND money?"
+    assert emails_to(cast.member)[-1].subject == "Will you join the panel for SEND money?"
     actions.accept(member)
     assert money.budget.panel.accepted().exists()
 
@@ -36,12 +36,12 @@ def test_whoever_works_at_a_school_that_asks_neither_votes_nor_decides(money, ca
     request = money.request(school=cast.brook_lane, by=cast.organiser)
     money.sits(cast.organiser, cast.brook_lane)
 
-    with pytest.raises(ValidationError, match="takes no part in this: Their school asks"):
+    with pytest.raises(ValidationError, match="takes no part in this: It’s their school’s request"):
         actions.vote(request, person=cast.organiser, is_for=True, by=cast.organiser)
     money.sits(cast.member)
     with pytest.raises(ValidationError, match="You can only answer for yourself"):
         actions.vote(request, person=cast.member, is_for=True, by=cast.organiser)
-    with pytest.raises(ValidationError, match="You work at Brook Lane, which asks"):
+    with pytest.raises(ValidationError, match="You work at Brook Lane, which made the request"):
         actions.decide(request, outcome="all", reason="Good", by=cast.organiser)
 
 
@@ -79,7 +79,7 @@ def test_no_award_exceeds_what_is_left_and_the_reserve_stays_apart(money, cast, 
         money.award(money.request(60_000), by=cast.organiser)
 
     urgent = money.request(60_000, is_urgent=True)
-    with pytest.raises(ValidationError, match="Only those whom the group chose award from the reserve"):
+    with pytest.raises(ValidationError, match="Only people chosen by the group can award from the reserve"):
         actions.decide(urgent, outcome="all", reason="Today", by=cast.organiser)
     money.sits(cast.organiser, cast.brook_lane, awards_reserve=True)
     money.request(1, is_urgent=True)
@@ -119,5 +119,5 @@ def test_who_leaves_their_school_leaves_the_panel(money, cast):
     cast.organiser.posts.filter(school=cast.brook_lane).update(ends_on=timezone.localdate())
 
     assert not money.budget.panel.accepted().exists()
-    with pytest.raises(ValidationError, match="Only those whom the group chose"):
+    with pytest.raises(ValidationError, match="Only people chosen by the group"):
         actions.decide(urgent, outcome="all", reason="Today", by=cast.organiser)

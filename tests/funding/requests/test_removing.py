@@ -14,7 +14,7 @@ def test_the_chair_removes_a_name_from_requests_questions_and_emails(money, cast
 
     page = press(chair, chair.get(f"/groups/{cast.cluster.slug}/funding/remove-name/"), text="tadeusz")
 
-    assert "It stood in 5 places, and is gone." in text(page)
+    assert "We’ve removed it from 5 places." in text(page)
     request.refresh_from_db()
     assert (request.title, request.answers) == ("Help for one child", [["Who?", "one child"]])
     emails = Email.objects.values_list("subject", "body")
