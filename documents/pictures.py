@@ -16,7 +16,7 @@ MOST_PIXELS, MOST_AT_ONCE = 60_000_000, 25_000_000
 """More than any phone takes; and for files that can only be read whole, which takes up to 12 bytes for each pixel."""
 UNKNOWN = "Choose a picture: a JPG or PNG file"
 BROKEN = "The picture can’t be read. Open it, save it as JPG, then choose that"
-TOO_MANY_PIXELS = "The picture is too large. Save it smaller, then choose it again"
+TOO_MANY_PIXELS = "The picture is too large. Save a smaller version, then choose it again"
 
 
 @dataclass(frozen=True)

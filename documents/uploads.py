@@ -60,7 +60,7 @@ KINDS["jpeg"] = KINDS["jpg"]
 
 TOO_BIG = "The file is {} MB. Choose one of up to 20 MB: save it with smaller pictures, or split it"
 EMPTY = "The file is empty. Choose another one"
-UNKNOWN = f"Files of this kind are not taken. Save it as {ENDINGS}, then choose it again"
+UNKNOWN = f"You can’t upload this type of file. Save it as {ENDINGS}, then choose it again"
 DISGUISED = "The file’s name ends in .{ending}, but it is not a {kind} file. Open it, save it as {kind}, then choose it"
 MACROS = "The file contains macros or parts made with another program. Save it without them, then choose it again"
 LOADS = "The file loads a template, picture or data from elsewhere. Put it into the file, or save the file as a PDF"

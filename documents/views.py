@@ -90,7 +90,7 @@ def add(request, group):
         title="Add a document",
         told=_others(group, request.user),
         button="Add it",
-        done="The document is added.",
+        done="The document has been added.",
         back=_list(group),
         back_name="Documents",
     )
@@ -112,7 +112,7 @@ def replace(request, document):
         lead=f"Version {newest.number} ({newest.file_name}) is kept for those who look after the documents.",
         told=_others(document.group, request.user),
         button="Upload it",
-        done="The new version is added.",
+        done="The new version has been added.",
         back=_list(document.group),
         back_name="Documents",
     )
@@ -126,7 +126,7 @@ def change(request, document):
         ChangeForm(request.POST or None, instance=document),
         lambda form: actions.change(form.instance, by=request.user),
         title=f"Change {document}",
-        lead="Nobody gets an email. Once everybody may read it, anybody can save it.",
+        lead="Nobody gets an email. Once it’s public, anybody can download it.",
         back=_list(document.group),
         back_name="Documents",
     )

@@ -35,7 +35,7 @@ def test_a_full_disk_is_explained_and_does_not_stay_full(cast, sign_in, small_di
 
     refused = text(send(organiser, page, file=upload(content=PDF + bytes(megabytes * 1_000_000)), **typed))
 
-    assert "can’t keep files at the moment" in refused
+    assert "can’t store files at the moment" in refused
     assert files(small_disk) == ["filling"]
     assert not Document.objects.exists()
     assert "left for files" in client.get("/readyz").json()["files"]
