@@ -29,5 +29,5 @@ def take(content):
     ours = OUR_ID.search(returned)
     if ours and FAILED.search(status):
         sent = Email.objects.filter(message_id=ours[1].decode(), state=Email.State.SENT)
-        sent.update(state=Email.State.FAILED, last_error="The address doesn’t take emails.")
+        sent.update(state=Email.State.FAILED, last_error="The address isn’t accepting emails.")
     return True

@@ -8,7 +8,7 @@ from common.wording import count
 from outbox import delivery
 from outbox.models import Email, Hold
 
-ON_HOLD = "This portal was restored from a backup, so no emails go out until your IT releases them."
+ON_HOLD = "This portal was restored from a backup, so no emails go out until your IT team releases them."
 TROUBLE = "Emails aren’t going out at the moment. They’ll be sent once this is fixed. Please tell your IT team."
 
 

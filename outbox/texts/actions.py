@@ -56,7 +56,7 @@ def choose(number, *, by):
     """Text a link to `number`. Once it is pressed, `by` gets texts there. Raises ValidationError if they do already,
     and after several tries in a day: the number may be a stranger's."""
     if Mobile.objects.filter(user=by, number=number, confirmed_at__isnull=False).exists():
-        raise ValidationError("You get texts at this number already.")
+        raise ValidationError("You already get texts at this number.")
     if Text.objects.about(by).since_yesterday().count() >= TRIES_A_DAY:
         raise ValidationError("We’ve sent you several texts today. Please try again tomorrow.")
     stop(by=by)

@@ -18,13 +18,13 @@ def mobile(request):
         lambda form: actions.choose(**form.cleaned_data, by=request.user),
         title="Texts to your phone",
         lead="We text you only when something needs an answer within a day, such as cover for tomorrow.",
-        happens=["We text you a link now. Once you press it, the number counts", "Nobody else sees your number"],
+        happens=["We’ll text you a link now. Open it to confirm your number", "Nobody else sees your number"],
         button="Text me the link",
-        instead=("Stop the texts", lambda _: actions.stop(by=request.user), "You get no more texts.")
+        instead=("Stop the texts", lambda _: actions.stop(by=request.user), "You won’t get any more texts.")
         if chosen
         else None,
-        refusal="" if settings.NOTIFY_KEY else "This portal sends no texts.",
-        done="Press the link in the text that you’re getting.",
+        refusal="" if settings.NOTIFY_KEY else "This portal doesn’t send texts.",
+        done="We’re sending you a text. Open the link in it.",
         back="accounts:settings",
         back_name="Your account",
     )
@@ -42,6 +42,6 @@ def confirm_mobile(request, token):
         lead="Only when something needs an answer within a day. You can stop them in your account." if mobile else "",
         button="Yes, text me",
         refusal="" if mobile else "Enter your number again in your account.",
-        done=f"You get texts at {mobile} now.",
+        done=f"You’ll now get texts at {mobile}.",
         back="home",
     )

@@ -51,7 +51,7 @@ def test_an_email_that_comes_back_is_shown_to_whoever_caused_it(sent, cast, sign
 
     officer = sign_in(cast.officer)
     page = text(officer.get(reverse("outbox:sent")))
-    assert "The address doesn’t take emails." in page
+    assert "The address isn’t accepting emails." in page
     assert "Ask them for another address" in page
     officer.post(reverse("outbox:send_again", args=[sent.pk]))
     sent.refresh_from_db()

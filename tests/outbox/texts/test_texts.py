@@ -128,18 +128,18 @@ def test_nobody_is_woken_for_what_can_wait(send, taken, asked_at, needed_in, lea
 
 def test_somebody_chooses_texts_by_pressing_the_link_in_the_first(reader, taken, sign_in, client):
     account = sign_in(reader)
-    assert "Enter a British mobile number" in text(press(account, account.get(MOBILE), number="01204 333333"))
-    assert "Press the link" in text(press(account, account.get(MOBILE), number="+44 (0)7700 900123"))
+    assert "Enter a UK mobile number" in text(press(account, account.get(MOBILE), number="01204 333333"))
+    assert "Open the link" in text(press(account, account.get(MOBILE), number="+44 (0)7700 900123"))
     delivery.deliver_texts()
     assert not Mobile.objects.get().confirmed_at
 
     link = taken[0]["personalisation"]["text"].rpartition("http://localhost:8000")[2]
-    assert "You get texts at 07700 900123 now." in text(press(client, client.get(link)))
+    assert "You’ll now get texts at 07700 900123." in text(press(client, client.get(link)))
 
     assert Mobile.objects.get().confirmed_at
     assert "07700 900123" in text(account.get("/account/settings/"))
-    assert "You get texts at this number already." in text(press(account, account.get(MOBILE)))
-    assert "You get no more texts." in text(press(account, account.get(MOBILE), instead="yes"))
+    assert "You already get texts at this number." in text(press(account, account.get(MOBILE)))
+    assert "You won’t get any more texts." in text(press(account, account.get(MOBILE), instead="yes"))
     assert not Mobile.objects.exists()
     assert "This link no longer works" in text(client.get(link))
 
