@@ -18,7 +18,7 @@ from outbox.models import label_of
 TOKEN_BYTES = 32
 CLOSED = "This person’s account was closed. Ask support to open it again before you invite them."
 NO_LONGER_OPEN = "This invitation can no longer be used."
-ALREADY_JOINED = "This person has joined already."
+ALREADY_JOINED = "This person has already joined."
 
 
 def hash_of(token):

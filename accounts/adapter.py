@@ -36,7 +36,7 @@ class AccountAdapter(DefaultAccountAdapter):
 
     error_messages = DefaultAccountAdapter.error_messages | {
         "account_inactive": "This account is closed. Ask your local authority’s governance officer",
-        "duplicate_email": "This is your email address already. Enter another one",
+        "duplicate_email": "This is already your email address. Enter another one",
         "email_password_mismatch": "The email address or the password is wrong. Check both, or sign in with a code",
         "email_taken": "Somebody else uses this email address. Enter another one",
         "enter_current_password": "This isn’t your current password. Check it and try again",

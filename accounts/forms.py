@@ -14,7 +14,7 @@ WRONG_FIRST_CODE = (
     "The code is wrong. Check that your app has the key on this page and that your phone’s clock is right, then enter "
     "the code that it shows now"
 )
-TOO_MANY_EMAILS = "We have sent several emails to this address. Use the newest one, or try again in ten minutes"
+TOO_MANY_EMAILS = "We’ve sent several emails to this address. Use the newest one, or try again in ten minutes"
 FULL_NAME = forms.TextInput({"autocomplete": "name"})
 
 
@@ -30,7 +30,7 @@ class JoinForm(forms.Form):
     )
     password = forms.CharField(
         label="Choose a password",
-        help_text="At least 12 characters. Three words that don’t belong together are easy to remember.",
+        help_text="At least 12 characters. Three random words are easy to remember.",
         strip=False,
         widget=forms.PasswordInput({"autocomplete": "new-password"}),
         error_messages={"required": "Enter the password that you want to use"},

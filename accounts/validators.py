@@ -26,4 +26,4 @@ class StolenPasswordValidator(CommonPasswordValidator):
         about = re.findall(r"\w+", " ".join(names))
         is_stolen = len(password) >= SHORTEST_IN_LIST and is_bad_password(password)
         if is_stolen or zxcvbn(password[:LOOKED_AT], user_inputs=about)["score"] < STRONG:
-            raise ValidationError("This password is easy to guess. Three words that don’t belong together are not")
+            raise ValidationError("This password is easy to guess. Try three random words")

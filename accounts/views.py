@@ -28,7 +28,7 @@ def name(request):
         NameForm(request.POST or None, instance=request.user),
         lambda form: form.save(),
         title="Change your name",
-        done="Your name is changed.",
+        done="Your name has been changed.",
         back="accounts:settings",
         back_name="Your account",
     )

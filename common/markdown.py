@@ -54,7 +54,7 @@ def html_of(text, level=3):
 def refuse_if_long(text):
     """Raise ValidationError where a few characters make a page that nobody can read, such as a table of empty cells."""
     if len(html_of(text)) > MOST_MARKUP:
-        raise ValidationError("This makes too long a page. Shorten its tables and lists, or add it as a document")
+        raise ValidationError("This page would be too long. Shorten its tables and lists, or add it as a document")
 
 
 def _set_headings(tokens, level):

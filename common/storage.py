@@ -11,7 +11,7 @@ logger = logging.getLogger(__name__)
 
 LEAST_ROOM = 1_000_000_000
 """Bytes: fifty of the largest documents."""
-NO_ROOM = "The portal can’t keep files at the moment, so nothing was saved. Please try again in an hour."
+NO_ROOM = "We can’t store files at the moment, so nothing was saved. Please try again in an hour."
 
 
 class Folder(FileSystemStorage):

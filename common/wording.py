@@ -14,7 +14,7 @@ LABELS = {
 }
 # A part of a hint of theirs, and what we say instead.
 HINTS = {
-    "<ul><li>Your password": "At least 12 characters. Three words that don’t belong together are easy to remember.",
+    "<ul><li>Your password": "At least 12 characters. Three random words are easy to remember.",
     "Enabling passwordless operation": "The key must then ask for a PIN, a fingerprint or your face.",
 }
 # The beginning of a message of Django's own, and what we say instead.
@@ -92,7 +92,7 @@ def _enter(field):
     if text.endswith("?"):
         return f"Answer the question “{text}”"
     if field.kind == "checkbox":
-        return f"Tick “{text}” to go on"
+        return f"Tick “{text}” to continue"
     article = "" if text.lower().startswith(OWN_ARTICLES) else "the "
     return f"{'Choose' if field.kind in CHOOSING else 'Enter'} {article}{lower_first(text)}"
 

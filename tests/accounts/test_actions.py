@@ -137,7 +137,7 @@ def test_withdraw_refuses_once_accepted(inviter):
     actions.invite("new@moss.example", "Head teacher", purpose=HEAD, by=inviter)
     actions.accept(the_invitation(), name="Head teacher", password=PASSWORD)
 
-    with pytest.raises(ValidationError, match="has joined already"):
+    with pytest.raises(ValidationError, match="has already joined"):
         actions.withdraw(the_invitation())
 
 

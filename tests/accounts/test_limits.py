@@ -69,7 +69,7 @@ def test_ten_emails_in_ten_minutes_are_enough(head):
     refused = Client().post("/account/login/code/", {"email": head.email})
 
     assert len(mail.outbox) == 10
-    assert "We have sent several emails to this address." in refused.content.decode()
+    assert "We’ve sent several emails to this address." in refused.content.decode()
 
 
 def test_whoever_chose_another_password_may_use_it_at_once(client, head):
@@ -99,7 +99,7 @@ def test_an_address_that_tries_without_end_is_told_to_wait(head, settings):
     response = try_to_sign_in(head.email, PASSWORD)
 
     assert response.status_code == 429
-    assert "Please wait a little" in response.content.decode()
+    assert "Please wait a few minutes" in response.content.decode()
 
 
 def test_the_counts_are_in_the_cache_that_all_processes_share(head, settings):

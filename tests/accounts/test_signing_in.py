@@ -133,8 +133,8 @@ def test_another_code_for_an_unknown_address_looks_the_same(client, db):
 
     response = client.post("/account/login/code/confirm/", {"action": "resend"}, follow=True)
 
-    assert "We have sent a new code." in response.content.decode()
-    assert "We have sent a code to <strong>nobody@schools.example</strong>" in response.content.decode()
+    assert "We’ve sent a new code." in response.content.decode()
+    assert "We’ve sent a code to <strong>nobody@schools.example</strong>" in response.content.decode()
     assert mail.outbox == []
 
 

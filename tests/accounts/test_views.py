@@ -42,7 +42,7 @@ def test_a_person_changes_their_name(sign_in, cast):
 
     cast.member.refresh_from_db()
     assert cast.member.name == "Head, Moss Bank"
-    assert "Your name is changed." in response.content.decode()
+    assert "Your name has been changed." in response.content.decode()
     assert str(HistoryLine.objects.get(pk=line.pk)) == "Head teacher, Moss Bank did something"
 
 

@@ -83,7 +83,7 @@ class TestErrorPages:
         answer = client.get("/refusing-without-a-word/")
 
         assert answer.status_code == 403
-        assert "Ask an organiser of the group" in answer.content.decode()
+        assert "ask one of the group’s organisers" in answer.content.decode()
 
     def test_a_form_from_elsewhere_is_explained(self):
         answer = Client(enforce_csrf_checks=True).post("/accepting/")
@@ -127,7 +127,7 @@ class TestErrorPages:
         answer = client.get("/slowing-down/")
 
         assert answer.status_code == 429
-        assert "we stop for 5 minutes" in answer.content.decode()
+        assert "we’ve paused this for 5 minutes" in answer.content.decode()
 
     def test_a_broken_page_says_what_to_do(self, client):
         client.raise_request_exception = False

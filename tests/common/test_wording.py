@@ -25,7 +25,7 @@ def errors_of(field, typed, label="School’s name"):
         (forms.EmailField(), "x", "Enter an email address like name@example.sch.uk"),
         (forms.ChoiceField(choices=[("a", "A")]), "", "Choose the school’s name"),
         (forms.ChoiceField(choices=[("a", "A")]), "b", "Choose one of the options listed"),
-        (forms.BooleanField(), "", "Tick “School’s name” to go on"),
+        (forms.BooleanField(), "", "Tick “School’s name” to continue"),
         (forms.FileField(), "", "Choose the school’s name"),
         (forms.CharField(error_messages={"required": "Enter the name on the sign"}), "", "Enter the name on the sign"),
     ],
