@@ -70,7 +70,9 @@ def build(made):
         "Year 3. Plans and books are ready; the teaching assistant knows the class.",
         pence=32_00,
     )
-    arranged = _ask(north, 990005, Work.ASSISTANT, 9, 9, 12, "", "One pupil in year 1 needs company.", asked=-3)
+    arranged = _ask(
+        north, 990005, Work.ASSISTANT, 9, 9, 12, "", "One pupil in year 1 needs one-to-one support.", asked=-3
+    )
     _accept(arranged, 990004, -2)
     given_on = last_month() - 1
     given = _ask(

@@ -76,7 +76,7 @@ def _attendance_day(group):
         published=-80,
         title="Back in school",
         kind="Training day on attendance",
-        description="What brings children back who miss many days.",
+        description="What brings back children who miss a lot of school.",
         speakers=["Dr Amina Yusuf, Studies why children stay away"],
         maximum=60,
     )

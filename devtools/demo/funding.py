@@ -28,7 +28,7 @@ BEFORE = [
         "support": "place",
         "worked_if": "Pupils come back to class within 20 minutes.",
         "lines": [("Furniture and lights", 1, 6_200_00)],
-        "why": "Two schools gain by it, and it lasts.",
+        "why": "Two schools benefit from it, and it lasts.",
     },
     {
         "urn": 990005,
@@ -38,7 +38,7 @@ BEFORE = [
         "difficulty": "He stops at the gate each morning.",
         "tried": "A later start, and breakfast with an adult he likes.",
         "lines": [],
-        "why": "Visit Brook Lane, which has met the same. Begin with half an hour a day.",
+        "why": "Visit Brook Lane, which has had the same problem. Begin with half an hour a day.",
     },
 ]
 NEXT = [

@@ -34,7 +34,7 @@ def build(made):
         actions.write(offer, **CHANGED, school=helper, by=neighbour)
         actions.write(offer, **CHANGED, school=moss_bank, by=ruth)
     with on(school_day(-3)):
-        text = "Lunchtimes are loud and end in quarrels. We’d like to see a school where they are calm."
+        text = "Lunchtimes are noisy and end in arguments. We’d like to see a school where they are calm."
         asked = HelpRequest(group=north, school=moss_bank, theme="Behaviour", text=text)
         (offer,) = actions.ask(asked, [helper], by=ruth).offers.all()
     with on(school_day(-1)):

@@ -12,9 +12,9 @@ from meetings.models import Meeting
 THERAPIST = "We share one speech and language therapist from September."
 # What was said about an item of the agenda, what was decided, and what somebody does about it.
 SAID = {
-    "Speech therapy: who waits, and for how long": (
-        "61 children across the cluster wait for speech therapy, some since last spring. Four schools each buy single "
-        "days. One therapist for all of us costs less, and gets to know the children.",
+    "Speech therapy: who’s waiting, and for how long": (
+        "61 children across the cluster are waiting for speech therapy, some since last spring. Four schools each buy "
+        "single days. One therapist for all of us costs less, and gets to know the children.",
         THERAPIST,
         "Ask three therapists for a quote",
     ),
@@ -30,7 +30,7 @@ SAID = {
         "Send last year’s bills to the organiser",
     ),
     "Shared invoices this term": (
-        "All schools have agreed their part of the phonics training. One invoice still waits for its delivery note.",
+        "All schools have agreed their part of the phonics training. One invoice still needs its delivery note.",
         "",
         "Find the delivery note for the reading books",
     ),
@@ -38,7 +38,7 @@ SAID = {
         "Most schools paid an agency on more than 30 days last year. Two teachers who have just retired would like to "
         "work one or two days a week.",
         "We share two supply teachers until the summer, and pay for the days we use.",
-        "Ask both teachers on which days they can work",
+        "Ask both teachers which days they can work",
     ),
     "Year 2 writing: three books from each school": (
         "We agreed on 19 of 21 books. Where we didn’t, it was about spelling.",

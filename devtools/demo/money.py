@@ -88,7 +88,7 @@ def _cancelled(group):
     with on(school_day(-28)):
         actions.issue(theatre, by=organiser(group))
     with on(school_day(-21)):
-        actions.cancel(theatre, reason="The theatre cancelled and refunds the tickets.", by=holder(990004))
+        actions.cancel(theatre, reason="The theatre cancelled and is refunding the tickets.", by=holder(990004))
 
 
 def _first_aid(course):

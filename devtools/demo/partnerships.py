@@ -29,7 +29,7 @@ VALUES = [
 ]
 QUESTIONS = [
     (
-        "In which cluster is my school?",
+        "Which cluster is my school in?",
         "Each primary school belongs to the cluster of its part of the town. The list under Documents has them all.",
     ),
     (

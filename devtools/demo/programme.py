@@ -24,7 +24,7 @@ HEADS = [
 ]
 BUDGETS = ["Energy bills: what each school pays", "Shared invoices this term", "Supply teachers: could we share some?"]
 MODERATION = ["Year 2 writing: three books from each school", "Year 6 writing: greater depth", "What we take back"]
-SPEECH = ["Speech therapy: who waits, and for how long", "Moderation in the autumn"]
+SPEECH = ["Speech therapy: who’s waiting, and for how long", "Moderation in the autumn"]
 PLANNING = ["What each school plans", "Who does what"]
 GOVERNORS = ["Safeguarding: questions to ask", "Vacancies on our governing bodies", "Dates for training"]
 # (group, meeting, when it is and when it was booked in school days from today, host, agenda). None: it's booked just
@@ -68,7 +68,7 @@ TIMETABLE = [
 WAITING = "School,Children waiting\nMoss Bank,6\nBrook Lane,4\nHarrow Edge,9\n"
 PAPER = "meetings/agenda/pack.typ"
 VIEW = "We share a room with the nursery on Mondays and Tuesdays, so any other day suits us. Happy to go last."
-REGRETS = "Our only teacher on cover is away. We support the shared training."
+REGRETS = "Our only cover teacher is away. We support the shared training."
 
 
 def book(groups, *, officer):
@@ -156,7 +156,7 @@ def _prepare(meeting):
     change(therapist, paper=_file("Children waiting, by school.csv", WAITING.encode()), seen=1, by=holder(990003))
     accept(therapist, by=meeting.booked_by)
     give_views(meeting, school(990007), {therapist.pk: VIEW}, by=holder(990007))
-    add(AgendaItem(meeting=meeting, text="Coach to the science fair: who comes?", minutes=10), by=holder(990004))
+    add(AgendaItem(meeting=meeting, text="Coach to the science fair: who’s coming?", minutes=10), by=holder(990004))
 
 
 def _file(name, content):

@@ -64,13 +64,13 @@ Present: 48 schools, 3 partners. Apologies with a written view: 6 schools.
 3. The attendance working party reports next time.
 """
 QUESTIONS = [
-    ("What does it cost a school?", "Nothing to belong. Each event says beforehand what a place on it costs."),
+    ("What does it cost a school?", "Membership is free. Each event says beforehand what a place on it costs."),
     ("Who chooses the themes of the training days?", "The schools do: **the audit of need** ranks them each spring."),
     (
         "Can a school in difficulty ask for help?",
         "Yes. Write to the organisers: another school that has met the same problem will visit within two weeks.",
     ),
-    ("May academies join?", "Yes. It does not matter who runs a school."),
+    ("Can academies join?", "Yes. It doesn’t matter who runs a school."),
 ]
 PARTIES = {
     "Early language network": (

@@ -170,7 +170,7 @@ def _mental_health(group):
         minimum=4,
         maximum=8,
         net_pence=0,
-        description="A morning with a clinical psychologist, for one or two people of each school.",
+        description="A morning with a clinical psychologist, for one or two people from each school.",
     )
     with on(school_day(-3)):
         for at, head in heads([990002, 990003, 990004, 990005]):
