@@ -76,7 +76,7 @@ def share_her(page):
     page.get_by_label("Specialist in SEND or EAL").check()
     fill_in_a_date(page, "starts_on", 4, 1, 2027)
     fill_in_a_date(page, "last_day", 23, 7, 2027)
-    page.get_by_label("Price an hour").fill("37.35")
+    page.get_by_label("Price per hour").fill("37.35")
     look(page)
     press(page, "Continue")
 
@@ -98,7 +98,7 @@ def say_when_she_is_where(page):
     press(page, "Ask them to agree")
     look(page)
     press(page, "Ask them")
-    expect(page.get_by_role("main")).to_contain_text("The schools are being asked.")
+    expect(page.get_by_role("main")).to_contain_text("We’re asking the schools.")
     look(page)
 
 
@@ -136,7 +136,7 @@ def ask_for_cover(page):
     expect(page.get_by_label("From", exact=True)).to_have_value("9am")
     expect(page.locator("[name=date_day]")).to_have_value("15")
     press(page, "Ask them now")
-    expect(page.get_by_role("main")).to_contain_text("The schools that could help are being asked.")
+    expect(page.get_by_role("main")).to_contain_text("We’re asking the schools that could help.")
 
 
 def pay_for_what_took_place(page):

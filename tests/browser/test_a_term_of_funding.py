@@ -110,7 +110,7 @@ def choose_nine(chair, phone, cluster):
     """The chair belongs to it; the other eight are asked, and the ninth answers on a phone."""
     follow(chair, "Choose who decides")
     look(chair)
-    who, reserve = (chair.get_by_role("group", name=name) for name in ("Who decides?", "Who of them can award"))
+    who, reserve = (chair.get_by_role("group", name=name) for name in ("Who decides?", "Which of them can award"))
     for head in cluster.heads[:9]:
         stay_and_click(who.get_by_label(f"{head},"))
     stay_and_click(reserve.get_by_label(f"{cluster.heads[0]},"))
@@ -177,11 +177,11 @@ def ask_for_the_others(cluster):
 def declare_interests(chair, phone, request):
     """One member for themselves, and the chair for another who says so in the room."""
     phone.goto(f"{request.get_absolute_url()}interest/")
-    phone.get_by_label("Why do they take no part?").fill("The therapist is my sister")
+    phone.get_by_label("What’s their interest?").fill("The therapist is my sister")
     press(phone, "Save")
     chair.goto(f"{request.get_absolute_url()}interest/")
     chair.get_by_label("Who?").select_option("Head 8")
-    chair.get_by_label("Why do they take no part?").fill("Pays the same therapist")
+    chair.get_by_label("What’s their interest?").fill("Pays the same therapist")
     press(chair, "Save")
 
     expect(chair.get_by_role("main")).to_contain_text("7 still to vote")
@@ -213,7 +213,7 @@ def decide(chair, cluster, asked):
         chair.goto(request.get_absolute_url())
         stay_and_click(chair.get_by_label(outcome))
         if "part" in outcome:
-            chair.get_by_label("How much, if it’s a part?").fill("1,000.01")
+            chair.get_by_label("If only part, how much?").fill("1,000.01")
         chair.get_by_label("Why?").fill("We talked about it.")
         press(chair, "Save the decision")
         expect(chair.get_by_role("main")).to_contain_text("Saved.")

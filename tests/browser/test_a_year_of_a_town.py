@@ -161,7 +161,7 @@ def help_each_other(primary, high, home):
     follow(primary, "Accept")
     press(primary, "Accept")
 
-    expect(primary.get_by_role("main")).to_contain_text("Agree on a day next.")
+    expect(primary.get_by_role("main")).to_contain_text("Next, agree a date.")
 
 
 def follow_the_line(page, home):

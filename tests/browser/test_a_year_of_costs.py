@@ -105,7 +105,7 @@ def issue_the_recharges(page):
     page.goto("/costs/")
     follow(page, "issue the recharges")
     press(page, "Issue the recharges")
-    expect(page.get_by_role("main")).to_contain_text("The recharges are issued.")
+    expect(page.get_by_role("main")).to_contain_text("The recharges have been issued.")
     look(page)
 
 
@@ -130,7 +130,7 @@ def one_joins_and_one_leaves(page, partnership):
     follow(page, "Correct it")
     page.get_by_label("Cost without VAT").fill("8,250")
     page.get_by_label("VAT", exact=True).fill("1,650")
-    page.get_by_label("Why is it corrected?").fill("Misprint; St Winefride joined, and St Aidan left")
+    page.get_by_label("Why are you correcting it?").fill("Misprint; St Winefride joined, and St Aidan left")
     page.get_by_label("St Winefride School").check()
     page.get_by_label("St Aidan School").uncheck()
     press(page, "Continue")
@@ -147,7 +147,7 @@ def one_joins_and_one_leaves(page, partnership):
 
 def remind_and_settle(page):
     page.goto("/costs/owed/")
-    expect(page.get_by_role("main")).to_contain_text("of it is late")
+    expect(page.get_by_role("main")).to_contain_text("of it is overdue")
     look(page)
     press(page, "Remind St Alban")
     expect(page.get_by_role("main")).to_contain_text("St Alban School gets an email.")

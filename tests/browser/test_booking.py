@@ -56,13 +56,13 @@ def test_a_meeting_from_booking_to_cancelling_on_a_phone(open_page, sign_in_page
     look(page)
     # Two presses move it.
     choose(page, "1:30pm to 3:30pm")
-    expect(page.get_by_text("Every school is asked again")).to_be_visible()
+    expect(page.get_by_text("Every school will be asked to reply again")).to_be_visible()
     press(page, "Move it and tell 2 people")
     expect(page.get_by_text("1 of 2 schools is coming")).to_be_visible()
 
     follow(page, "Cancel the meeting")
     look(page)
-    page.get_by_label("Why is the meeting cancelled?").fill("Snow")
+    page.get_by_label("Why are you cancelling the meeting?").fill("Snow")
     press(page, "Cancel and tell 2 people")
     expect(page.get_by_text("The meeting is cancelled.")).to_be_visible()
     look(page)

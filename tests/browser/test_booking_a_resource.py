@@ -59,7 +59,7 @@ def tick(page, day, hour):
 
 def offer_the_minibus(page, cast):
     page.goto("/resources/")
-    expect(page.get_by_role("main")).to_contain_text("Nothing like that is free then")
+    expect(page.get_by_role("main")).to_contain_text("Nothing like that is free at that time")
     look(page)
     follow(page, "Share something from Brook Lane Primary School")
     look(page)
@@ -152,7 +152,7 @@ def cancel_it(page, mail):
     go_by(page.get_by_role("link", name="Minibus").last)
     follow(page, "Cancel it")
     look(page)
-    page.get_by_label("Why is the booking cancelled?").fill("The pool is closed")
+    page.get_by_label("Why are you cancelling the booking?").fill("The pool is closed")
     press(page, "Cancel the booking")
 
     expect(page.get_by_role("main")).to_contain_text("The pool is closed")

@@ -54,7 +54,7 @@ def ask_in_a_few_presses(page):
     page.get_by_label("What you offer for each hour").fill("16.35")
     press(page, "Ask them now")
 
-    expect(page.get_by_role("main")).to_contain_text("You get an email when one accepts.")
+    expect(page.get_by_role("main")).to_contain_text("You’ll get an email when one accepts.")
     assert page.evaluate("sessionStorage.presses") == "4"
     look(page)
 

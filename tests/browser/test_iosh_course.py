@@ -101,7 +101,7 @@ def ask_for_help(page, school):
     look(page)
     press(page, "Ask them")
 
-    expect(page.get_by_text("They are being asked.")).to_be_visible()
+    expect(page.get_by_text("We’re asking them.")).to_be_visible()
 
 
 def help_the_small_school(page, course, second):
@@ -138,7 +138,7 @@ def agree_to_swap(page, first, second):
     page.get_by_role("radio", name="Joan Field, deputy head").check()
     press(page, "Swap days")
 
-    expect(page.get_by_text("Both schools are being told.")).to_be_visible()
+    expect(page.get_by_text("We’re telling both schools.")).to_be_visible()
     days = {place.who: place.session for place in first.course.places.for_listing()}
     assert days["Head teacher, Far Away"] == first
     assert days["Joan Field, deputy head"] == second

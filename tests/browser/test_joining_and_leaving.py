@@ -91,7 +91,7 @@ def test_a_head_teacher_leaves_everything_to_a_successor_who_finds_it(cast, busy
     successor.goto("/")
     expect(successor.locator("#groups")).to_contain_text("Catholic schools")
     expect(successor.locator("#groups")).to_contain_text(str(party))
-    follow(successor, "See what was agreed, what is open and who can help")
+    follow(successor, "See what was agreed, what’s outstanding and who can help")
     look(successor)
     for found in (
         "The minibus key hangs in the office.",

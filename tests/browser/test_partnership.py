@@ -108,7 +108,7 @@ def add_documents(page):
         {"name": "rules.pdf", "mimeType": "application/pdf", "buffer": PDF}
     )
     press(page, "Add it")
-    expect(page.get_by_role("main")).to_contain_text("The document is added.")
+    expect(page.get_by_role("main")).to_contain_text("The document has been added.")
     add_document(page, "Minutes of May", "Members only", {"name": "m.txt", "mimeType": "text/plain", "buffer": b"May"})
     assert Document.objects.count() == 2
 
@@ -134,7 +134,7 @@ def collect_the_fee(page):
     look(page)
     press(page, f"Collect the {years.label(years.year_of())} fee")
 
-    expect(page.get_by_role("main")).to_contain_text("The members are being asked")
+    expect(page.get_by_role("main")).to_contain_text("We’re asking members")
 
 
 def read_as_a_member(page):

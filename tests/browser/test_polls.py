@@ -30,7 +30,7 @@ def test_from_four_dates_to_a_meeting_in_few_presses(open_page, sign_in_page, li
         expect(page.locator("#sum")).to_contain_text(f"{number} dates")
     look(page)
     press(page, "Ask 2 schools")
-    expect(page.get_by_text("The schools are being asked")).to_be_visible()
+    expect(page.get_by_text("We’re asking the schools")).to_be_visible()
     look(page)
     poll = Poll.objects.get()
 

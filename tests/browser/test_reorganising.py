@@ -41,7 +41,7 @@ def test_an_officer_plans_how_a_county_splits_and_the_new_councils_agree(open_pa
     press(page, "Save")
     look(page)
     press(page, "Ask the councils to agree")
-    expect(page.get_by_role("alert")).to_contain_text("The councils are being asked.")
+    expect(page.get_by_role("alert")).to_contain_text("We’re asking the councils.")
 
     for code in ("991", "992"):
         officer = sign_in_page(open_page(), join(LocalAuthority.objects.get(code=code)))

@@ -120,7 +120,7 @@ def test_a_passkey_opens_the_administration_pages(page, head, settings):
     page.get_by_label("Name").fill("My phone")
     page.get_by_role("checkbox").check()
     press(page, "Add the key")
-    press(page, "Go on to the page you wanted")
+    press(page, "Continue to the page you wanted")
 
     expect(page).to_have_url(re.compile("/admin/accounts/user/$"))
 

@@ -57,8 +57,8 @@ def bring_in_the_register(page, file):
 
     page.get_by_label("Register file").set_input_files(file)
     press(page, "See what would change")
-    expect(page.get_by_role("button", name="Bring in these changes")).to_be_visible(timeout=post_office.PATIENCE * 1000)
-    press(page, "Bring in these changes")
+    expect(page.get_by_role("button", name="Import these changes")).to_be_visible(timeout=post_office.PATIENCE * 1000)
+    press(page, "Import these changes")
 
     expect(page.get_by_role("heading", name="What edubasealldata20261101.csv changed")).to_be_visible()
     expect(page.locator("dl.figures")).to_contain_text("2", timeout=post_office.PATIENCE * 1000)
@@ -146,7 +146,7 @@ def move_the_meeting(page, mail, invitation, starts_at):
     expect(page.get_by_role("main")).to_contain_text("We support the shared training.")
     follow(page, "Move or change the meeting")
     stay_and_click(page.get_by_role("radio", name="4pm to 5pm"))
-    expect(page.get_by_text("Every school is asked again")).to_be_visible()
+    expect(page.get_by_text("Every school will be asked to reply again")).to_be_visible()
     press(page, "Move it and tell ")
 
     (before,) = post_office.calendar_in(invitation).walk("VEVENT")

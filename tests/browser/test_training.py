@@ -78,7 +78,7 @@ def commission(page):
     page.get_by_label("VAT", exact=True).fill("250")
     press(page, "Save the course")
 
-    expect(page.get_by_text("Nobody has been told of this course.")).to_be_visible()
+    expect(page.get_by_text("Nobody has been told about this course.")).to_be_visible()
     look(page)
 
 
@@ -104,7 +104,7 @@ def open_for_places(page):
     assert not Email.objects.exists()
     press(page, "Open the course")
 
-    expect(page.get_by_text("the schools are being told.")).to_be_visible()
+    expect(page.get_by_text("we’re telling the schools.")).to_be_visible()
 
 
 def reserve(page, sbm):

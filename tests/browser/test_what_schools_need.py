@@ -72,7 +72,7 @@ def answer(page):
     page.get_by_label("First choice").select_option("Managing safely")
     page.get_by_label("Second choice").select_option("Managing safely")
     press(page, "Save the answer")
-    refuses(page, "You have chosen “Managing safely” already")
+    refuses(page, "You’ve already chosen “Managing safely”")
     page.get_by_label("Second choice").select_option("Reading")
     press(page, "Save the answer")
 

@@ -43,6 +43,6 @@ def test_a_bucket_that_is_away(cast, storage, monkeypatch):
     monkeypatch.setenv("AWS_ENDPOINT_URL", "http://127.0.0.1:9")
     storage = Bucket(bucket_name="documents")
 
-    with pytest.raises(ValidationError, match="can’t keep files at the moment"):
+    with pytest.raises(ValidationError, match="can’t store files at the moment"):
         storage.save("documents/1.pdf", checked().content)
     assert "does not answer" in storage.trouble()
