@@ -19,7 +19,9 @@ def set_up(budget, *, by):
     """Save the new `budget` of its group, and a fund of the group that holds the money."""
     budget.group = Group.objects.lock_open(budget.group)
     if Group.Feature.FUNDING not in budget.group.features:
-        raise ValidationError(f"{budget.group} awards no money yet. Choose that first, where it says what it uses.")
+        raise ValidationError(
+            f"{budget.group} doesn’t award money yet. Turn that on first, under “Choose what this group uses”."
+        )
     budget.fund = open_fund(Fund(group=budget.group, name=budget.name), by=by)
     constraints.save(budget)
     enter(budget.fund, pence=budget.amount_pence, text="Money to award", by=by)
@@ -43,11 +45,11 @@ def change(budget, *, by):
     before = Budget.objects.locked(budget)
     purse, rest = before.purse(), budget.amount_pence - budget.reserve_pence
     if purse.from_reserve > budget.reserve_pence:
-        problem = f"{pounds(purse.from_reserve)} of the reserve is awarded already. Enter that or more."
+        problem = f"{pounds(purse.from_reserve)} of the reserve has already been awarded. Enter that or more."
         raise ValidationError({"reserve_pence": problem})
     if purse.awarded - purse.from_reserve > rest:
         least = pounds(purse.awarded - purse.from_reserve + budget.reserve_pence)
-        raise ValidationError({"amount_pence": f"With what is awarded already, it must be {least} or more."})
+        raise ValidationError({"amount_pence": f"To cover what’s already been awarded, it must be {least} or more."})
     budget.fund = before.fund
     constraints.save(budget)
     if more := budget.amount_pence - before.amount_pence:

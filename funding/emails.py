@@ -21,7 +21,7 @@ def who_asks(request, schools=None):
 
 def set_up(budget, *, by):
     """Whoever runs it, and whoever holds the money."""
-    line = f"The group can award {budget.amount}. Plan next when a panel meets"
+    line = f"The group can award {budget.amount}. Next, plan when a panel meets"
     outbox.tell(line, to=who_runs(budget), about=budget, by=by)
     holder, authority = budget.holder, budget.group.authority
     told = members.budget_holders([holder]) if holder else members.officers_of(authority)

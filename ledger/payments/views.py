@@ -53,7 +53,7 @@ def match(request):
 def marked_as_paid(payments):
     """What the page says once `payments` are recorded."""
     total = pounds(sum(abs(payment.amount_pence) for payment in payments))
-    return f"{total} is marked as paid. Somebody else is asked to confirm it."
+    return f"{total} is marked as paid. We’ll ask somebody else to confirm it."
 
 
 @signed_in
@@ -83,6 +83,6 @@ def undo_payment(request, payment):
         refusal=actions.why_not_undone_by(request.user, payment),
         button="Undo the payment",
         stops=True,
-        done="The payment is undone. Both sides are being told.",
+        done="The payment has been undone. We’re telling both sides.",
         back=payment.recharge,
     )

@@ -188,7 +188,7 @@ def terms(request, group):
         TermsForm(request.POST or None, instance=terms, decisions=decisions),
         lambda form: actions.set_terms(form.instance, by=request.user),
         title="Days to pay, and closing the year",
-        lead=f"For {group}. What was issued before stays as it is.",
+        lead=f"For {group}. Recharges already issued won’t change.",
         done="Saved.",
         back=reverse("ledger:accounts", args=[group.slug]),
         back_name="Costs",

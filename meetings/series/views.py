@@ -43,7 +43,7 @@ def book_series(request, group):
             by=request.user,
         ),
         title="Book a series of meetings",
-        lead=f"For {group}. You see every date before anybody is told.",
+        lead=f"For {group}. You’ll see every date before anybody is told.",
         refusal=group.why_closed,
         button="Show the dates",
         check=lambda form: _dates(form, Plan(form, group, terms=terms), by=request.user),
@@ -57,13 +57,14 @@ def _dates(form, plan, *, by):
     number = len(plan.meetings)
     left_out = [f"Left out. {sentence}" for sentence in plan.left_out]
     if not number:
-        raise ValidationError({"until": "No date is left. Choose another week, day or end", NON_FIELD_ERRORS: left_out})
+        problem = "No dates are left. Choose another week, day or end date"
+        raise ValidationError({"until": problem, NON_FIELD_ERRORS: left_out})
     return {
         "title": str(form.pattern),
         "lead": f"{count(number, 'meeting')}, {plan.meetings[0].hours}. Nobody is told until you book them.",
         "rows": [(dates.day(meeting.starts_at), meeting.where or "Online") for meeting in plan.meetings],
         "warnings": [*left_out, *plan.notes],
-        "happens": ["Each is a meeting of its own: if you move or cancel one, the others stay"],
+        "happens": ["They’re separate meetings: moving or cancelling one doesn’t affect the others"],
         "told": invited_to(Meeting(group=plan.group, booked_by=by)).people,
         "button": f"Book {count(number, 'meeting')}",
     }

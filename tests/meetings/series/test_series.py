@@ -53,7 +53,7 @@ def test_where_no_date_is_left_the_form_stays(cast, terms, sign_in):
 
     refused = press(client, page, title="Heads", start="1:30pm", end="3pm", until_year="2025")
 
-    assert "No date is left" in refused.context["form"].errors["until"][0]
+    assert "No dates are left" in refused.context["form"].errors["until"][0]
     assert 'value="Heads"' in text(refused)
 
 
