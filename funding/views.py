@@ -59,7 +59,7 @@ def new_budget(request, group):
         refusal=group.why_closed,
         done="The money is ready to award. Next, plan when the panel meets.",
         back=reverse("funding:group", args=[group.slug]),
-        back_name="Money that we award",
+        back_name="Funding",
     )
 
 
@@ -121,5 +121,5 @@ def give(request, authority):
         },
         done="The clusters can award the money now.",
         back=reverse("funding:area", args=[authority.code]),
-        back_name="Money that we award",
+        back_name="Funding",
     )

@@ -186,5 +186,5 @@ def remove_name(request, group):
             f"We’ve removed it from {count(number, 'place')}." if number else "We couldn’t find that name anywhere."
         ),
         back=reverse("funding:group", args=[group.slug]),
-        back_name="Money that we award",
+        back_name="Funding",
     )

@@ -146,7 +146,7 @@ def _may_record(user, recharges):
 
 def _remind(request, recharges):
     if reminded := actions.remind(recharges, by=request.user):
-        messages.success(request, f"{listed(str(recharge.payer) for recharge in reminded)} gets an email.")
+        messages.success(request, f"We’re reminding {listed(str(recharge.payer) for recharge in reminded)}.")
     else:
         messages.info(request, "They were reminded in the last day, or have nothing to pay.")
 

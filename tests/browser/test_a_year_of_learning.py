@@ -132,7 +132,7 @@ def tell_a_story(page, home):
 
 def report_the_year(page, home):
     page.goto(home)
-    follow(page, "Our year on two pages")
+    follow(page, "Annual report")
 
     for words in ("from 91.1% (2024/25) to 92.4% (2025/26)", "Breakfast before every exam", "Leader of Highfell"):
         expect(page.get_by_role("main")).to_contain_text(words)

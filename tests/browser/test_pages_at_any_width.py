@@ -55,7 +55,7 @@ PAGES = {  # who opens it: {address: (heading, (role and name of what it is ther
         "/area/801/terms/": ("Term dates for Ashworth", ("button", "Continue")),
         "/area/801/successions/": ("Academy conversions and mergers", ("link", "{old}")),
         "/area/successions/{succession.pk}/": ("Which school follows {old}?", ("button", "Confirm")),
-        "/groups/{closed.slug}/reopen/": ("Open Closed cluster again", ("button", "Open the group again")),
+        "/groups/{closed.slug}/reopen/": ("Reopen Closed cluster", ("button", "Reopen the group")),
         "/groups/{cluster.slug}/close/": ("Close North cluster", ("button", "Close the group")),
         "/groups/{cluster.slug}/people/new/": ("Invite somebody to North cluster", ("button", "Continue")),
         "/area/801/governor-groups/new/": ("Set up a governor group", ("button", "Set up the governor group")),

@@ -47,7 +47,7 @@ def test_a_member_sees_people_by_post_the_next_meeting_and_history(cast, sign_in
 
     shown = page_of(sign_in(cast.member), busy)
 
-    for seen in ("Head teacher, Moss Bank, ", "Spring meeting", "Book a meeting", "What happened"):
+    for seen in ("Head teacher, Moss Bank, ", "Spring meeting", "Book a meeting", ">History<"):
         assert seen in shown
     assert "Somebody in person<small>Organiser, Brook Lane</small>" in shown
     assert "Site manager" not in shown
@@ -150,7 +150,7 @@ def test_a_closed_group_takes_no_messages_and_its_members_no_longer_see_inside(c
 
 
 def test_an_empty_group_says_so(cast, client):
-    assert "No school is in this group yet." in page_of(client, factories.cluster())
+    assert "No schools in this group yet." in page_of(client, factories.cluster())
     assert client.get("/groups/nowhere/").status_code == 404
 
 

@@ -147,7 +147,7 @@ def test_a_group_without_schools_says_so(db, sign_in):
     organiser, cluster = factories.person(), factories.cluster()
     factories.post(organiser, cluster)
 
-    assert "No school is in this group yet" in words(sign_in(organiser).get(page("draft", cluster)))
+    assert "No schools in this group yet" in words(sign_in(organiser).get(page("draft", cluster)))
 
 
 def test_an_invoice_that_is_there_already_is_named_to_those_who_may_see_it(seven, sign_in, typed, cast):

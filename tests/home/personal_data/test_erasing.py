@@ -172,6 +172,13 @@ def test_somebody_who_left_long_ago_and_is_invited_again_is_not_erased(cast):
     assert User.objects.filter(email=returns.email).exists()
 
 
+def test_the_privacy_page_says_what_is_kept_about_pupils_and_health(client):
+    page = text(client.get("/privacy/"))
+
+    assert "the council’s case reference" in page
+    assert "dietary or access needs" in page
+
+
 def test_the_privacy_page_and_the_document_say_how_long_data_are_kept(client):
     page, document = text(client.get("/privacy/")), (settings.BASE_DIR / "docs/assurance/retention.md").read_text()
 

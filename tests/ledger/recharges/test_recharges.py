@@ -71,7 +71,7 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     remind_of_late_payments()
     remind_of_late_payments()
 
-    assert "School 102 gets an email." in words(said[0])
+    assert "We’re reminding School 102." in words(said[0])
     assert "were reminded in the last day" in words(said[1])
     reminders = [email for email in emails_to(seven.heads[1]) if "is overdue" in email.subject]
     assert ["First aid" in email.text for email in reminders] == [False, True]
