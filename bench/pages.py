@@ -99,6 +99,7 @@ def _pages(port, cookies, officers):
     yield Page("clusters and schools", "/grouping-model/")
     yield Page("find a school, public", "/find-a-school/?q=moss+bank")
     yield Page("cluster", f"/groups/{group.slug}/", str(group), cookies=cookies)
+    yield Page("cluster: gave and got", reverse("give_and_take", args=[school.pk]), "Gave", cookies=cookies)
     yield Page("school", f"/schools/{school.pk}/", str(school.urn), cookies=cookies)
     yield Page("meeting", f"/meetings/{meeting.pk}/", meeting.title, cookies=cookies)
     yield Page("find a school", "/find-a-school/?q=moss+bank", "Primary", cookies=cookies)

@@ -210,7 +210,7 @@ class Group(models.Model):
                 Lower("name"),
                 name="group_name_once_per_authority",
                 violation_error_code="name",
-                violation_error_message="There is a group with this name already. Choose another name.",
+                violation_error_message="There’s already a group with this name. Choose another name.",
             ),
             models.CheckConstraint(
                 condition=Q(kind__in=["cluster", "governors", "partnership", "working_party", "network"]),

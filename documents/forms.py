@@ -44,7 +44,7 @@ class PictureField(UploadField):
 
 
 class ChangeForm(forms.ModelForm):
-    reach = forms.ChoiceField(label="Who may read it", choices=REACHES, widget=forms.RadioSelect)
+    reach = forms.ChoiceField(label="Who can read it", choices=REACHES, widget=forms.RadioSelect)
 
     class Meta:
         model = Document

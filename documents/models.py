@@ -26,7 +26,7 @@ class StoredFile(models.Model):
             item = models.ForeignKey("meetings.AgendaItem", on_delete=models.CASCADE, related_name="papers")
 
     A form takes it with `documents.forms.UploadField`, an action keeps it with `Paper.store(upload, by=by, item=item)`,
-    and the view that says who may read it answers with `documents.views.download(paper)`.
+    and the view that says who can read it answers with `documents.views.download(paper)`.
     """
 
     file = models.FileField(upload_to=stored_name)
@@ -120,7 +120,7 @@ class Document(models.Model):
     group = models.ForeignKey("clusters.Group", on_delete=models.CASCADE, related_name="documents")
     title = models.CharField(max_length=150)
     kind = models.CharField("what it is", max_length=12, choices=Kind, default=Kind.OTHER)
-    reach = models.CharField("who may read it", max_length=10, choices=Reach, default=Reach.MEMBERS)
+    reach = models.CharField("who can read it", max_length=10, choices=Reach, default=Reach.MEMBERS)
     withdrawn_at = models.DateTimeField(null=True, blank=True, editable=False)
     withdrawn_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="+"

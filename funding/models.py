@@ -137,7 +137,7 @@ class Budget(models.Model):
                 fields=["group", "name"],
                 name="budget_name_once_per_group",
                 violation_error_code="name",
-                violation_error_message="The group has a budget with this name already. Choose another name.",
+                violation_error_message="The group already has a budget with this name. Choose another name.",
             ),
             models.CheckConstraint(
                 condition=Q(last_day__gt=F("first_day")),

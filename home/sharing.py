@@ -20,7 +20,7 @@ HOUR = timedelta(hours=1)
 
 
 def page_of(school, chosen=""):
-    """All that the template needs about the school year `chosen`, such as "2025"; by default this one. Four queries."""
+    """All that the template needs about the school year `chosen`, such as "2025"; by default this one. Five queries."""
     year = years.shown(chosen)
     begins, ends = (dates.midnight(date(each, 9, 1)) for each in (year, year + 1))
     during = {"starts_at__gte": begins, "starts_at__lt": min(ends, timezone.now())}
@@ -65,7 +65,8 @@ def _count_bookings(school, during, given, got):
 def _count_places(school, during, given, got):
     """Places that others had in sessions at the school, and that its staff had elsewhere."""
     sessions = {f"session__{lookup}": moment for lookup, moment in during.items()}
-    came = Place.objects.attended().any_of(Q(session__host_school=school), Q(school=school)).filter(**sessions)
+    ids = list(Place.objects.any_of(Q(session__host_school=school), Q(school=school)).values_list("pk", flat=True))
+    came = Place.objects.attended().filter(pk__in=ids, **sessions)
     came = came.exclude(school=F("session__host_school")).order_by().values_list("school")
     for guest, number in came.annotate(Count("pk")):
         (got if guest == school.pk else given)["Places on courses"] += number

@@ -75,6 +75,6 @@ def _send(template, invoice, told, *, by, **context):
         each=lambda person: {"schools": own[person]},
         invoice=invoice,
         # These two begin with why it is corrected.
-        facts=[fact for fact in invoice.facts() if template == "cancelled" or fact.name != "why_it_is_corrected"],
+        facts=[fact for fact in invoice.facts() if template == "cancelled" or fact.name != "reason_for_the_correction"],
         **context,
     )

@@ -129,7 +129,7 @@ class SharedInvoice(models.Model):
     or, with `into_fund`, a payment out of the fund. One that `corrects` another holds the differences."""
 
     FACTS = ["total", "supplier", "invoice_reference", "invoiced_on", "cfr_code", "into_fund", "how_it_is_split"]
-    FACTS += ["decision", "why_it_is_corrected"]
+    FACTS += ["decision", "reason_for_the_correction"]
 
     SCOPE = Scope(author="drafted_by_id", group="group_id", shared_by="shares")
     MAY_SEE = Permission.INVOICE_VIEW
@@ -307,7 +307,7 @@ class SharedInvoice(models.Model):
         return ". ".join(filter(None, [self.get_split_display(), source]))
 
     @property
-    def why_it_is_corrected(self):
+    def reason_for_the_correction(self):
         return self.reason if self.corrects_id else ""
 
     @property

@@ -214,7 +214,7 @@ class Gate(models.Model):
 
     resource = models.ForeignKey(Resource, on_delete=models.CASCADE, related_name="gates")
     kind = models.CharField(max_length=10, choices=Kind)
-    valid_until = models.DateField(help_text="The last day that counts")
+    valid_until = models.DateField(help_text="The last day it’s valid")
 
     class Meta:
         ordering = ["kind"]

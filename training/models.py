@@ -147,7 +147,7 @@ class Course(models.Model):
 
     group = models.ForeignKey(Group, on_delete=models.PROTECT, related_name="courses")
     other_groups = models.ManyToManyField(
-        Group, related_name="courses_invited_to", blank=True, help_text="Invited besides its own group, which runs it"
+        Group, related_name="courses_invited_to", blank=True, help_text="Groups invited as well as the one that runs it"
     )
     decision = models.ForeignKey(
         "meetings.Decision", on_delete=models.PROTECT, null=True, blank=True, related_name="courses"
@@ -167,7 +167,7 @@ class Course(models.Model):
         "qualification",
         max_length=150,
         blank=True,
-        help_text="What people are awarded who attend, for example First aid at work",
+        help_text="What people get for attending, for example First aid at work",
     )
     renew_after_months = models.PositiveSmallIntegerField(
         "months until it must be renewed",
@@ -185,7 +185,7 @@ class Course(models.Model):
         "places for each school", help_text="Once the course is confirmed, schools can also reserve what is left"
     )
     minimum = models.PositiveSmallIntegerField(
-        "minimum number of people", help_text="With fewer it isn’t worth running"
+        "minimum number of people", help_text="The fewest that make it worth running"
     )
     maximum = models.PositiveSmallIntegerField(
         "maximum number of people", help_text="In all sessions together. After that schools join a waiting list"

@@ -65,13 +65,13 @@ class Grant(Dated, models.Model):
                 name="grant_to_group_once_at_a_time",
                 expressions=[("group", EQUAL), ("what", EQUAL), ("to_group", EQUAL), (PERIOD, OVERLAPS)],
                 condition=Q(to_group__isnull=False),
-                violation_error_message="That group may read this already.",
+                violation_error_message="That group can already read this.",
             ),
             ExclusionConstraint(
                 name="grant_to_person_once_at_a_time",
                 expressions=[("group", EQUAL), ("what", EQUAL), ("to_person", EQUAL), (PERIOD, OVERLAPS)],
                 condition=Q(to_person__isnull=False),
-                violation_error_message="That person may read this already.",
+                violation_error_message="That person can already read this.",
             ),
         ]
 

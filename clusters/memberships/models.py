@@ -91,7 +91,7 @@ class Membership(Dated, models.Model):
             ExclusionConstraint(
                 name="membership_school_once_at_a_time",
                 expressions=[("group", EQUAL), ("school", EQUAL), (PERIOD, OVERLAPS)],
-                violation_error_message="This member is in the group already on those dates.",
+                violation_error_message="This member is already in the group on those dates.",
             ),
         ]
 
@@ -165,7 +165,7 @@ class SchoolInvitation(models.Model):
                 fields=["group", "school"],
                 condition=Q(accepted_at=None, declined_at=None, withdrawn_at=None),
                 name="school_invited_once_at_a_time",
-                violation_error_message="This school is invited already.",
+                violation_error_message="This school has already been invited.",
             ),
         ]
 

@@ -74,7 +74,7 @@ class PartnerForm(forms.Form):
         refuse_name_of_school(name, self.group.authority)
         if name and (found := self.known.filter(name__iexact=name).first()):
             if found in self.offered:
-                raise ValidationError("There is an organisation with this name already. Choose it from the list")
+                raise ValidationError("There’s already an organisation with this name. Choose it from the list")
             raise ValidationError(f"{found} is already a member")
         return name
 

@@ -228,13 +228,13 @@ class Post(Dated, models.Model):
                     (PERIOD, OVERLAPS),
                 ],
                 violation_error_code="email",
-                violation_error_message="This person has this role already on those dates.",
+                violation_error_message="This person already has this role on those dates.",
             ),
             models.UniqueConstraint(
                 fields=["replaces"],
                 condition=Q(accepted_at=None, ends_on=None),
                 name="post_handed_over_once_at_a_time",
-                violation_error_message="This is being handed over already.",
+                violation_error_message="This is already being handed over.",
             ),
         ]
         indexes = [models.Index(fields=["user", "ends_on"], name="post_of_person")]

@@ -62,7 +62,7 @@ class Reorganisation(models.Model):
                 fields=["authority"],
                 condition=Q(done_at=None, withdrawn_at=None),
                 name="reorganisation_planned_once_at_a_time",
-                violation_error_message="Somebody else has just begun a plan for this council. Change that one.",
+                violation_error_message="Somebody else has just started a plan for this council. Change that one.",
             ),
         ]
 
@@ -132,14 +132,14 @@ class ReorganisationPart(models.Model):
             models.UniqueConstraint(
                 fields=["reorganisation", "authority"],
                 name="reorganisation_names_an_authority_once",
-                violation_error_message="This council is in the plan already.",
+                violation_error_message="This council is already in the plan.",
             ),
             models.UniqueConstraint(
                 fields=["reorganisation"],
                 condition=Q(takes_rest=True),
                 name="reorganisation_has_one_rest",
                 violation_error_code="which",
-                violation_error_message="Another council takes all other schools already. Name the schools here, or "
+                violation_error_message="Another council is already taking all the other schools. Name the schools here, or "
                 "change that one first.",
             ),
         ]

@@ -68,7 +68,7 @@ class GroupRequest(models.Model):
                 fields=["cluster", "email"],
                 condition=Q(decided_at=None),
                 name="request_once_while_it_waits",
-                violation_error_message="You have asked for this already, and nobody has decided yet.",
+                violation_error_message="You’ve already asked for this, and it hasn’t been decided yet.",
             ),
         ]
 

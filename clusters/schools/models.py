@@ -279,7 +279,7 @@ class School(models.Model):
                 Lower("name"),
                 condition=~Q(kind="school"),
                 name="partner_name_once_per_authority",
-                violation_error_message="There is an organisation with this name already. Choose it from the list.",
+                violation_error_message="There’s already an organisation with this name. Choose it from the list.",
             ),
         ]
 

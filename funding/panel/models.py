@@ -49,7 +49,7 @@ class PanelMember(models.Model):
                 fields=["budget", "person"],
                 name="panel_member_once",
                 violation_error_code="person",
-                violation_error_message="This person is on the panel already, or invited.",
+                violation_error_message="This person is already on the panel, or has been invited.",
             ),
         ]
 

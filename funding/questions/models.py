@@ -41,7 +41,7 @@ class Question(models.Model):
                 fields=["authority", "text"],
                 name="funding_question_once",
                 violation_error_code="text",
-                violation_error_message="You ask this already.",
+                violation_error_message="You already ask this question.",
             ),
             models.CheckConstraint(
                 condition=~Q(kind="choice") | Q(choices__len__gte=2),

@@ -42,7 +42,7 @@ class Round(models.Model):
         null=True,
         blank=True,
         related_name="+",
-        help_text="If it’s in the diary already. People are invited and minutes are written there",
+        help_text="If it’s already in the diary. People are invited and minutes are written there",
     )
     told_at = models.DateTimeField(null=True, blank=True, editable=False, help_text="When the panel was told to read")
 
@@ -54,7 +54,7 @@ class Round(models.Model):
                 fields=["budget", "panel_on"],
                 name="round_once_a_day",
                 violation_error_code="panel_on",
-                violation_error_message="A panel meets on that day already. Choose another day.",
+                violation_error_message="A panel already meets on that day. Choose another day.",
             ),
             models.CheckConstraint(
                 condition=Q(closes_on__lte=F("panel_on")),

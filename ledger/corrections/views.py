@@ -49,7 +49,7 @@ def _differences_to_check(form):
         "typed": [*typed(form), ("seen", actions.last_correction(form.instance))],
         "rows": [
             ("Whole invoice", f"{pounds(net)} plus {pounds(vat)} VAT"),
-            ("Why it is corrected", form.cleaned_data["reason"]),
+            ("Reason for the correction", form.cleaned_data["reason"]),
         ],
         "differences": [(line, before[line.school], before[line.school] + cost_of(line)) for line in lines],
         "happens": [

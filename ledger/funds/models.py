@@ -38,7 +38,7 @@ class Fund(models.Model):
             models.UniqueConstraint(
                 fields=["group", "name"],
                 name="fund_name_once_per_group",
-                violation_error_message="The group has a fund with this name already. Choose another name.",
+                violation_error_message="The group already has a fund with this name. Choose another name.",
             ),
         ]
 

@@ -161,7 +161,7 @@ class PollDate(models.Model):
             models.UniqueConstraint(
                 fields=["poll", "starts_at"],
                 name="poll_date_once",
-                violation_error_message="The schools are asked about that time already.",
+                violation_error_message="You’re already asking the schools about that time.",
             ),
             models.CheckConstraint(
                 condition=Q(ends_at__gt=F("starts_at")),

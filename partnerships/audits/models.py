@@ -76,7 +76,7 @@ class NeedsAudit(OfSchoolYear):
             models.UniqueConstraint(
                 fields=["group", "year"],
                 name="audit_once_a_year",
-                violation_error_message="There is an audit of need for that year already.",
+                violation_error_message="There’s already an audit of need for that year.",
             ),
         ]
 

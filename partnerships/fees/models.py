@@ -109,7 +109,7 @@ class Fee(Rates, OfSchoolYear):
             models.UniqueConstraint(
                 fields=["group", "year"],
                 name="fee_once_per_year",
-                violation_error_message="The fee for that year has been collected already.",
+                violation_error_message="The fee for that year has already been collected.",
             ),
         ]
 

@@ -49,7 +49,7 @@ class Move(OfSchoolYear):
             models.UniqueConstraint(
                 fields=["group", "school", "next_school", "year"],
                 name="move_once_a_year",
-                violation_error_message="These schools are on the list already.",
+                violation_error_message="These schools are already on the list.",
             ),
             models.CheckConstraint(
                 condition=~Q(school=F("next_school")),

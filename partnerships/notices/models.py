@@ -52,7 +52,7 @@ class Notice(models.Model):
                 condition=Q(withdrawn_at__isnull=True),
                 name="notice_posted_once",
                 violation_error_code="title",
-                violation_error_message="There is a notice with this title already. Choose another title, or withdraw "
+                violation_error_message="There’s already a notice with this title. Choose another title, or withdraw "
                 "that one first.",
             ),
         ]

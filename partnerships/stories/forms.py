@@ -10,7 +10,7 @@ from partnerships.stories.models import Story, StoryPicture
 
 class StoryForm(SharedForm, forms.ModelForm):
     """A story of the whole group, or of one of the `schools` of whoever shares it. Of another school's story nobody
-    changes whose it is and who may read it."""
+    changes whose it is and who can read it."""
 
     text = MarkdownField(label="Your story", max_length=20_000)
     field_order = ["kind", "title", "text"]

@@ -49,7 +49,7 @@ class Story(models.Model):
 
     class Reach(models.TextChoices):
         MEMBERS = "members", "Members only"
-        PUBLIC = "public", "Everybody, on the internet too"
+        PUBLIC = "public", "Anybody, including the public"
 
     group = models.ForeignKey("clusters.Group", on_delete=models.CASCADE, related_name="stories")
     kind = models.CharField("what is it?", max_length=15, choices=Kind, default=Kind.GOOD_PRACTICE)
@@ -64,7 +64,7 @@ class Story(models.Model):
         verbose_name="which school is it about?",
     )
     reach = models.CharField(
-        "who may read it?", max_length=10, choices=Reach, default=Reach.MEMBERS, db_default=Reach.MEMBERS
+        "who can read it?", max_length=10, choices=Reach, default=Reach.MEMBERS, db_default=Reach.MEMBERS
     )
     tried_by = models.ManyToManyField(
         "clusters.School", blank=True, editable=False, related_name="+", help_text="Schools that did the same"

@@ -211,7 +211,7 @@ class HelpDay(models.Model):
                 fields=["offer", "on"],
                 name="help_once_a_day",
                 violation_error_code="on",
-                violation_error_message="This day is on record already. Choose another day.",
+                violation_error_message="This day is already recorded. Choose another day.",
             ),
         ]
 

@@ -208,7 +208,7 @@ class Booking(Used):
             models.CheckConstraint(
                 condition=Q(used_quantity__isnull=True) | Q(state="booked"),
                 name="booking_use_is_of_a_booking",
-                violation_error_message="Only the use of a booking that was approved can be confirmed.",
+                violation_error_message="You can only confirm the use of an approved booking.",
             ),
             ExclusionConstraint(
                 name="booking_once_at_a_time",

@@ -120,7 +120,7 @@ class Contract(Dated, models.Model):
         "renewal day",
         null=True,
         blank=True,
-        help_text="An email goes out on the day. Leave this empty if it isn’t renewed by itself",
+        help_text="An email goes out on the day. Leave this empty if it doesn’t renew automatically",
     )
     alone_pence = models.PositiveIntegerField("price for one school alone, a year")
     together_pence = models.PositiveIntegerField("price for each school together, a year")
@@ -242,7 +242,7 @@ class ContractMember(Dated, models.Model):
             ExclusionConstraint(
                 name="contract_member_once_at_a_time",
                 expressions=[("contract", EQUAL), ("school", EQUAL), (PERIOD, OVERLAPS)],
-                violation_error_message="This school is in the contract already on those days.",
+                violation_error_message="This school is already in the contract on those days.",
             ),
         ]
 
@@ -303,7 +303,7 @@ class TrainedUser(models.Model):
                 fields=["contract", "person"],
                 name="trained_user_once_per_contract",
                 violation_error_code="post",
-                violation_error_message="This person is listed, or has been asked already.",
+                violation_error_message="This person is already listed, or has been asked.",
             ),
         ]
 

@@ -23,7 +23,7 @@ from resources.prices import Unit
 from resources.uses.models import Used, UsedQuerySet
 
 PERSON = settings.AUTH_USER_MODEL
-BUSY = "This person covers for another school at that time. Choose somebody else."
+BUSY = "This person is covering at another school at that time. Choose somebody else."
 PERIOD = (MomentRange("starts_at", "ends_at", RangeBoundary()), RangeOperators.OVERLAPS)
 QUARTER = Decimal("0.25")
 AN_HOUR = timedelta(hours=1)
@@ -143,10 +143,10 @@ class CoverRequest(Used):
     group = models.ForeignKey("clusters.Group", on_delete=models.PROTECT, related_name="cover_requests")
     school = models.ForeignKey(School, on_delete=models.PROTECT, related_name="cover_requests")
     work = models.CharField("kind of work", max_length=10, choices=Work)
-    qualification = models.CharField("needed qualification", max_length=150, blank=True)
+    qualification = models.CharField("qualification needed", max_length=150, blank=True)
     starts_at = models.DateTimeField()
     ends_at = models.DateTimeField()
-    location = models.CharField("where to come", max_length=200, help_text="For example, Main entrance, School Lane")
+    location = models.CharField("where to report", max_length=200, help_text="For example, Main entrance, School Lane")
     note = models.TextField(
         "anything they should know",
         max_length=1000,

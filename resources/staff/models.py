@@ -26,7 +26,7 @@ PERSON = settings.AUTH_USER_MODEL
 DAY, WEEK = timedelta(days=1), timedelta(weeks=1)
 TIME_TO_CORRECT = WEEK
 """How long after a month both schools can still say that somebody wasn't there, before it's charged."""
-TWICE = "This person is shared already on some of these days. Add the times there, or choose other days."
+TWICE = "This person is already shared on some of these days. Add the times there, or choose other days."
 BUSY = "This person is somewhere else at that time. Choose another time."
 
 

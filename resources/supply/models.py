@@ -82,7 +82,7 @@ class SupplyPerson(models.Model):
                 fields=["group", "person"],
                 name="supply_person_once_per_group",
                 violation_error_code="post",
-                violation_error_message="This person is on the list, or has been asked already.",
+                violation_error_message="This person is already on the list, or has been asked.",
             ),
             models.CheckConstraint(
                 condition=Q(work__in=["caretaker", "teacher", "assistant", "specialist", "other"]),

@@ -82,7 +82,7 @@ def test_officers_who_make_a_group_of_one_name_at_once_make_one(cast):
     outcomes = at_once(*[lambda: actions.create(a_cluster(), by=cast.officer)] * 3)
 
     assert Group.objects.filter(name="South cluster").count() == 1
-    assert refused(outcomes) == ["There is a group with this name already. Choose another name."] * 2
+    assert refused(outcomes) == ["There’s already a group with this name. Choose another name."] * 2
 
 
 @pytest.mark.django_db(transaction=True)

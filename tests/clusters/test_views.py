@@ -51,7 +51,7 @@ def test_a_cluster_is_made_for_the_authority_and_its_schools_come_next(cast, off
 @pytest.mark.parametrize(
     ("typed", "sentence"),
     [
-        ({"name": "north   CLUSTER"}, "There is a group with this name already. Choose another name."),
+        ({"name": "north   CLUSTER"}, "There’s already a group with this name. Choose another name."),
         ({"seats": []}, "Choose"),
         ({"phase": ""}, "Choose"),
         ({"managed_by": "foreign"}, "Choose"),

@@ -179,7 +179,7 @@ def test_a_correction_says_why_to_those_who_pay_more(seven, emails_to):
     actions.ask(draft, by=seven.organiser)
 
     email = emails_to(seven.heads[1])[-1]
-    assert email.text.index("Why it is corrected: School 107 withdrew") < email.text.index("School 102’s")
+    assert email.text.index("Reason for the correction: School 107 withdrew") < email.text.index("School 102’s")
     assert "School 102’s share changes by £29.76 plus £5.95 VAT" in email.text
     assert "Total:" not in email.text
     assert emails_to(seven.heads[6])[-1].subject.startswith("Recharges issued")

@@ -24,7 +24,7 @@ def test_setting_up_makes_the_partnership_and_invites_its_first_organiser(cast):
         actions.set_up(partnership, email="lead@college.example", name="Lead, College", by=cast.officer)
 
     set_up()
-    with pytest.raises(ValidationError, match="There is a group with this name already"):
+    with pytest.raises(ValidationError, match="There’s already a group with this name"):
         set_up()
 
     office = Post.objects.get(group__slug="town-partnership")

@@ -75,7 +75,7 @@ def test_an_officer_sets_a_partnership_up(officer, partnership):
     typed["organiser_email"] = "lead@town.example"
     taken = text(send(officer, SET_UP, **typed | {"name": partnership.name}))
     assert "Enter the email address of the first organiser" in unnamed
-    assert "There is a group with this name already. Choose another name." in taken
+    assert "There’s already a group with this name. Choose another name." in taken
     assert 'value="Learning partnership"' in taken
 
     assert "The partnership is set up, and its organiser is getting an email." in text(send(officer, SET_UP, **typed))

@@ -87,7 +87,7 @@ def test_one_person_covers_at_one_school(cast, need, site_manager, third):
 
     busy = constraints(*[lambda each=each: cover.accept(each, **brook_lane) for each in requests])
 
-    assert busy == ["This person covers for another school at that time. Choose somebody else."]
+    assert busy == ["This person is covering at another school at that time. Choose somebody else."]
     assert CoverRequest.objects.filter(lender__isnull=False).count() == 1
 
 
@@ -103,7 +103,7 @@ def test_a_contract_is_joined_once_and_told_of_once(cast, now):
         member = ContractMember(contract=Contract.objects.get(), school=cast.moss_bank, **prices)
         contracts.join(member, by=cast.sbm)
 
-    assert constraints(join, join) == ["This school is in the contract already on those days."]
+    assert constraints(join, join) == ["This school is already in the contract on those days."]
     at_once(*[lambda: contracts.remind(contract)] * 2)
     assert Email.objects.to(cast.organiser).count() == 1
 

@@ -327,7 +327,7 @@ def test_a_session_is_at_the_hour_of_londons_clocks(cast, course, when, sign_in)
         ({"end": "8am"}, "The session must end after it starts"),
         ({"date_year": "2025"}, "The session must start in the future"),
         ({"host_school": "", "room": ""}, "Choose a host school, or enter a place or a link to join online"),
-        ({"capacity": "0"}, "The session must have room for 1 person or more."),
+        ({"capacity": "0"}, "The session must have room for at least 1 person."),
         ({"date_day": "2", "date_month": "12", "date_year": "2026"}, "must not be before the decision date"),
         ({"further_days": "13 1 2027"}, "Enter the days in order, each with an end after its start"),
         ({"further_days": "21 1 2027, late"}, "Enter “21 1 2027, late” like 21 1 2027, or like 21 1 2027, 9am to 1pm"),

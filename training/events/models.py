@@ -91,9 +91,12 @@ class Event(models.Model):
         "what kind of event is it?", max_length=80, help_text="For example, Conference on early language"
     )
     jobs = ArrayField(
-        models.CharField(max_length=60), default=list, blank=True, help_text="Whom it is for; everybody if empty"
+        models.CharField(max_length=60),
+        default=list,
+        blank=True,
+        help_text="Who it’s for. Leave this empty if it’s for everybody",
     )
-    is_public = models.BooleanField("anybody can come, also without an account", default=False)
+    is_public = models.BooleanField("anybody can come, even without an account", default=False)
     price = models.CharField(
         "what does it cost?",
         max_length=150,
@@ -204,7 +207,9 @@ class ProgrammeItem(models.Model):
     at = models.TimeField()
     title = models.CharField(max_length=150)
     detail = models.CharField(max_length=200, blank=True, help_text="Who speaks, and in which room")
-    capacity = models.PositiveSmallIntegerField(null=True, blank=True, help_text="Empty where there is room for all")
+    capacity = models.PositiveSmallIntegerField(
+        null=True, blank=True, help_text="Leave this empty if there’s room for everybody"
+    )
 
     objects = ProgrammeItemQuerySet.as_manager()
 

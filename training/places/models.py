@@ -205,7 +205,7 @@ class Place(models.Model):
                 condition=Q(person__isnull=False),
                 name="place_once_on_a_course",
                 violation_error_code="person",
-                violation_error_message="This person has a place on the course already. Choose somebody else.",
+                violation_error_message="This person already has a place on the course. Choose somebody else.",
             ),
             ExclusionConstraint(
                 name="place_in_one_session_at_a_time",

@@ -57,7 +57,7 @@ class Certificate(StoredFile):
 
     @property
     def link(self):
-        """Where those who may read it can save it."""
+        """Where those who can read it can save it."""
         return absolute(reverse("training:certificate", args=[self.qualification_id]))
 
     def may_be_read_by(self, user):

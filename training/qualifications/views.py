@@ -139,7 +139,7 @@ def results(request, session):
 
 @signed_in
 def certificate(request, pk):
-    """The file of a qualification, for those who may read it."""
+    """The file of a qualification, for those who can read it."""
     related = ("qualification__user", "qualification__school")
     certificate = get_object_or_404(Certificate.objects.select_related(*related), qualification=pk)
     if not certificate.may_be_read_by(request.user):

@@ -136,7 +136,7 @@ class Session(models.Model):
             models.CheckConstraint(
                 condition=Q(capacity__gte=1),
                 name="session_holds_somebody",
-                violation_error_message="The session must have room for 1 person or more.",
+                violation_error_message="The session must have room for at least 1 person.",
             ),
         ]
         indexes = [models.Index(fields=["course", "starts_at"], name="session_of_course")]

@@ -43,7 +43,7 @@ def test_the_matched_group_is_let_in_and_told(cast, sign_in, page, told):
     shown = [text(send(browser, page, reader="group", what="papers")) for _ in range(2)]
 
     assert "North governors can now read the papers of North cluster. We’re letting them know." in shown[0]
-    assert "That group may read this already." in shown[1]
+    assert "That group can already read this." in shown[1]
     assert may_view_meetings(cast.governor, cast.cluster)
     lines = told()
     assert lines.keys() == {cast.officer.email, cast.governor.email}

@@ -46,4 +46,4 @@ def test_an_officer_brings_the_schools_along(cast, sign_in):
 def test_a_name_that_is_taken_is_refused(cast, sign_in):
     page = started(cast, sign_in(cast.organiser), job="teacher", name=cast.cluster.name.upper())
 
-    assert "There is a group with this name already." in text(page)
+    assert "There’s already a group with this name." in text(page)

@@ -27,7 +27,7 @@ def test_an_organisation_is_added_by_name_or_from_the_list(cast, organiser):
     assert "South College is already a member" in add(name="south college", kind="college")
     assert "South College" not in text(organiser.get(page))
     west = factories.partner("West College", area=cast.ashworth)
-    assert "There is an organisation with this name already" in add(name="west college", kind="college")
+    assert "There’s already an organisation with this name" in add(name="west college", kind="college")
     assert "West College is in North cluster." in add(organisation=west.pk)
     assert "already in North cluster, or has been invited" in add(organisation=west.pk)
 

@@ -65,7 +65,7 @@ def test_a_code_that_no_authority_can_have_is_refused(db, capsys, code):
 
 
 @pytest.mark.parametrize(
-    ("email", "words"), [("no address", "valid email address"), ("officer@ashworth.example", "has this role already")]
+    ("email", "words"), [("no address", "valid email address"), ("officer@ashworth.example", "already has this role")]
 )
 def test_what_is_wrong_is_said(cast, capsys, email, words):
     with pytest.raises(CommandError, match=words):

@@ -110,7 +110,7 @@ def test_nothing_is_handed_over_in_a_closed_group(cast, organising):
 
 
 def test_it_is_offered_to_one_person_at_a_time_until_the_offer_expires(cast, organising, offered):
-    with pytest.raises(ValidationError, match="This is being handed over already"):
+    with pytest.raises(ValidationError, match="This is already being handed over"):
         actions.hand_over(organising, cast.sbm, by=cast.organiser)
 
     Post.objects.filter(pk=offered.pk).update(offered_at="2026-01-01T09:00Z")

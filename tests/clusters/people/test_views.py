@@ -93,7 +93,7 @@ def test_a_head_teacher_is_invited_by_an_officer_only(cast, sign_in, at_school):
         ({"job": ""}, "Choose a role"),
         ({"email": "deputy"}, "Enter an email address like name@example.sch.uk"),
         ({"starts_on_year": "2206"}, "Check the year"),
-        ({"email": "sbm@mossbank.example", "job": Job.SBM}, "This person has this role already on those dates."),
+        ({"email": "sbm@mossbank.example", "job": Job.SBM}, "This person already has this role on those dates."),
     ],
 )
 def test_a_mistake_gets_a_sentence_and_nothing_is_lost(cast, sign_in, at_school, typed, error):

@@ -121,7 +121,7 @@ def test_an_officer_makes_the_group_that_was_asked_for(cast, sign_in, south, ask
     taken = text(send(browser, page, name="North cluster", **typed))
     made = send(browser, page, name="South governors", **typed)
 
-    assert "There is a group with this name already." in taken
+    assert "There’s already a group with this name." in taken
     group = Group.objects.get(matched_cluster=south)
     assert (group.name, group.seats, group.state) == ("South governors", GOVERNORS, "established")
     assert made.request["PATH_INFO"] == group.get_absolute_url()

@@ -55,7 +55,7 @@ def test_each_difference_is_checked_before_who_pays_more_is_asked(seven, sign_in
 
     change = SharedInvoice.objects.get(corrects=invoice)
     assert saved.redirect_chain == [(change.get_absolute_url(), 302)]
-    assert "Why it is corrected School 108 joined the course" in words(saved)
+    assert "Reason for the correction School 108 joined the course" in words(saved)
     assert "This corrects number 1" in words(saved)
     original = words(client.get(invoice.get_absolute_url()))
     assert "Corrected by number 2 : School 108 joined the course Waiting for replies" in original

@@ -21,7 +21,7 @@ def test_a_group_has_one_fund_of_a_name(seven):
 
     assert Fund.objects.for_listing().get().balance_pence == 0
     assert HistoryLine.objects.about(label_of(fund)).get().text == "opened the fund “Fees”"
-    with pytest.raises(ValidationError, match="The group has a fund with this name already"):
+    with pytest.raises(ValidationError, match="The group already has a fund with this name"):
         seven.fund("Fees")
 
 

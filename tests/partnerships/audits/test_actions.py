@@ -27,7 +27,7 @@ def test_opening_asks_every_schools_head_and_business_manager(cast, audit, histo
 @pytest.mark.parametrize(
     ("wrong", "refusal"),
     [
-        ({"year": 2027}, "an audit of need for that year already"),
+        ({"year": 2027}, "already an audit of need for that year"),
         ({"themes": ["Reading"]}, "Enter 2 to 15 themes"),
         ({"themes": [f"Theme {number}" for number in range(16)]}, "Enter 2 to 15 themes"),
         ({"closes_in": -1}, "must be today or later"),

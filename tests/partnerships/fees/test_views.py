@@ -37,7 +37,7 @@ def test_the_fee_is_collected_after_a_check_of_each_amount_and_who_is_told(cast,
     assert "We’re asking members to agree the fee." in collected
     assert "Waiting for replies" in collected
     assert f'value="{YEAR}"' not in text(lead.get(page("collect_fee")))
-    assert "The fee for that year has been collected already" in text(lead.post(page("collect_fee"), typed))
+    assert "The fee for that year has already been collected" in text(lead.post(page("collect_fee"), typed))
 
 
 def test_there_is_no_form_once_this_year_and_the_next_are_collected(lead, page, collect):

@@ -76,7 +76,7 @@ def test_a_title_is_used_once(cast, officer, post):
 
     checked = send(officer, POST, title="Grants", text="Apply", groups=[cast.cluster.pk])
 
-    assert "There is a notice with this title already." in text(confirm(officer, checked))
+    assert "There’s already a notice with this title." in text(confirm(officer, checked))
 
 
 def test_a_notice_is_for_the_people_of_its_groups_alone(cast, sign_in, post):

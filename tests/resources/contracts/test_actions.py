@@ -40,7 +40,7 @@ def test_a_school_joins_once_and_within_the_contracts_days(cast, contract, membe
 
     assert news_to(cast.organiser)[-1].endswith("Ferndale Primary School joined")
     already = refusal_of(join, contract, cast.moss_bank, cast.sbm)
-    assert already == "This school is in the contract already on those days."
+    assert already == "This school is already in the contract on those days."
     assert refusal_of(join, contract, cast.ferndale, third, starts_on=date(2027, 9, 1)) == (
         "The contract runs from Tuesday 1 September 2026 to Tuesday 31 August 2027. Choose a first day within it"
     )

@@ -105,7 +105,7 @@ def test_nobody_can_be_at_two_places_at_a_time(cast, accepted, need, third, site
     overlapping = actions.ask(need(school=cast.ferndale, start=11, end=12), by=third)
     following = actions.ask(need(school=cast.ferndale, start=11.5, end=12), by=third)
     free = [actions.ask(need(school=cast.ferndale, qualification=""), by=third) for _ in range(2)]
-    busy = "This person covers for another school at that time. Choose somebody else."
+    busy = "This person is covering at another school at that time. Choose somebody else."
     brook_lane = {"school": cast.brook_lane, "by": cast.lender}
 
     assert refusal_of(actions.accept, overlapping, person=site_manager, **brook_lane) == busy

@@ -99,7 +99,7 @@ def test_one_person_has_one_timetable(cast, therapist):
     again = SharedPerson(group=cast.cluster, employer=cast.brook_lane, person=therapist.person, work="specialist")
     again.job_title, again.starts_on, again.ends_on = "Therapist", date(2027, 3, 24), date(2027, 7, 1)
 
-    assert "is shared already" in refusal_of(actions.share, again, by=cast.lender)
+    assert "is already shared" in refusal_of(actions.share, again, by=cast.lender)
 
 
 def test_nobody_covers_while_they_work_at_a_school(cast, therapist, add, agree, need):

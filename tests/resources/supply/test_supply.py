@@ -86,7 +86,7 @@ def test_who_leaves_the_school_or_whose_school_leaves_is_no_longer_listed(cast, 
 def test_a_person_is_asked_once_and_a_check_has_been_made(ask):
     assert "The day must be today or earlier" in ask(**boxes("checked_on", "1 9 2027"))
     ask()
-    assert "This person is on the list, or has been asked already." in ask()
+    assert "This person is already on the list, or has been asked." in ask()
 
 
 @pytest.mark.parametrize("rows", [1, 5])

@@ -126,7 +126,7 @@ def test_nobody_has_two_places_on_a_course_or_is_in_two_sessions_at_once(cast, o
     name(first, person=cast.site_manager, by=cast.sbm)
     overlapping, after = (places.reserve(opened(on(hour=hour)), cast.moss_bank, by=cast.sbm)[0] for hour in (13, 16))
 
-    with pytest.raises(ValidationError, match="This person has a place on the course already"):
+    with pytest.raises(ValidationError, match="This person already has a place on the course"):
         name(second, person=cast.site_manager, by=cast.sbm)
     with pytest.raises(ValidationError, match="is in another session at that time"):
         name(overlapping, person=cast.site_manager, by=cast.sbm)
