@@ -11,6 +11,7 @@ from django.core.exceptions import ValidationError
 
 from common import dates, money
 from common.markdown import refuse_if_long
+from common.validators import refuse_far_future
 
 MONTHS = ("january", "february", "march", "april", "may", "june", "july")
 MONTHS += ("august", "september", "october", "november", "december")
@@ -121,6 +122,7 @@ class DateField(forms.Field):
             return None
         parsed = self._read(texts)
         self.run_validators(parsed)
+        refuse_far_future(parsed)
         return parsed
 
     def has_changed(self, initial, data):

@@ -32,6 +32,7 @@ def form_page(
     done="Saved.",
     check=None,
     instead=None,
+    shows=None,
     template="kit/form.html",
     **more,
 ):
@@ -54,17 +55,21 @@ def form_page(
     - `check`: a function of the valid form that returns what a second page says before anything is done: `rows` of
       (label, value), `happens`, `button`, or any other of these. It doesn't carry uploaded files. If it
       returns nothing, there is no second page
+    - `shows`: (text, warning), where the thing may change while the page is open and the form has no `seen` of its own.
+      If the text was another when the page was opened, nothing is done and the page is shown again with the warning
     - `template`: one that extends "kit/form.html" where the fields themselves need markup of their own
     """
     if instead and "instead" in request.POST:
         form, check, (_, act, done) = None, None, instead
     form = form or Form(request.POST if request.method == "POST" else None)
+    is_stale = shows and request.POST.get("shown", shows[0]) != shows[0]
     page = {
         "form": None if refusal else form,
         "title": title,
         "lead": lead,
         "about": about,
-        "warnings": warnings,
+        "warnings": [shows[1], *warnings] if is_stale else warnings,
+        "shown": shows and shows[0],
         "happens": happens,
         "told": told,
         "button": button or ("Continue" if check else "Save"),
@@ -86,7 +91,7 @@ def form_page(
         return url, done(result) if callable(done) else done
 
     step = request.POST.get("step")  # pressed on the second page: "save" or "edit"
-    if request.method == "POST" and form.is_valid() and not refusal and step != "edit":
+    if request.method == "POST" and form.is_valid() and not refusal and not is_stale and step != "edit":
         try:
             if check and step != "save" and (checked := check(form)):
                 return render(request, template, page | {"typed": typed(form)} | checked)
@@ -176,5 +181,5 @@ def _ask_again_for_files(form):
 
 def typed(form):
     """(name, text) of all that was typed, which the second page carries."""
-    own = {"csrfmiddlewaretoken", "form_key", "step"}
+    own = {"csrfmiddlewaretoken", "form_key", "shown", "step"}
     return [(name, text) for name, texts in form.data.lists() if name not in own for text in texts]

@@ -7,11 +7,12 @@ from django import forms
 from django.utils import timezone
 
 from clusters.models import Membership, School
+from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, PoundsField, ReasonField
 from documents.forms import UploadField
 from ledger import totals
-from ledger.models import CfrCode, Fund, SharedInvoice
+from ledger.models import HALF_A_YEAR, CfrCode, Fund, SharedInvoice
 from meetings.decisions.forms import DecisionField, ask_which_decision
 
 Split = SharedInvoice.Split
@@ -256,6 +257,12 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         """Whether the table of what several paid is open."""
         return self["payer"].value() == SEVERAL or bool(self.paid_so_far)
 
+    def clean_invoiced_on(self):
+        day = self.cleaned_data["invoiced_on"]
+        if day > timezone.localdate() + HALF_A_YEAR:
+            raise forms.ValidationError("The invoice date is months ahead. Check the year")
+        return day
+
     def clean_title(self):
         return " ".join(self.cleaned_data["title"].split())
 
@@ -341,6 +348,11 @@ class IssueForm(forms.Form):
         day = self.cleaned_data["posting_on"]
         if reason := day and self.invoice.why_too_early(day):
             raise forms.ValidationError(reason)
+        original = self.invoice.corrects
+        if day and original and day < original.posting_on:
+            raise forms.ValidationError(
+                f"What this corrects was posted on {dates.day(original.posting_on)}. Choose that day or later"
+            )
         return day
 
 

@@ -29,6 +29,10 @@ class Vat(models.IntegerChoices):
     __empty__ = "No VAT"
 
 
+USUAL_OR_CHOSEN_VAT = [("", "The usual rate"), *((rate.value, rate.label) for rate in Vat)]
+"""The choices where the kind of work decides, unless somebody chooses a rate."""
+
+
 class Priced(models.Model):
     """A row with a price; without one it's free."""
 
@@ -74,8 +78,12 @@ class Priced(models.Model):
         """The price with what `quantity` comes to, unless that is None: "£12 an hour: about £24.00"."""
         if self.is_free or quantity is None:
             return self.price
+        return f"{self.price}: about {self.cost_in_text(quantity)}"
+
+    def cost_in_text(self, quantity):
+        """ "£24.00 plus £4.80 VAT"."""
         net, vat = map(pounds, self.cost_of(quantity))
-        return f"{self.price}: about {net}" + (f" plus {vat} VAT" if self.vat_percent else "")
+        return f"{net} plus {vat} VAT" if self.vat_percent else net
 
 
 def amount(quantity, unit):

@@ -3,8 +3,18 @@
 // What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
 // so does a page that has asked by itself.
 for (const failure of ["htmx:responseError", "htmx:sendError"]) {
-  document.addEventListener(failure, ({ target }) => target.closest(".booking, #minutes, [hx-trigger=load]") || location.reload());
+  document.addEventListener(failure, ({ target }) => {
+    if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) location.reload();
+  });
 }
+
+// Buttons that save in place and aren't drawn again show at once which of them was pressed.
+document.addEventListener("click", ({ target }) => {
+  const pressed = target.closest("[data-one-pressed] button");
+  for (const button of pressed?.form.querySelectorAll("button") ?? []) {
+    button.setAttribute("aria-pressed", button === pressed);
+  }
+});
 
 for (const button of document.querySelectorAll("[data-copy]")) {
   button.hidden = !navigator.clipboard;

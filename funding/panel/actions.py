@@ -168,6 +168,10 @@ def _refuse_too_much(budget, request, pence):
     if pence > left:
         source = "The reserve" if request.is_urgent else str(budget)
         raise ValidationError(f"{source} has {pounds(max(left, 0))} left, which is less than {pounds(pence)}.")
+    in_fund = promised + budget.fund.balance() - budget.fund.promised() - purse.promised
+    if pence > in_fund:
+        has = f"it has {pounds(max(in_fund, 0))} that isn’t promised"
+        raise ValidationError(f"Money was taken out of the fund {budget.fund}: {has}. Put it back first.")
 
 
 def _locked_undecided(request):

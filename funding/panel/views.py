@@ -1,8 +1,9 @@
 """What a panel reads, and how it decides."""
 
-from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
+from django_htmx.http import HttpResponseClientRefresh
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -89,12 +90,16 @@ def _what_was_decided(asks):
 @require_POST
 def vote(request, asks):
     """Vote, or record how somebody in the room votes."""
-    form = VoteForm(request.POST)
-    if form.is_valid():
+
+    def act():
+        form = VoteForm(request.POST)
+        if not form.is_valid():
+            raise ValidationError("That vote couldn’t be read. Please vote again.")
         person, answer, score = (form.cleaned_data[name] for name in ("person", "answer", "score"))
-        press(request, lambda: actions.vote(asks, person=person, is_for=answer == "for", score=score, by=request.user))
-    else:
-        messages.error(request, "That vote couldn’t be read. Please vote again.")
+        actions.vote(asks, person=person, is_for=answer == "for", score=score, by=request.user)
+
+    if not press(request, act) and request.htmx:
+        return HttpResponseClientRefresh()  # the whole page says why
     return redirect(f"{asks.get_absolute_url()}#votes")
 
 

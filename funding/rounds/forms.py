@@ -3,6 +3,7 @@
 from django import forms
 
 from common.forms import DateField
+from common.validators import refuse_unlikely
 from funding.models import Round
 from meetings.models import Meeting
 
@@ -17,8 +18,8 @@ class PlanForm(forms.Form):
 
 
 class RoundForm(forms.ModelForm):
-    closes_on = DateField(label="Last day to ask")
-    panel_on = DateField(label="The panel meets on", called="the day of the panel")
+    closes_on = DateField(label="Last day to ask", validators=[refuse_unlikely])
+    panel_on = DateField(label="The panel meets on", called="the day of the panel", validators=[refuse_unlikely])
 
     class Meta:
         model = Round

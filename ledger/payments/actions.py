@@ -35,9 +35,12 @@ def record_several(amounts, *, reference, by, paid_on=None):
 @transaction.atomic
 def record_lines(lines, *, by):
     """The same for the lines of a bank statement, each with its own day and reference: [(recharge, pence, paid_on,
-    reference)]."""
-    payments = []
+    reference)]. Lines that differ only in their amount, or not at all, become one payment."""
+    payments, amounts = [], {}
     for recharge, pence, paid_on, reference in sorted(lines, key=lambda line: line[0].pk):
+        key = recharge, paid_on, reference
+        amounts[key] = pence and pence + amounts.get(key, 0)
+    for (recharge, paid_on, reference), pence in amounts.items():
         if paid_on > timezone.localdate():
             raise ValidationError("The date of the payment can’t be in the future.", code="paid_on")
         locked = Recharge.objects.locked(recharge)

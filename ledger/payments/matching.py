@@ -74,7 +74,7 @@ def match(lines, recharges, *, own=(), recorded=None):
                 continue
             paid, doubt = find(line, pence)
             back = went.get(-line.pence)
-            if back and back > line.day:
+            if back and back >= line.day:
                 doubt = f"The same amount went back on {dates.short_day(back)}"
             if paid:
                 found[place] = [

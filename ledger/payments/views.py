@@ -19,13 +19,13 @@ def pay(request, recharge):
     return form_page(
         request,
         PaymentForm(request.POST or None, initial={"pence": recharge.unrecorded_pence}),
-        lambda form: actions.record(recharge, **form.cleaned_data, by=request.user).recharge,
+        lambda form: [actions.record(recharge, **form.cleaned_data, by=request.user)],
         title="Record a payment",
         lead=f"{recharge.payer} pays {recharge.payee} for {recharge.invoice}.",
         happens=["The other side is asked to confirm it. Until then it doesn’t count as paid"],
         refusal=actions.why_not_payable(recharge),
         button="Record the payment",
-        done="The payment is recorded. It counts once somebody else confirms it.",
+        done=marked_as_paid,
         back=recharge,
     )
 
@@ -52,8 +52,10 @@ def match(request):
 
 def marked_as_paid(payments):
     """What the page says once `payments` are recorded."""
-    total = pounds(sum(abs(payment.amount_pence) for payment in payments))
-    return f"{total} is marked as paid. We’ll ask somebody else to confirm it."
+    new, known = (sum(abs(each.amount_pence) for each in payments if each.is_new == is_new) for is_new in (True, False))
+    marked = f"{pounds(new)} is marked as paid. We’ll ask somebody else to confirm it." if new else ""
+    again = f"You’d already recorded {pounds(known)} with the same date and reference, so we haven’t added it again."
+    return f"{marked} {again if known else ''}".strip()
 
 
 @signed_in

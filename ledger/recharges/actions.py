@@ -9,8 +9,8 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.models import School
-from common import constraints
-from ledger.models import Fund, Payment, Recharge
+from common import constraints, dates
+from ledger.models import Fund, Payment, PaymentTerms, Recharge
 from ledger.recharges import emails
 from ledger.recharges.models import PARTIES
 
@@ -56,11 +56,11 @@ def issue(invoice, recharges, terms):
 def _open_between(recharges, original):
     """{pair: recharges, locked} that the new `recharges` change: those of the `original` invoice, and small
     ones that wait for the next."""
-    debtors, open_ones = {recharge.debtor_school_id for recharge in recharges}, Q(due_on=None)
+    debtors, open_ones = {recharge.debtor_school_id for recharge in recharges}, Q(due_on=None, to_confirm_pence=0)
     if original:
         open_ones |= Q(invoice=original) | Q(invoice__corrects=original)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
-    rows = Recharge.objects.unpaid().filter(open_ones, to_confirm_pence=0, debtor_school__in=debtors)
+    rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
     rows = rows.annotate(is_part_paid=Exists(paid)).select_related("invoice").order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):
@@ -69,10 +69,10 @@ def _open_between(recharges, original):
 
 
 def _take_off(credit, earlier):
-    """Set `credit` against what is left of `earlier`, as far as one points the other way."""
+    """Set `credit` against what is left of `earlier` and not recorded as paid, as far as one points the other way."""
     if credit.left_pence * earlier.left_pence >= 0:
         return
-    moved = min(abs(credit.left_pence), abs(earlier.left_pence)) * (1 if earlier.left_pence > 0 else -1)
+    moved = min(abs(credit.left_pence), earlier.unrecorded_pence) * (1 if earlier.left_pence > 0 else -1)
     earlier.left_pence -= moved
     credit.left_pence += moved
     if not earlier.left_pence and not earlier.is_part_paid:
@@ -109,5 +109,10 @@ def remind_school(school):
 @transaction.atomic
 def set_terms(terms, *, by):
     """Save the PaymentTerms of a group."""
+    closed_before, text = PaymentTerms.of_group(terms.group).closed_until, "changed how recharges are paid"
+    if terms.closed_until != closed_before:
+        text = f"closed the books up to {dates.day(terms.closed_until)}" if terms.closed_until else "reopened the books"
+    if terms.closed_until and closed_before and terms.closed_until < closed_before:
+        text = f"reopened the books after {dates.day(terms.closed_until)}"
     constraints.save(terms)
-    history.record("changed how recharges are paid", by=by, group=terms.group, about=terms.group)
+    history.record(text, by=by, group=terms.group, about=terms.group)

@@ -48,10 +48,16 @@ def draw(recharge):
         facts=[(label, value) for label, value in facts if value],
         what=str(invoice),
         amounts=amounts,
-        total_label="To be moved" if is_journal else "Total",
+        total_label=_total_label(recharge),
         total=pounds(recharge.payable_pence + sum(each.payable_pence for each in recharge.includes.all())),
         notes=[note for note in notes if note],
     )
+
+
+def _total_label(recharge):
+    if recharge.included_in:
+        return f"Included in the total of {recharge.included_in.reference}"
+    return "To be moved" if recharge.route == Recharge.Route.JOURNAL else "Total"
 
 
 def _when_paid(recharge):

@@ -174,7 +174,8 @@ def recharge_csv(request, recharge):
     """The recharge as a journal of the school that pays, or for a fund of the one that is paid."""
     school, rows = recharge.debtor_school or recharge.creditor_school, Recharge.objects.for_statement()
     is_own = request.user.has_perm(Permission.STATEMENT_VIEW, school)
-    header, rows = file_of(school, rows.these([recharge.pk]), layout="journal", has_own_codes=is_own)
+    ids = [recharge.pk, *recharge.includes.values_list("pk", flat=True)]  # as on its PDF
+    header, rows = file_of(school, rows.these(ids), layout="journal", has_own_codes=is_own)
     return csv_response(recharge.reference, header, rows)
 
 

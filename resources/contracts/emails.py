@@ -21,7 +21,12 @@ def who_is_told(member):
 
 
 def joined(member, *, by):
-    outbox.tell(f"{member.school} joined", to=who_is_told(member), about=member.contract, by=by)
+    """A price of its own is pointed out, also to the school that pays the supplier and would bear the difference."""
+    contract, line, to = member.contract, f"{member.school} joined", who_is_told(member)
+    if member.together_pence != contract.together_pence:
+        line += f" at {pounds(member.together_pence)} a year. The usual price is {pounds(contract.together_pence)}"
+        to = {*to, *(members.budget_holders([contract.payer]) if contract.payer else [])}
+    outbox.tell(line, to=to, about=contract, by=by)
 
 
 def left(member, owed_pence, *, by):

@@ -160,6 +160,10 @@ def leave_contract(request, member):
                 ("Your school’s last day", dates.day(last_day) if last_day else "It won’t start"),
                 ("Still owed", pounds(actions.owed(member, last_day))),
             ],
+            "happens": [
+                "Invoices that your school has already been sent stay as they are",
+                "The group’s organisers are told what’s still owed, and add a shared invoice for it",
+            ],
             "button": "Leave the contract",
         }
 

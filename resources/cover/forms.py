@@ -1,5 +1,7 @@
 """The forms of requests for cover."""
 
+from datetime import timedelta
+
 from crispy_forms.layout import Row
 from django import forms
 
@@ -7,11 +9,13 @@ from common.forms import Choice, DateField, Details, FormLayout, IfAsked
 from meetings.terms import closures
 from resources.forms import RateField, TimeForm, ask_which_school
 from resources.models import CoverRequest, Work
-from resources.prices import Vat
+from resources.prices import USUAL_OR_CHOSEN_VAT, Vat
 
 STANDARD_RATED = {Work.CARETAKER, Work.OTHER}
 """Lent site and office staff carry VAT; teachers and classroom assistants are exempt between eligible bodies (HMRC
 VATEDU53600, VATGPB8860). The school that asks may say otherwise."""
+
+LONGEST = timedelta(days=183)
 
 
 class AskForm(TimeForm):
@@ -46,10 +50,11 @@ class AskForm(TimeForm):
         model = CoverRequest
         fields = ["school", "work", "qualification", "location", "note", "rate_pence", "vat_percent"]
         widgets = {"note": forms.Textarea({"rows": 2})}
-        help_texts = {"vat_percent": "If you leave this out, it’s the usual one: 20% for site and office staff"}
+        help_texts = {"vat_percent": "The usual rate is 20% for site and office staff, and none for others"}
 
     def __init__(self, *args, schools, titles, initial, **kwargs):
         super().__init__(*args, **kwargs)
+        self.fields["vat_percent"].choices = USUAL_OR_CHOSEN_VAT
         self.fields["qualification"].choices = [("", "None needed"), *((title, title) for title in titles)]
         tomorrow = closures.next_school_day(self.instance.school)
         usual = {"date": tomorrow, "start": "8am", "end": "3:30pm", "location": "Reception"}
@@ -58,6 +63,8 @@ class AskForm(TimeForm):
 
     def clean(self):
         cleaned = super().clean()
+        if cleaned.get("date") and cleaned.get("last_day") and cleaned["last_day"] - cleaned["date"] > LONGEST:
+            self.add_error("last_day", "You can ask for up to 6 months of cover. Check the year")
         usual = Vat.STANDARD if cleaned.get("work") in STANDARD_RATED else None
         vat = cleaned.get("vat_percent")
         self.instance.set_rate(cleaned.get("rate_pence"), usual if vat is None else vat)

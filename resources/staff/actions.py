@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.members import refuse_outsiders
 from clusters.models import Group, Post
+from clusters.permissions.roles import roles_of
 from common import constraints, dates
 from outbox import actions as outbox
 from outbox.models import label_of
@@ -17,6 +18,8 @@ from resources.staff import emails
 from resources.staff.models import DAY, SharedPerson, SharingSchool, WeeklyTime
 from resources.staff.timetable import month_to_charge
 from resources.uses.actions import CFR_CODES, issue
+
+LONGEST_ON_OWN_WORD = timedelta(days=14)
 
 
 @transaction.atomic
@@ -173,11 +176,14 @@ def stop_with_job(person, school, *, ends_on, by):
 @transaction.atomic
 def be_away(absence, *, by):
     """Keep that the person doesn't come on some days, and tell the other side. Nobody pays for these. Raises
-    ValidationError for days that are charged already."""
+    ValidationError for days that are charged already, and if a school would stop paying for longer than two weeks on
+    its own word: that is leaving, which takes notice."""
     shared = absence.shared = SharedPerson.objects.locked(absence.shared)
     if not shared.charged_until <= absence.starts_on < absence.ends_on <= shared.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
         raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
+    if absence.school_id != shared.employer_id and absence.ends_on - absence.starts_on > LONGEST_ON_OWN_WORD:
+        raise ValidationError({"last_day": f"Enter up to 2 weeks. For longer, ask {shared.employer} to enter it"})
     absence.said_by = by
     constraints.save(absence)
     emails.away(absence, by=by)
@@ -186,11 +192,10 @@ def be_away(absence, *, by):
 
 @transaction.atomic
 def come_after_all(absence, *, by):
-    """Take back what `be_away` kept, as far as it isn't charged. What the employer said of days that are over stays: no
-    school pays for a day on which it was told that nobody comes."""
+    """Take back what `be_away` kept, as far as it isn't charged. The employer can only do so from today on: no
+    school pays for a past day on which it was told, or said, that nobody came."""
     shared = SharedPerson.objects.locked(absence.shared)
-    is_employers = absence.school_id == shared.employer_id
-    first = max(absence.starts_on, timezone.localdate() if is_employers else shared.charged_until)
+    first = max(absence.starts_on, timezone.localdate() if is_from_today(absence, by=by) else shared.charged_until)
     if first >= absence.ends_on:
         raise ValidationError("These days have passed or have already been charged.")
     same = shared.absences.filter(pk=absence.pk, ends_on__gt=first)
@@ -198,6 +203,11 @@ def come_after_all(absence, *, by):
         absence.starts_on = first
         outbox.withdraw(about=absence)
         emails.away(absence, by=by, is_back=True)
+
+
+def is_from_today(absence, *, by):
+    """Whether `by` takes `absence` back as the employer, and so not for days that are over."""
+    return absence.school_id == absence.shared.employer_id or absence.school_id not in roles_of(by).jobs
 
 
 @transaction.atomic

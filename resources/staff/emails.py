@@ -29,11 +29,11 @@ def ended(shared, times, last_day, *, by):
 
 def away(absence, *, by, is_back=False):
     """Each school that the person doesn't come to learns who covers, or where to ask for somebody. What a school itself
-    says, the employer reads in its summary."""
+    says, its leaders and the employer read in their summary."""
     shared = absence.shared
     if absence.school_id != shared.employer_id:
-        line = f"{absence.school} says: {absence}" if not is_back else f"{absence.school} has withdrawn this: {absence}"
-        outbox.tell(line, to=members.budget_holders([shared.employer]), about=shared, by=by)
+        line = f"{by} has withdrawn this: {absence}" if is_back else f"{absence.school} says: {absence}"
+        outbox.tell(line, to=members.budget_holders([shared.employer, absence.school]), about=shared, by=by)
         return
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):

@@ -13,7 +13,7 @@ from resources.cover.forms import STANDARD_RATED
 from resources.cover.models import Weekday
 from resources.forms import RateField, ask_which_school
 from resources.models import Absence, SharedPerson, WeeklyTime
-from resources.prices import Unit, Vat
+from resources.prices import USUAL_OR_CHOSEN_VAT, Unit, Vat
 from resources.staff.models import DAY
 from resources.supply.forms import StaffField, staff_of
 
@@ -64,12 +64,13 @@ class ShareForm(PeriodForm):
         ]
         widgets = {"work": forms.RadioSelect}
         labels = {"person_name": "Their name, if they have no account here", "job_title": "What do they do?"}
-        help_texts = {"vat_percent": "If you leave this out, it’s the usual one: 20% for site and office staff"}
+        help_texts = {"vat_percent": "The usual rate is 20% for site and office staff, and none for others"}
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
         ask_which_school(self, schools, name="employer")
         self.fields["post"].queryset = staff_of(schools).exclude(job__in=GOVERNORS)  # whom it doesn't employ
+        self.fields["vat_percent"].choices = USUAL_OR_CHOSEN_VAT
         self.fields["work"].choices = self.fields["work"].choices[1:]
 
     def clean(self):

@@ -325,7 +325,7 @@ class Absence(Dated, models.Model):
     """Days on which a shared person doesn't come: to any school, if the employer says so, or else to the `school` that
     says it."""
 
-    SCOPE = Scope(school="school_id")
+    SCOPE = Scope(school="school_id", lender="shared__employer_id")
     MAY_SEE = Permission.STAFF_VIEW
 
     shared = models.ForeignKey(SharedPerson, on_delete=models.CASCADE, related_name="absences")

@@ -90,6 +90,7 @@ def shared_person(request, shared):
         "absences": [each for each in absences if not each.is_over],
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
         "led": led,
+        "runs": runs,
     }
     return render(request, "resources/staff/detail.html", context)
 
@@ -265,7 +266,7 @@ def be_away(request, shared):
 @requires(Permission.STAFF_ANSWER, on=Absence)
 def remove_absence(request, absence):
     """Take back that somebody is away."""
-    is_employers = absence.school_id == absence.shared.employer_id
+    is_employers = actions.is_from_today(absence, by=request.user)
     count_again = "The days from today on count again" if is_employers else "These days count again"
     return form_page(
         request,

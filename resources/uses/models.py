@@ -86,6 +86,11 @@ class Used(Priced):
         return self.used_amount if self.agreed_at else f"{self.used_amount}, as {self.stated_for} says"
 
     @property
+    def used_cost(self):
+        """ "£24.00 plus £4.80 VAT"."""
+        return self.cost_in_text(self.used_quantity)
+
+    @property
     def used_amount(self):
         return amount(self.used_quantity, self.rate_unit or "hour")
 

@@ -1,6 +1,7 @@
 """The page on which either school says how much was used, and the other confirms or corrects it."""
 
 from common.pages import form_page
+from resources.prices import amount
 from resources.uses import actions
 from resources.uses.forms import UsedForm
 
@@ -16,6 +17,14 @@ def used_page(request, row, *, title, rows):
             "It goes on this month’s recharge between the two schools, which is issued on the 1st of next month",
             f"If you change it, {other} is asked to confirm that",
         ]
+
+    def check(form):
+        quantity, planned = form.cleaned_data["quantity"], row.planned_quantity
+        if row.is_free or not planned or quantity <= 2 * planned or quantity == row.used_quantity:
+            return None
+        said = [("Planned", amount(planned, row.rate_unit)), ("You entered", amount(quantity, row.rate_unit))]
+        return {"title": "That’s far more than was planned", "rows": [*said, ("Cost", row.cost_in_text(quantity))]}
+
     return form_page(
         request,
         UsedForm(request.POST or None, row=row),
@@ -25,6 +34,7 @@ def used_page(request, row, *, title, rows):
         rows=rows,
         happens=["Nothing is charged"] if row.is_free else happens,
         button="Confirm" if answers else "Save",
+        check=check,
         refusal=row.why_not_used,
         done=lambda row: "Both schools have agreed it." if row.agreed_at else f"Saved. {other} is asked to confirm it.",
         back=row,

@@ -20,7 +20,7 @@ from ledger.payments import actions as payments
 from meetings.models import Term
 from tests import factories
 from tests.browser.axe import PHONE, look
-from tests.browser.clicks import follow, go_by, press, stay_and_click
+from tests.browser.clicks import follow, press, stay_and_click
 from tests.funding.conftest import WORDS
 
 pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
@@ -189,7 +189,10 @@ def declare_interests(chair, phone, request):
 
 def say(page, person, answer):
     """Press a button beside the name of a member of the panel."""
-    go_by(page.locator("#votes li", has_text=str(person)).get_by_role("button", name=answer))
+    button = page.locator("#votes li", has_text=str(person)).get_by_role("button", name=answer)
+    with page.expect_response(lambda response: response.request.redirected_from):
+        button.click()
+    expect(button).to_have_attribute("aria-pressed", "true")
 
 
 def vote(chair, phone, cluster, first):
@@ -216,7 +219,7 @@ def decide(chair, cluster, asked):
             chair.get_by_label("If only part, how much?").fill("1,000.01")
         chair.get_by_label("Why?").fill("We talked about it.")
         press(chair, "Save the decision")
-        expect(chair.get_by_role("main")).to_contain_text("Saved.")
+        expect(chair.get_by_role("main")).to_contain_text("will get an email.")
     for request in FundingRequest.objects.undecided().exclude(round=None):
         panel.decide(request, outcome="all", reason="A clear plan", by=cluster.heads[0])
 

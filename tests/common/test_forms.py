@@ -150,3 +150,8 @@ def test_choice_is_its_label_and_carries_a_hint():
 
     assert choice == "School hall"
     assert choice.hint == "Seats 120"
+
+
+def test_no_date_is_decades_ahead():
+    with pytest.raises(forms.ValidationError, match="Check the year: 2072 is too far ahead"):
+        DateField().clean(["22", "1", "2072"])

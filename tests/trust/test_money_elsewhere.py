@@ -74,7 +74,7 @@ def test_the_owner_of_a_hall_does_not_make_others_pay_for_hours_that_they_did_no
     booking = a_booking(here)
 
     for _ in range(2):
-        organiser.post(reverse("resources:used", args=[booking.pk]), {"quantity": "900"})
+        organiser.post(reverse("resources:used", args=[booking.pk]), {"quantity": "900", "step": "save"})
     with time_machine.travel(timezone.now() + timedelta(days=62)):
         tasks.charge_for_the_month()
 
@@ -103,7 +103,7 @@ def test_nobody_prolongs_a_contract_that_others_are_in(here, organiser, sign_in)
     )
     typed = TERMS | {"alone_pence": "365", "together_pence": "365", "opened": opened(organiser, change)}
     typed |= {f"starts_on_{box}": number for box, number in (("day", 1), ("month", 9), ("year", 2026))}
-    typed |= {f"last_day_{box}": number for box, number in (("day", 31), ("month", 8), ("year", 2099))}
+    typed |= {f"last_day_{box}": number for box, number in (("day", 31), ("month", 8), ("year", 2041))}
     today = timezone.localdate()
     leaving = {"last_day_day": today.day, "last_day_month": today.month, "last_day_year": today.year, "step": "check"}
     browser = sign_in(here.heads[1])

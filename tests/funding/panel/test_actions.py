@@ -11,6 +11,7 @@ from funding.models import CostLine, FundingRequest
 from funding.panel import actions
 from funding.requests import actions as requests
 from funding.requests.actions import send_back
+from ledger.funds.actions import enter
 from tests.pages import hidden, text
 
 
@@ -121,3 +122,10 @@ def test_who_leaves_their_school_leaves_the_panel(money, cast):
     assert not money.budget.panel.accepted().exists()
     with pytest.raises(ValidationError, match="Only people chosen by the group"):
         actions.decide(urgent, outcome="all", reason="Today", by=cast.organiser)
+
+
+def test_nothing_is_awarded_that_was_taken_out_of_the_fund(money, cast):
+    enter(money.budget.fund, pence=-950_000, text="Moved", by=cast.organiser)
+
+    with pytest.raises(ValidationError, match=r"it has £500\.00 that isn’t promised"):
+        money.award(money.request(60_000), by=cast.organiser)

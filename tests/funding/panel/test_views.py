@@ -58,8 +58,8 @@ def test_a_vote_can_be_changed_until_the_decision(money, cast, sign_in):
     against = text(client.post(vote, {"person": cast.organiser.pk, "answer": "against"}, follow=True))
     client.post(vote, {"person": cast.organiser.pk, "answer": "for"})
 
-    assert f'id="against-{member.pk}" name="answer" value="against" aria-pressed="true"' in against
-    assert f'id="for-{member.pk}" name="answer" value="for" aria-pressed="false"' in against
+    assert f'id="against-{member.pk}" hx-post="{vote}" name="answer" value="against" aria-pressed="true"' in against
+    assert f'id="for-{member.pk}" hx-post="{vote}" name="answer" value="for" aria-pressed="false"' in against
     assert request.votes.get().is_for
 
 

@@ -4,10 +4,12 @@ from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from ledger import actions
 from ledger.corrections.actions import correct, last_correction, shares_now
 from ledger.models import Recharge, SharedInvoice
+from ledger.payments.actions import record
 
 
 @pytest.fixture
@@ -152,3 +154,22 @@ def test_a_higher_amount_asks_those_who_pay_more(seven):
     correction = correct(invoice, totals=(130_000, 26_000), parts=seven.parts, reason="More", by=seven.organiser)
 
     assert {share.school for share in correction.shares.needing_agreement()} == set(seven.schools[1:])
+
+
+def test_a_credit_lowers_what_is_unpaid_while_a_payment_waits_to_be_confirmed(seven, invoice, late, changed):
+    recharge = invoice.recharges.get(debtor_school=seven.schools[1])
+    record(recharge, pence=10_000, reference="J1", by=seven.heads[1])
+
+    change = changed(invoice, {**seven.parts, late: 2})
+
+    recharge.refresh_from_db()
+    credit = change.recharges.get(debtor_school=seven.schools[1])
+    assert (recharge.unrecorded_pence, credit.left_pence, credit.included_in) == (5_625, 0, recharge)
+
+
+def test_the_journal_of_a_recharge_has_the_credit_that_was_deducted(seven, invoice, late, changed, sign_in):
+    credit = changed(invoice, {**seven.parts, late: 2}).recharges.get(debtor_school=seven.schools[1])
+
+    file = sign_in(seven.heads[1]).get(reverse("ledger:recharge_csv", args=[credit.included_in_id]))
+
+    assert credit.reference in file.getvalue().decode()

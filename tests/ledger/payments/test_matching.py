@@ -99,8 +99,10 @@ def test_a_file_is_matched_looked_at_and_recorded_once(seven, recharges, sign_in
     assert "100.00 of £178.57" in words(shown)
     assert "1 other line of the file matches nothing" in words(shown)
     assert not Payment.objects.exists()
+    sent = {"matched": 1, "payment": boxes}
     for _ in range(2):  # a second press
-        assert "£278.58 is marked as paid" in words(client.post(url, {"matched": 1, "payment": boxes}, follow=True))
+        assert "£278.58 is marked as paid" in words(client.post(url, sent | {"form_key": "first"}, follow=True))
+    assert "You’d already recorded £278.58" in words(client.post(url, sent | {"form_key": "another"}, follow=True))
 
     paid = list(Payment.objects.order_by("recharge"))
     assert [(each.paid_on, each.amount_pence, each.reference) for each in paid] == [
@@ -134,3 +136,16 @@ def test_queries_of_the_preview(seven, recharges, sign_in, lines, django_assert_
     assert queries(client, reverse("ledger:match")) == 2
     with django_assert_num_queries(5):
         upload(client, [f"14/01/2026,{recharge.reference},178.58" for recharge in recharges[:lines]])
+
+
+def test_two_lines_that_are_the_same_are_both_recorded(seven, recharges, sign_in):
+    client = sign_in(seven.organiser)
+    _, boxes = upload(client, [f"14/01/2026,{recharges[0].reference},50"] * 2)
+
+    client.post(reverse("ledger:match"), {"matched": 1, "payment": boxes})
+
+    assert Payment.objects.get().amount_pence == 100_00
+
+
+def test_what_went_back_on_the_same_day_is_doubtful(recharges):
+    assert found(recharges, ("St Aidans", 178_58), ("Returned", -178_58)) == [(0, 178_58, False)]

@@ -38,7 +38,8 @@ def test_only_schools_of_the_group_are_in_its_contracts(cast, draft, contract, j
 def test_a_school_joins_once_and_within_the_contracts_days(cast, contract, member, join, third, news_to):
     join(contract, cast.ferndale, third)
 
-    assert news_to(cast.organiser)[-1].endswith("Ferndale Primary School joined")
+    assert "Ferndale Primary School joined at £" in news_to(cast.organiser)[-1]
+    assert "The usual price is £" in news_to(cast.organiser)[-1]
     already = refusal_of(join, contract, cast.moss_bank, cast.sbm)
     assert already == "This school is already in the contract on those days."
     assert refusal_of(join, contract, cast.ferndale, third, starts_on=date(2027, 9, 1)) == (

@@ -44,7 +44,7 @@ def test_whoever_adds_themselves_is_listed_at_once_and_ends_it(cast, add, read, 
     add(cast.lender)
     assert cast.lender.email in read()
     assert told() == {}
-    assert "This person is listed" in add(cast.lender)
+    assert "This person is already listed" in add(cast.lender)
 
     send(sign_in(cast.lender), TrainedUser.objects.get().get_absolute_url())
 

@@ -130,7 +130,7 @@ def test_the_usual_vat_follows_the_work(cast, sign_in, ask, work, chosen, vat):
     [
         ({"end": "8am"}, "The end must be after the start"),
         (boxes("date", "14 1 2025"), "The start must be in the future"),
-        ({"location": ""}, "Enter where to come"),
+        ({"location": ""}, "Enter where to report"),
         (boxes("date", "1 7 2027"), "Nobody at the other schools of North cluster holds"),
         ({"qualification": "Juggling"}, "Choose a qualification from the list"),
     ],

@@ -4,6 +4,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
+from clusters.permissions.table import Permission
 from home.leaving import actions as leaving
 from ledger.models import Recharge, SharedInvoice
 from meetings.terms.models import ClosedDay, Term
@@ -276,3 +277,16 @@ def test_whoever_leaves_the_school_that_employs_them_is_no_longer_shared(cast, t
 
     assert "no longer shared after Thursday 14 January 2027" in emails_to(cast.sbm)[-1].subject
     assert charged_in(now, 2) == {"Moss Bank Primary School": 2 * 3 * 3800}
+
+
+def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist, add, agree, now):
+    add(cast.moss_bank)
+    agree()
+    assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 4, 29), by=cast.sbm)
+    absence = actions.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
+    now.move_to(datetime(2027, 1, 11, 9, tzinfo=UTC))
+
+    assert cast.lender.has_perm(Permission.STAFF_ANSWER, absence)
+    actions.come_after_all(absence, by=cast.lender)
+
+    assert Absence.objects.get().last_day == date(2027, 1, 10)

@@ -7,7 +7,7 @@ import pytest
 from ledger.models import Recharge
 from resources.models import Booking, CoverRequest
 from resources.uses import actions
-from tests.pages import queries, send, text
+from tests.pages import confirm, queries, send, text
 from tests.resources.helpers import page
 
 
@@ -69,3 +69,14 @@ def test_others_in_the_group_do_not_see_it_from_the_request(cast, covered, charg
 def test_the_pages_take_few_queries(cast, used, covered, charged, sign_in):
     client = sign_in(cast.sbm)
     assert [queries(client, page("booking", used)), queries(client, charged.get_absolute_url())] == [9, 4]
+
+
+def test_far_more_than_was_planned_is_asked_about_and_the_other_school_sees_the_cost(cast, used, sign_in):
+    theirs = sign_in(cast.lender)
+
+    asked = send(theirs, page("used", used), quantity="75")
+    assert "far more than was planned" in text(asked)
+    assert Booking.objects.get().used_quantity is None
+    confirm(theirs, asked)
+
+    assert "That comes to £900.00" in text(sign_in(cast.sbm).get(page("booking", used)))

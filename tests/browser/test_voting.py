@@ -1,0 +1,32 @@
+"""Votes are sent in place while the decision is being typed, however quickly they are pressed."""
+
+import pytest
+from playwright.sync_api import expect
+
+from funding.models import Vote
+from tests.browser.axe import look
+from tests.funding.conftest import give_money
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+
+def test_quick_presses_all_count_and_the_decision_stays(cast, open_page, sign_in_page):
+    money = give_money(cast)
+    request = money.request()
+    first, second = (money.sits(person, cast.brook_lane) for person in (cast.organiser, cast.lender))
+    page = sign_in_page(open_page(390), cast.of_cluster.chair)
+    page.goto(request.get_absolute_url())
+    page.get_by_label("Why?").fill("Half a thought")
+
+    buttons = [f"against-{first.pk}", f"against-{second.pk}", f"for-{first.pk}"]
+    page.evaluate("ids => ids.forEach(id => document.getElementById(id).click())", buttons)
+
+    expect(page.locator("#count")).to_contain_text("1 for, 1 against")
+    expect(page.locator(f"#for-{first.pk}")).to_have_attribute("aria-pressed", "true")
+    expect(page.get_by_label("Why?")).to_have_value("Half a thought")
+    assert dict(Vote.objects.values_list("person", "is_for")) == {cast.organiser.pk: True, cast.lender.pk: False}
+    look(page)
+
+    money.award(request, by=cast.organiser)
+    page.locator(f"#for-{second.pk}").click()
+    expect(page.get_by_text("This has already been decided.")).to_be_visible()
