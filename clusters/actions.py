@@ -105,7 +105,7 @@ def reopen(group, *, by):
     ValidationError if it is open."""
     group = _locked(group)
     if not group.closed_at:
-        raise ValidationError(f"{group} is open already.")
+        raise ValidationError(f"{group} is already open.")
     group.closed_at, group.version = None, group.version + 1
     group.save(update_fields=["closed_at", "version"])
     history.record("opened the group again", by=by, group=group, about=group)
@@ -193,15 +193,22 @@ def put_in(group, schools, *, starts_on, by):
 
 @transaction.atomic
 def take_out(membership, *, ends_on, by):
-    """Take a member out of its group: `ends_on` is the first day on which it is no longer in."""
+    """Take a member out of its group: `ends_on` is the first day on which it is no longer in. A day to come can be
+    brought forward; staying longer takes its word again. Of a membership that never began nothing is kept."""
     group = _locked(membership.group)
-    membership.refresh_from_db(fields=["starts_on", "ends_on"])
-    if membership.ends_on:
+    try:
+        membership.refresh_from_db(fields=["starts_on", "ends_on"])
+    except Membership.DoesNotExist:
+        raise ValidationError(f"{membership.school} has already been removed from the group.") from None
+    if membership.ends_on and (membership.is_over or membership.ends_on <= ends_on):
         raise ValidationError(f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
     membership.ends_on = ends_on
-    constraints.save(membership)
+    if membership.is_to_come and ends_on == membership.starts_on:
+        membership.delete()
+    else:
+        constraints.save(membership)
     text = f"took {membership.school} out of {group} from {dates.day(ends_on)}"
     history.record(text, by=by, group=group, school=membership.school, about=group)
 

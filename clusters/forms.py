@@ -324,7 +324,7 @@ class TakeOutForm(forms.Form):
     def __init__(self, *args, membership, **kwargs):
         super().__init__(*args, **kwargs)
         self.membership = membership
-        self.fields["ends_on"].initial = max(timezone.localdate(), membership.starts_on)
+        self.fields["ends_on"].initial = membership.ends_on or max(timezone.localdate(), membership.starts_on)
 
     def clean_ends_on(self):
         day = self.cleaned_data["ends_on"]

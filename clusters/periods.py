@@ -46,7 +46,7 @@ class Dated:
 
     @property
     def last_day(self):
-        """The last day it’s valid, as people say it; None for a row without an end."""
+        """The last day that counts, as people say it; None for a row without an end."""
         return self.ends_on and self.ends_on - timedelta(days=1)
 
 

@@ -157,9 +157,7 @@ def take_out(request, membership):
         raise PermissionDenied
     posts = members.seated_posts(group, schools=[member])[member]
     leaving = ", ".join(f"{post.holder} ({post.job_in_text})" for post in posts)
-    refusal = ""
-    if membership.ends_on:
-        refusal = f"{member} {'left' if membership.is_over else 'leaves'} the group on {dates.day(membership.ends_on)}."
+    refusal = f"{member} left the group on {dates.day(membership.ends_on)}." if membership.is_over else ""
     return form_page(
         request,
         TakeOutForm(request.POST or None, membership=membership),

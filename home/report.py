@@ -119,7 +119,7 @@ def words_of(page):
     return {
         "title": page["title"],
         "group": str(page["group"]),
-        "schools": in_number(page["schools"]),
+        "schools": in_number(page["schools"]) + ("" if page["is_over"] else ". The year so far"),
         "figures": [[str(number), what] for number, what in page["figures"]],
         "priorities": [[str(priority), impact or priority.reason] for priority, impact in page["priorities"]],
         "decisions": [f"{decision} ({dates.near_day(decision.meeting.starts_at)})" for decision in page["decisions"]],
@@ -127,7 +127,7 @@ def words_of(page):
         "changed": [each.changed for each in page["changed"]],
         "given": page["given"],
         "shares": [
-            [name, *(f"{number:g}" for _, number in numbers)]
+            [name, *(f"{float(number):g}" for _, number in numbers)]
             for name, numbers in [
                 *((school.short_name, numbers) for school, numbers in page["shares"]),
                 *([("All schools", page["together"])] if page["shares"] else []),

@@ -20,7 +20,7 @@ HOUR = timedelta(hours=1)
 
 
 def page_of(school, chosen=""):
-    """All that the template needs about the school year `chosen`, such as "2025"; by default this one. Five queries."""
+    """All that the template needs about the school year `chosen`, such as "2025"; by default this one."""
     year = years.shown(chosen)
     begins, ends = (dates.midnight(date(each, 9, 1)) for each in (year, year + 1))
     during = {"starts_at__gte": begins, "starts_at__lt": min(ends, timezone.now())}

@@ -315,7 +315,7 @@ def leave_group(request, membership):
         recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[f"Nobody at {school} is invited to its meetings from that day", "Its organisers get an email"],
-        refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.ends_on else "",
+        refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
         button="Leave the group",
         stops=True,
         done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",

@@ -69,6 +69,7 @@ urlpatterns = [
     path("support/offers/<int:pk>/", support.help_offer, name="help_offer"),
     path("support/offers/<int:pk>/accept/", support.accept_help, name="accept_help"),
     path("support/offers/<int:pk>/visits/new/", support.record_visit, name="record_visit"),
+    path("support/offers/<int:pk>/visits/remove/", support.remove_visit, name="remove_visit"),
     path("support/offers/<int:pk>/what-changed/", support.write_what_changed, name="write_what_changed"),
     path("schools/<int:pk>/strengths/", support.strengths, name="strengths"),
     path("groups/<slug:slug>/plan/own/", plans.enter_plan, name="enter_plan"),

@@ -203,10 +203,7 @@ def add_schools(request, partnership):
 def end_membership(request, membership):
     """End the membership of a school or an organisation."""
     school, partnership = membership.school, membership.group
-    refusal = ""
-    if membership.ends_on:
-        verb = "left" if membership.is_over else "leaves"
-        refusal = f"{school} {verb} the partnership on {dates.day(membership.ends_on)}."
+    refusal = f"{school} left the partnership on {dates.day(membership.ends_on)}." if membership.is_over else ""
     return form_page(
         request,
         TakeOutForm(request.POST or None, membership=membership),

@@ -13,6 +13,7 @@ from common.editing import SharedForm
 from common.facts import simple_fields
 from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, PoundsField, ReasonField, TimeField
 from common.school_days import year_of
+from common.validators import refuse_unlikely
 from meetings.decisions.forms import DecisionField, ask_which_decision
 from training.models import Course, Session
 
@@ -87,7 +88,7 @@ class ChangeCourseForm(SharedForm, CourseForm):
 class SessionForm(forms.ModelForm):
     """One time at which a course is given."""
 
-    date = DateField(label="Date", help_text="For example, 14 1 2027")
+    date = DateField(label="Date", help_text="For example, 14 1 2027", validators=[refuse_unlikely])
     start = TimeField(label="Start time", called="the start time", help_text="For example, 9am or 09:00")
     end = TimeField(label="End time", called="the end time", help_text="For example, 4pm or 16:00")
     further_days = LinesField(

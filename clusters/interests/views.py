@@ -27,6 +27,9 @@ def declare(request):
         return redirect("home")
     earlier = list(Declaration.objects.of_person(request.user).select_related("school"))
     last = earlier[0] if earlier else None
+    nothing = ("Nothing to declare", lambda _: actions.declare([], by=request.user), NOTHING)
+    would_delete = "instead" in request.POST and request.POST.get("interests", "").strip()
+    asks_first = would_delete and request.POST.get("step") != "save"
     return form_page(
         request,
         InterestsForm(request.POST or None, initial={"interests": last.interests if last else []}),
@@ -42,10 +45,16 @@ def declare(request):
         ],
         refusal="" if schools else "Only governors, head teachers and clerks declare interests.",
         button="Save" if not last or last.is_of_this_year else "This is right for this year",
-        instead=("Nothing to declare", lambda _: actions.declare([], by=request.user), NOTHING),
+        instead=None if asks_first else nothing,
+        check=_before_deleting if asks_first else None,
         done="Your interests are saved.",
         back="home",
     )
+
+
+def _before_deleting(form):
+    rows = [("No longer declared", "\n".join(form.cleaned_data["interests"]))]
+    return {"title": "Do you have nothing to declare?", "rows": rows, "button": "Yes, nothing to declare"}
 
 
 @requires(Permission.INTERESTS_VIEW, on=School)

@@ -1,5 +1,7 @@
 """Invite all head teachers of an area from one list, and remind those who haven't joined."""
 
+from collections import defaultdict
+
 from clusters.joining import actions
 from clusters.joining.forms import InvitationsForm
 from clusters.models import LocalAuthority, Post
@@ -43,7 +45,17 @@ def _check(form):
         happens.append(f"{listed(form.left_out)} {'is' if len(form.left_out) == 1 else 'are'} left out")
     warnings = []
     if form.known:
-        warnings.append(f"{listed(form.known)} joined or {'was' if len(form.known) == 1 else 'were'} invited already")
+        warnings.append(
+            f"{listed(form.known)} {'has' if len(form.known) == 1 else 'have'} already joined or been invited"
+        )
+    names = defaultdict(set)
+    for each in invitations:
+        names[each["email"]].add(each["name"])
+    for email, called in names.items():
+        if len(called - {""}) > 1:
+            warnings.append(
+                f"{listed(sorted(called - {''}))} have the same address, {email}. Whoever reads it gets both roles"
+            )
     if form.filled:
         warnings.append(f"Somebody else has this role, and keeps it until you remove them, at {listed(form.filled)}")
     send = f"Send {count(len(invitations), 'invitation')}"

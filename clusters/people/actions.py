@@ -205,13 +205,17 @@ def leave(post, *, successors, ends_on=None, note="", by):
     after it."""
     offices = list(members.offices_that_end_with(post))
     list(Group.objects.locked().filter(pk__in=[office.group_id for office in offices]).order_by("pk"))
-    end(post, ends_on=ends_on, by=by)
+    is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
+    if not is_saved:  # or else only the note or the successors change
+        end(post, ends_on=ends_on, by=by)
     post = Post.objects.locked(post)
     if note:
         post.note = note
         post.save(update_fields=["note"])
     for office in offices:
         office = Post.objects.locked(office)
+        if office.ends_on == post.ends_on and office not in successors:
+            continue
         _stop(office, max(post.ends_on, office.starts_on), by=by)
         if to := successors.get(office):
             _refuse_outsider(office.group, to)
@@ -349,8 +353,10 @@ def _refuse_outsider(group, to):
 def _already_ended(post):
     if not post.accepted_at:
         return f"This invitation to be {post.title} is no longer open."
-    verb = "ended" if post.is_over else "ends"
-    return f"{post.user} is no longer {post.title}: it {verb} on {dates.day(post.ends_on)} already."
+    if post.is_over:
+        return f"{post.user} is no longer {post.title}: it ended on {dates.day(post.ends_on)}."
+    last_day = f"{post.user}’s last day as {post.title} is already {dates.day(post.last_day)}"
+    return f"{last_day}. To stay longer, they need a new invitation from the day after."
 
 
 def _record(text, post, *, by):

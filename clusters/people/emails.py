@@ -71,7 +71,7 @@ def ended(post, *, by):
 
 def successor_suggested(post, name, email, *, by):
     """Those who may invite the next head teacher hear whom the school suggests, and invite them at one press."""
-    said = urlencode({"job": Job.HEAD, "name": name, "email": email})
+    said = urlencode({"job": Job.HEAD, "name": name, "email": email, "starts_on": post.ends_on})
     outbox.send(
         "clusters/people/emails/successor",
         to=people_with(WHO_MAY[Permission.LEADER_INVITE], on=post.school),

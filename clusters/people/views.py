@@ -8,6 +8,7 @@ from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 
@@ -80,9 +81,12 @@ def _invite(request, place, jobs, **page):
         jobs = [job for job in jobs if job not in LEADERS]
         if request.POST.get("job") in LEADERS:
             raise PermissionDenied
+    starts_on = max(dates.day_in(request.GET.get("starts_on")) or timezone.localdate(), timezone.localdate())
     return form_page(
         request,
-        InvitationForm(request.POST or None, initial=request.GET.dict(), place=place, jobs=jobs),
+        InvitationForm(
+            request.POST or None, initial=request.GET.dict() | {"starts_on": starts_on}, place=place, jobs=jobs
+        ),
         lambda form: actions.offer(place, **form.cleaned_data, by=request.user),
         lead="You’ll see who gets an email before anything is sent.",
         check=lambda form: _check(place, form.cleaned_data),
@@ -96,7 +100,9 @@ def _check(place, invitation):
     """What the page says before an invitation is sent."""
     job, name, category = invitation["job"], invitation["name"], invitation.get("category")
     others = Post.objects.not_ended().beside(Post.at(place, job=job)) if job in SOLE else []
-    names = " and ".join(other.holder for other in others)
+    names = " and ".join(
+        other.holder for other in others if not other.ends_on or other.ends_on > invitation["starts_on"]
+    )
     return {
         "title": "Check the invitation",
         "lead": f"{names} will have this role too, until you remove them." if names else "",
@@ -279,6 +285,10 @@ def join(request):
             f"You can accept until {dates.moment(opened.expires_at)}",
             "If this isn’t for you, close this page. Nobody else can join with your address",
         ],
+        shows=(
+            str(opened.pk),
+            "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
+        ),
         button="Accept and join",
         done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
         back="home",

@@ -139,8 +139,8 @@ class ReorganisationPart(models.Model):
                 condition=Q(takes_rest=True),
                 name="reorganisation_has_one_rest",
                 violation_error_code="which",
-                violation_error_message="Another council is already taking all the other schools. Name the schools here, or "
-                "change that one first.",
+                violation_error_message="Another council is already taking all the other schools. Name the schools "
+                "here, or change that one first.",
             ),
         ]
 

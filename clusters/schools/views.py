@@ -33,6 +33,7 @@ def school(request, pk):
     if context["shows_people"]:
         posts = list(school.posts.not_ended().by_name())
         posts.sort(key=lambda post: job_rank(post.job))
+        context["is_own"] = any(post.user == request.user and post.is_held for post in posts)
         context["is_governor"] = any(post.user == request.user and post.has_term and post.is_held for post in posts)
         context["posts"] = [
             (post, request.user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(request.user))

@@ -54,6 +54,9 @@ class LeavingForm(forms.Form):
 
     def __init__(self, *args, post, by, **kwargs):
         super().__init__(*args, **kwargs)
+        if post.ends_on and not post.has_term:  # saved before: today would end it at once
+            self.initial["last_on"] = post.last_day
+        self.initial["note"] = post.note
         if post.user == by:
             self.fields["last_on"].label = "When is your last day?"
         self.fields["next_name"].label = f"Who is the next {post.job_in_text}?"

@@ -4,6 +4,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from common.forms import DayInput, ReasonField
+from common.validators import refuse_unlikely
 from documents.forms import UploadField
 from documents.text import text_of
 from meetings.minutes.models import ConfidentialPart, Correction
@@ -130,7 +131,7 @@ class FoundForm(forms.Form):
     item = forms.ModelChoiceField(AgendaItem.objects.none(), widget=forms.HiddenInput)
     text = forms.CharField(max_length=300, required=False)
     owner = forms.ModelChoiceField(None, label="Who", required=False)
-    due_on = forms.DateField(label="By", required=False, widget=DayInput)
+    due_on = forms.DateField(label="By", required=False, widget=DayInput, validators=[refuse_unlikely])
 
     def __init__(self, *args, items, people, **kwargs):
         super().__init__(*args, **kwargs)

@@ -38,8 +38,8 @@ def answer(audit, school, *, themes, comment="", seen=0, by):
 
     Raises ValidationError once the audit is closed, and common.editing.Overtaken if a colleague answered meanwhile.
     """
-    audit = NeedsAudit.objects.select_for_update(no_key=True).get(pk=audit.pk)
-    if not audit.is_open:
+    audit = NeedsAudit.objects.select_for_update(no_key=True).filter(pk=audit.pk).first()
+    if not audit or not audit.is_open:
         raise ValidationError("This audit of need is closed, so you can no longer answer.")
     given = audit.answers.of_school(school).first() or AuditAnswer(audit=audit, school=school)
     if given.version != seen:
@@ -68,6 +68,19 @@ def close(audit, *, by=None):
     if NeedsAudit.objects.filter(pk=audit.pk, closed_at=None).update(closed_at=timezone.now()):
         _record(f"closed the audit of need for {audit.school_year}", audit, by=by)
         emails.result(audit, by=by)
+
+
+@transaction.atomic
+def withdraw(audit, *, by):
+    """Delete `audit`, so that another can be opened for its year. Raises ValidationError once a school has answered."""
+    Group.objects.lock_open(audit.group)
+    if not NeedsAudit.objects.select_for_update().filter(pk=audit.pk).exists():
+        return  # a second press
+    if audit.answers.exists():
+        raise ValidationError("A school has just answered, so you can close the audit but not withdraw it.")
+    _record(f"withdrew the audit of need for {audit.school_year}", audit, by=by)
+    emails.withdrawn(audit, by=by)
+    audit.delete()
 
 
 def _record(text, audit, *, by, school=None):

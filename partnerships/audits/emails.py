@@ -30,3 +30,10 @@ def _ask(audit, **said):
     outbox.send(
         "partnerships/audits/emails/audit", about=audit, audit=audit, expires_at=expires_at, include_by=True, **said
     )
+
+
+def withdrawn(audit, *, by):
+    """Those who were asked. Emails about it that haven't gone out yet stay here."""
+    outbox.withdraw(about=audit)
+    to = people_with({Role.BUDGET_HOLDER}, on=audit.group)
+    outbox.tell(f"{by} withdrew the audit of need for {audit.school_year}", to=to, about=audit.group, by=by)

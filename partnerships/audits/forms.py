@@ -4,6 +4,7 @@ from django import forms
 
 from common.editing import SharedForm
 from common.forms import DateField, LinesField
+from common.validators import refuse_unlikely
 from partnerships import years
 from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit, Theme
 
@@ -17,7 +18,7 @@ class AuditForm(forms.ModelForm):
         help_text=f"One on each line, such as Reading in key stage 2. Each member chooses up to {CHOICES}",
     )
     year = forms.TypedChoiceField(label="School year to plan for", coerce=int, widget=forms.RadioSelect)
-    closes_on = DateField(label="Last day to answer")
+    closes_on = DateField(label="Last day to answer", validators=[refuse_unlikely])
 
     class Meta:
         model = NeedsAudit
@@ -28,8 +29,11 @@ class AuditForm(forms.ModelForm):
         self.fields["year"].choices = years.choices()
 
     def clean_themes(self):
-        """Each once."""
-        return list(dict.fromkeys(self.cleaned_data["themes"]))
+        """Each once, however it is capitalised."""
+        themes = {}
+        for text in self.cleaned_data["themes"]:
+            themes.setdefault(text.casefold(), text)
+        return list(themes.values())
 
 
 class AnswerForm(SharedForm, forms.ModelForm):

@@ -93,17 +93,38 @@ def answer_audit(request, audit):
 
 @requires(Permission.PARTNERSHIP_LEAD, on=NeedsAudit)
 def close_audit(request, audit):
-    """Close an audit before its last day."""
+    """Close an audit before its last day. One that nobody has answered is withdrawn instead."""
+    answers = audit.answers.count()
+    shows = ("answered" if answers else "unanswered", "A school has answered since you opened this page.")
+    if audit.is_open and not answers:
+        return form_page(
+            request,
+            None,
+            lambda _: actions.withdraw(audit, by=request.user),
+            title=f"Withdraw the {str(audit).lower()}?",
+            lead="Nobody has answered yet.",
+            happens=[
+                "It’s deleted, and you can open another for that year",
+                "The schools see this in their daily summary",
+            ],
+            shows=shows,
+            button="Withdraw it",
+            stops=True,
+            done="The audit of need has been withdrawn.",
+            back=reverse("partnerships:audits", args=[audit.group.slug]),
+            back_name="Audits of need",
+        )
     return form_page(
         request,
         None,
         lambda _: actions.close(audit, by=request.user),
         title=f"Close the {str(audit).lower()}?",
-        lead=f"{count(audit.answers.count(), 'answer has', 'answers have')} come in so far.",
+        lead=f"{count(answers, 'answer has', 'answers have')} come in so far.",
         happens=[
             "Nobody else can answer. You can’t undo this",
             "The members are told the result",
         ],
+        shows=shows,
         button="Close it and tell the members",
         stops=True,
         done="The audit of need is closed, and we’re sending members the result.",

@@ -42,7 +42,7 @@ class CollectForm(forms.ModelForm):
         label="For which school year?",
         coerce=int,
         widget=forms.RadioSelect,
-        error_messages={"invalid_choice": "The fee for that year has been collected already"},
+        error_messages={"invalid_choice": "The fee for that year has already been collected"},
     )
     decision = DecisionField(label="Which decision agreed it?", help_text="Every member sees it next to their share")
     seen_pence = forms.IntegerField(required=False, widget=forms.HiddenInput)

@@ -23,15 +23,25 @@ def choose(measure, *, ours, others, by):
 
 @transaction.atomic
 def change(measure, *, ours, others, seen, by):
-    """Save what was changed on `measure`, and its lines as `choose` does. A line whose name stays keeps its figures.
+    """Save what was changed on `measure`, and its lines as `choose` does. A line whose name stays keeps its figures,
+    and so does one that is `renamed`.
 
     Raises common.editing.Overtaken if it was changed after version `seen`.
     """
     editing.claim(measure, seen=seen)
     constraints.save(measure)
+    if names := renamed(measure, others):
+        measure.comparators.filter(is_ours=False, name=names[0]).update(name=names[1])
     measure.comparators.filter(is_ours=False).exclude(name__in=others).delete()
     _save_lines(measure, ours, others)
     _record("changed how it measures", measure, by=by)
+
+
+def renamed(measure, others):
+    """(old name, new name) if `others` differ from the comparators of `measure` by one name; or else None."""
+    before = [line.name for line in measure.comparators.all() if not line.is_ours]
+    gone, new = set(before) - set(others), set(others) - set(before)
+    return (*gone, *new) if len(gone) == len(new) == 1 else None
 
 
 @transaction.atomic

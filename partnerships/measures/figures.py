@@ -14,6 +14,7 @@ WITHOUT_VALUE = {
     "suppressed": Figure.Status.SUPPRESSED,
     "c": Figure.Status.SUPPRESSED,
 }
+THOUSANDS = re.compile(r",(?=\d{3}(?!\d))")
 LARGEST = Decimal(10) ** 9
 
 
@@ -27,7 +28,7 @@ def read(text, *, decimals, called="The figure"):
         return None
     if text in WITHOUT_VALUE:
         return Figure(status=WITHOUT_VALUE[text])
-    found = NUMBER.fullmatch(text.replace("−", "-").replace("–", "-").replace(",", ""))
+    found = NUMBER.fullmatch(THOUSANDS.sub("", text.replace("−", "-").replace("–", "-")))
     if not found or abs(Decimal(found["value"])) >= LARGEST:
         raise ValidationError(f"{called} must be a number, “not published” or “suppressed”")
     value = Decimal(found["value"])

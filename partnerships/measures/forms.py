@@ -20,7 +20,7 @@ class MeasureForm(SharedForm, forms.ModelForm):
         longest=80,
         required=False,
         widget=forms.Textarea({"rows": 4}),
-        help_text="One on each line, such as England or Statistical neighbours. Names you keep will keep their figures",
+        help_text="One on each line, such as England or Statistical neighbours",
     )
 
     class Meta:

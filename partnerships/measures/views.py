@@ -6,6 +6,7 @@ from django.urls import reverse
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import form_page
+from common.wording import listed
 from partnerships.measures import actions
 from partnerships.measures.charts import Picture
 from partnerships.measures.forms import FiguresForm, MeasureForm
@@ -52,9 +53,26 @@ def change_measure(request, measure):
         MeasureForm(request.POST or None, instance=measure),
         lambda form: actions.change(form.instance, **form.lines, seen=form.seen, by=request.user),
         title="Change what is measured",
-        lead="A comparator that you take out loses its figures for good.",
+        check=lambda form: _figures_at_stake(measure, form.cleaned_data["others"]),
+        button="Save",
         back=measure,
     )
+
+
+def _figures_at_stake(measure, others):
+    """What the page says before a comparator that has figures is renamed or taken out."""
+    lines = [line for line in measure.comparators.all() if not line.is_ours and line.name not in others]
+    gone = [f"“{line.name}”" for line in lines if line.figures.exists()]
+    if gone and (names := actions.renamed(measure, others)):
+        return {
+            "title": f"Rename “{names[0]}” as “{names[1]}”?",
+            "happens": ["It keeps its figures. To replace it instead, take it out first and then add the new one"],
+        }
+    return gone and {
+        "title": f"Delete the figures of {listed(gone)}?",
+        "happens": ["You can’t undo this"],
+        "stops": True,
+    }
 
 
 @requires(Permission.PARTNERSHIP_LEAD, on=Measure)

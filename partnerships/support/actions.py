@@ -56,9 +56,11 @@ def decline(offer, *, by):
 @transaction.atomic
 def accept(offer, *, by):
     """Accept what a school offers, and put both in touch. Several offers can be accepted."""
-    offer = HelpOffer.objects.locked(offer)
+    read, offer = offer.text, HelpOffer.objects.locked(offer)
     if offer.accepted_at:
         return offer
+    if offer.is_to_accept and read and offer.text != read:
+        raise ValidationError(f"{offer.school} has just changed its offer. Please read it again.")
     if not offer.is_to_accept:
         raise ValidationError(f"{offer.school} isn’t offering help with this any more.")
     offer.accepted_at = timezone.now()
@@ -86,9 +88,16 @@ def close(request, *, by):
 def record_visit(visit, *, by):
     """Record a day on which the schools worked together."""
     _locked_accepted(visit.offer)
+    if visit.on > timezone.localdate():
+        raise ValidationError({"on": "Record a visit once it has taken place"})
     visit.recorded_by = by
     constraints.save(visit)
     return visit
+
+
+def remove_visit(visit):
+    """Delete a visit that was recorded by mistake."""
+    visit.delete()
 
 
 @transaction.atomic

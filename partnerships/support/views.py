@@ -2,7 +2,7 @@
 
 import copy
 
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
 
@@ -12,7 +12,8 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
 from common import dates
-from common.pages import form_page
+from common.pages import answered_before, form_page
+from common.pagination import id_in
 from common.school_days import first_of_year
 from common.wording import count
 from partnerships.models import NeedsAudit
@@ -24,6 +25,8 @@ from partnerships.years import year_of
 USUAL = ["Attendance", "Behaviour", "Maths", "Reading", "SEND"]
 """What schools ask about while their group has no themes of its own."""
 CHANGES = 20
+
+IN_REPORT = "The group’s annual report shows how many days of help each school gave and got"
 
 
 @requires(Permission.PARTNERSHIP_VIEW, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
@@ -71,7 +74,11 @@ def ask_for_help(request, group):
                 ("What would help", form.cleaned_data["text"]),
                 ("Who sees it", "\n".join(map(str, form.cleaned_data["schools"]))),
             ],
-            "happens": ["Their head teachers get an email", "Nobody else in the group sees it"],
+            "happens": [
+                "Their head teachers get an email",
+                "Nobody else in the group sees what you ask for",
+                IN_REPORT,
+            ],
             "button": f"Ask {count(len(form.cleaned_data['schools']), 'school')}",
         },
         done="We’re asking the schools.",
@@ -142,6 +149,7 @@ def accept_help(request, offer):
         title=f"Accept {offer.school.short_name}’s offer of help?",
         lead=f"“{offer.text}”" if offer.text else "",
         happens=[f"{offer.school.short_name} gets an email, and you agree on a day", "You can accept other offers too"],
+        shows=(str(offer.offered_at), f"{offer.school.short_name} has changed its offer. Please read it again."),
         button="Accept",
         done=f"We’re telling {offer.school.short_name}. Next, agree a date.",
         back=offer,
@@ -156,6 +164,26 @@ def record_visit(request, offer):
         VisitForm(request.POST or None, instance=HelpDay(offer=offer, on=timezone.localdate())),
         lambda form: actions.record_visit(form.instance, by=request.user),
         title="Record a visit",
+        back=offer,
+    )
+
+
+@requires(Permission.HELP_VIEW, on=HelpOffer)
+def remove_visit(request, offer):
+    """Remove the visit that the address names, which was recorded by mistake."""
+    visit = next((each for each in offer.visits.all() if each.pk == id_in(request.GET.get("visit", ""))), None)
+    if visit is None:
+        return answered_before(request) or redirect(offer)
+    return form_page(
+        request,
+        None,
+        lambda _: actions.remove_visit(visit),
+        title="Remove this visit?",
+        lead=str(visit),
+        happens=["It no longer counts as help that either school gave or got"],
+        button="Remove it",
+        stops=True,
+        done="The visit has been removed.",
         back=offer,
     )
 

@@ -136,7 +136,7 @@ def test_opening_again_brings_its_people_back_and_tells_them(cast, closed, told)
 
     assert HistoryLine.objects.latest("pk").text == "opened the group again"
     assert told().keys() == {"head@brooklane.example", "head@mossbank.example"}
-    with pytest.raises(ValidationError, match="North cluster is open already"):
+    with pytest.raises(ValidationError, match="North cluster is already open"):
         actions.reopen(cast.cluster, by=cast.officer)
 
 
@@ -209,7 +209,7 @@ def test_officers_who_add_the_same_schools_at_once_add_each_once(cast):
 
 @pytest.mark.django_db(transaction=True)
 def test_a_school_taken_out_twice_at_once_leaves_once(cast, membership):
-    days = [SOON, SOON + timedelta(days=1)]
+    days = [SOON, SOON]
     rows = [Membership.objects.get(pk=membership.pk) for _ in days]
     outcomes = at_once(
         *[
@@ -273,3 +273,21 @@ def test_head_and_officer_who_accept_at_once_let_the_school_join_once(cast):
     at_once(*[lambda: actions.accept(invitation, by=cast.outsider)] * 3)
 
     assert Membership.objects.filter(school=cast.far_away, group=cast.cluster).count() == 1
+
+
+def test_a_leaving_day_can_be_brought_forward_but_not_put_off(cast, membership):
+    for days in (30, 10):
+        actions.take_out(membership, ends_on=SOON + timedelta(days=days), by=cast.officer)
+
+    with pytest.raises(ValidationError, match="already leaving"):
+        actions.take_out(membership, ends_on=SOON + timedelta(days=20), by=cast.officer)
+
+    assert Membership.objects.get(pk=membership.pk).ends_on == SOON + timedelta(days=10)
+
+
+def test_nothing_is_kept_of_a_membership_that_never_began(cast):
+    to_come = factories.membership(cast.cluster, cast.far_away, starts_on=SOON)
+
+    actions.take_out(to_come, ends_on=SOON, by=cast.officer)
+
+    assert not cast.cluster.memberships.filter(school=cast.far_away).exists()

@@ -31,7 +31,7 @@ def row(request, cast):
 def test_two_overlapping_periods_are_refused_in_words_and_by_the_database(row, earlier, later):
     row(**earlier).save()
 
-    with pytest.raises(ValidationError, match="already on those dates"):
+    with pytest.raises(ValidationError, match=r"already (has this role|in the group) on those dates"):
         row(**later).validate_constraints()
     with pytest.raises(IntegrityError), transaction.atomic():
         row(**later).save()

@@ -94,4 +94,4 @@ def test_it_takes_few_queries(cast, shared, sign_in, count):
     for day in range(15, 14 + count):
         shared(day)
 
-    assert queries(sign_in(cast.sbm), reverse("give_and_take", args=[cast.moss_bank.pk])) == 8
+    assert queries(sign_in(cast.sbm), reverse("give_and_take", args=[cast.moss_bank.pk])) == 7

@@ -22,6 +22,7 @@ partnerships:ask_for_help      in   -   -    -   no  no  yes  no   yes no    no 
 partnerships:close_help_request in   -   -    -   -   -   yes  -    -   -     -    -     -     -    -     -   -   -
 partnerships:help_offer        in   -   -    -   -   -   yes  yes  yes -     -    -     -     -    -     -   -   -
 partnerships:record_visit      in   -   -    -   -   -   yes  yes  yes -     -    -     -     -    -     -   -   -
+partnerships:remove_visit      in   -   -    -   -   -   yes  yes  yes -     -    -     -     -    -     -   -   -
 partnerships:strengths         in   no  no   no  no  no  yes  no   no  no    no   no    no    no   no    no  no  no
 partnerships:support           in   -   -    -   yes yes yes  yes  yes yes   yes  yes   yes   -    -     -   yes yes
 partnerships:write_what_changed in   -   -    -   -   -   yes  yes  yes -     -    -     -     -    -     -   -   -
@@ -112,7 +113,7 @@ def stage(cast):
     stories.add_picture(story, shelf, shows="A shelf", by=cast.member)
     of_story = ["change_story", "story", "try_story", "withdraw_story"]
     of_story += ["picture", "small_picture", "add_picture", "remove_picture"]
-    of_offer = ["accept_help", "help_offer", "record_visit", "write_what_changed"]
+    of_offer = ["accept_help", "help_offer", "record_visit", "remove_visit", "write_what_changed"]
     return {
         "slug": partnership.slug,
         "school": cast.moss_bank.pk,

@@ -11,6 +11,7 @@ from clusters.permissions.table import job_name
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, TimeField
+from common.validators import refuse_unlikely
 from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
 
@@ -47,7 +48,7 @@ class EventForm(forms.ModelForm):
     kind = forms.CharField(
         label="What kind of event is it?", max_length=80, help_text="For example, Conference for heads"
     )
-    date = DateField(label="Date", help_text="For example, 11 3 2027")
+    date = DateField(label="Date", help_text="For example, 11 3 2027", validators=[refuse_unlikely])
     start = TimeField(label="Start time", called="the start time", help_text="For example, 9am")
     end = TimeField(label="End time", called="the end time", help_text="For example, 3:15pm")
     room = forms.CharField(
@@ -135,6 +136,8 @@ class EventForm(forms.ModelForm):
                 self.add_error("date", "The event must start in the future")
             elif end <= start:
                 self.add_error("end", "The event must end after it starts")
+            elif late := [item for item in cleaned.get("programme") or [] if item.at > end]:
+                self.add_error("programme", f"“{late[0].title}” starts after the event has ended. Check its time")
         if not cleaned.get("room") and not cleaned.get("join_link"):
             self.add_error("room", "Enter where it is, or a link to join online")
         if cleaned.get("maximum") == 0:

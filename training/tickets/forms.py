@@ -23,7 +23,7 @@ class TicketForm(forms.Form):
 
     def __init__(self, *args, event, ticket=None, **kwargs):
         super().__init__(*args, **kwargs)
-        chosen = set(ticket.choices.values_list("item", flat=True)) if ticket else set()
+        chosen = dict(ticket.choices.values_list("item", "is_waiting")) if ticket else {}
         self.initial["needs"] = ticket.needs if ticket else ""
         self.day, self.options = [], {}
         for at, items in event.programme():
@@ -61,11 +61,13 @@ class GuestForm(TicketForm):
 
 
 def _about(item, chosen):
-    """ "Kasia Nowak, room 4. 14 places left"."""
+    """ "Kasia Nowak, room 4. 14 places left". `chosen` is {id of an item: whether they wait for it}."""
     if item.capacity is None:
         left = ""
+    elif item.is_full and item.pk in chosen:
+        left = "You’re on its waiting list" if chosen[item.pk] else "Yours"
     elif item.is_full:
-        left = "Yours" if item.pk in chosen else "Full: you join its waiting list"
+        left = "Full: you join its waiting list"
     else:
         left = f"{count(item.capacity - item.taken, 'place')} left"
     return ". ".join(filter(None, [capfirst(item.detail), left]))

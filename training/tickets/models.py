@@ -95,12 +95,20 @@ class Ticket(models.Model):
         return str((self.place and self.place.school) or self.organisation)
 
 
+class ChoiceQuerySet(models.QuerySet):
+    def for_listing(self):
+        """In the order of the day."""
+        return self.select_related("item").order_by("item__at")
+
+
 class Choice(models.Model):
     """A part of the day that somebody chose. While it is full, they wait."""
 
     ticket = models.ForeignKey(Ticket, on_delete=models.CASCADE, related_name="choices")
     item = models.ForeignKey("training.ProgrammeItem", on_delete=models.CASCADE, related_name="choices")
     is_waiting = models.BooleanField(default=True)
+
+    objects = ChoiceQuerySet.as_manager()
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["ticket", "item"], name="choice_once")]

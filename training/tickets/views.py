@@ -1,5 +1,6 @@
 """A person's ticket, by the link in their email; and who comes, for the organisers."""
 
+from django.db.models import Prefetch, prefetch_related_objects
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -11,6 +12,7 @@ from common.pages import answered_before, form_page, press
 from training.models import Event, Ticket
 from training.tickets import actions
 from training.tickets.forms import TicketForm
+from training.tickets.models import Choice
 
 
 @public
@@ -90,6 +92,7 @@ def guests(request, event):
         is_done = press(request, lambda: actions.check_in(ticket, has_come="come" in request.POST, by=request.user))
         return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
     typed = request.GET.get("q", "").strip()
+    prefetch_related_objects(everybody, Prefetch("choices", Choice.objects.for_listing()))
     context = {
         "event": event,
         "typed": typed,

@@ -62,7 +62,10 @@ def test_nothing_to_declare_takes_what_was_typed_back(cast, sign_in):
     actions.declare([FIRM], by=cast.governor)
     client = sign_in(cast.governor)
 
-    press(client, client.get(PAGE), instead="yes")
+    asked = press(client, client.get(PAGE), instead="yes")
+    assert "Do you have nothing to declare?" in text(asked)
+    assert declared() == [[FIRM]]
+    press(client, asked)
 
     assert declared() == [[FIRM], []]
     assert FIRM in text(client.get(PAGE))

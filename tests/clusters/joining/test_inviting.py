@@ -128,7 +128,7 @@ def test_who_has_joined_or_is_invited_gets_no_second_email(cast, schools, page, 
     pasted = f"{cast.moss_bank.urn}\tThe head\t{cast.member.email}\nAbbey Road\tA. Tate\thead@abbeyroad.example"
 
     checked = press(client, client.get(page), text=pasted)
-    assert "The head joined or was invited already" in text(checked)
+    assert "The head has already joined or been invited" in text(checked)
     press(client, checked)
     again = press(client, client.get(page), text=pasted)
 
@@ -199,3 +199,10 @@ def test_who_was_just_invited_again_is_not_reminded_at_once(cast, schools, time_
     actions.remind_all(cast.ashworth, by=cast.officer)
 
     assert not Post.objects.to_remind().exists()
+
+
+def test_one_address_for_two_people_is_pointed_out(cast, schools, page, sign_in):
+    client = sign_in(cast.officer)
+    pasted = f"{cast.ferndale.urn}\tSam One\tsam@q.example\nAbbey Road\tPat Two\tsam@q.example"
+
+    assert "Pat Two and Sam One have the same address" in text(press(client, client.get(page), text=pasted))

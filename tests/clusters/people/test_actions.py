@@ -95,7 +95,7 @@ def test_a_closed_account_is_refused_and_nothing_is_left_behind(cast, invite):
 def test_the_same_post_twice_is_refused_and_leaves_one_invitation(post):
     asked = {"job": post.job, "email": NEW, "name": "Jo Smith"}
 
-    with pytest.raises(ValidationError, match="This person has this role already on those dates"):
+    with pytest.raises(ValidationError, match="This person already has this role on those dates"):
         actions.offer(post.place, **asked)
 
     assert [model.objects.count() for model in (Invitation, Email, HistoryLine)] == [1, 1, 1]
@@ -267,7 +267,7 @@ def test_a_post_may_end_on_a_later_day_and_then_earlier_but_not_later_again(cast
     for days in (30, 10):
         actions.end(post, ends_on=TODAY() + timedelta(days=days), by=cast.member)
 
-    with pytest.raises(ValidationError, match=r"it ends on .* already"):
+    with pytest.raises(ValidationError, match="they need a new invitation"):
         actions.end(post, ends_on=TODAY() + timedelta(days=20), by=cast.member)
 
     post.refresh_from_db()

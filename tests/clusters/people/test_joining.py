@@ -16,7 +16,7 @@ from clusters.models import Grant
 from outbox.models import label_of
 from tests import factories
 from tests.factories import PASSWORD
-from tests.pages import text
+from tests.pages import hidden, text
 from tests.together import at_once
 
 JOINING = {"name": "Head teacher, Moss Bank", "password": PASSWORD}
@@ -185,3 +185,14 @@ def test_the_pages_take_few_queries(client, inviter, link, django_assert_num_que
         with django_assert_num_queries(1):
             assert client.get(OPENED).status_code == status
         spoil(expires_at=timezone.now() - timedelta(days=1))
+
+
+def test_another_invitation_that_was_opened_meanwhile_is_not_accepted_unseen(cast, client, link):
+    first = client.get(link, follow=True)
+    _, token = actions.invite("auditor@firm.example", "An auditor", purpose="auditor", by=cast.organiser)
+    client.get(reverse("clusters:open_invitation", args=[token]))
+
+    again = client.post(OPENED, hidden(first) | JOINING)
+
+    assert "opened another invitation" in text(again)
+    assert not Invitation.objects.filter(accepted_at__isnull=False, user__email="auditor@firm.example").exists()

@@ -104,7 +104,7 @@ def test_a_file_of_links_is_known_by_its_header(officer):
         (
             TODAY_S,
             written([school(1)]),
-            {"file_on_day": "2", "file_on_month": "11", "file_on_year": "2099"},
+            {"file_on_day": "2", "file_on_month": "11", "file_on_year": "2035"},
             "The date of the file must be today or in the past",
         ),
     ],

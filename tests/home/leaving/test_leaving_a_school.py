@@ -1,5 +1,6 @@
 """A head teacher leaves, and whatever they did for groups goes to somebody."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -11,7 +12,7 @@ from clusters.people.actions import accept
 from clusters.permissions.table import Job, Permission
 from outbox.models import Email
 from tests import factories
-from tests.pages import send, text, today_in
+from tests.pages import press, send, text, today_in
 
 
 @pytest.fixture
@@ -152,3 +153,19 @@ def test_a_head_teacher_has_no_say_in_what_a_colleague_does_for_groups_of_other_
     ahead.refresh_from_db()
     assert clerk.posts.get(school=cast.moss_bank).is_over
     assert (office.ends_on, ahead.note_taker) == (None, clerk)
+
+
+def test_the_last_day_that_was_saved_stays_when_the_page_is_sent_again(cast, sign_in):
+    client, page = sign_in(cast.member), page_of(cast.member, cast.moss_bank)
+    last = timezone.localdate() + timedelta(days=100)
+    typed = {"last_on_day": last.day, "last_on_month": last.month, "last_on_year": last.year, "note": "Keys"}
+    send(client, page, **typed, next_email="next@mossbank.example")
+
+    opened = client.get(page)
+    press(client, opened, note="Keys and alarm")
+
+    post = cast.member.posts.get(school=cast.moss_bank)
+    assert opened.context["form"]["note"].value() == "Keys"
+    assert (post.last_day, post.note) == (last, "Keys and alarm")
+    link = re.search(r"/schools/\S+", Email.objects.get(template="clusters/people/emails/successor").text)[0]
+    assert sign_in(cast.officer).get(link).context["form"]["starts_on"].value() == post.ends_on

@@ -133,7 +133,7 @@ def test_an_answer_to_no_date_of_the_poll_changes_nothing(client, link, date):
 
 
 def test_no_date_is_suggested_that_is_years_away(client, poll, link):
-    typed = {"date_day": "31", "date_month": "12", "date_year": "9999", "start": "11pm"}
+    typed = {"date_day": "31", "date_month": "12", "date_year": "2035", "start": "11pm"}
 
     assert "Suggest a date within a year" in text(press(client, client.get(link), **typed))
 

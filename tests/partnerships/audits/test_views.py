@@ -8,7 +8,7 @@ from partnerships import years
 from partnerships.audits import actions
 from partnerships.models import AuditAnswer, NeedsAudit
 from tests import factories
-from tests.pages import queries, send, text, today_in
+from tests.pages import press, queries, send, text, today_in
 
 
 @pytest.fixture
@@ -17,7 +17,7 @@ def answer_page(audit, page):
 
 
 def test_the_lead_asks_the_schools_what_they_need(lead, page):
-    typed = {"themes": "Reading\r\n\r\n Managing  safely \r\nReading", "year": years.year_of(), **today_in("closes_on")}
+    typed = {"themes": "Reading\r\n\r\n Managing  safely \r\nreading", "year": years.year_of(), **today_in("closes_on")}
 
     shown = text(send(lead, page("open_audit"), **typed))
 
@@ -107,3 +107,16 @@ def test_the_pages_take_few_queries(cast, sign_in, lead, page, open_audit, run_o
     assert [queries(lead, page(name)) for name in ("audits", "open_audit")] == [4, 4]
     assert queries(lead, page("close_audit", audit)) == 4
     assert queries(lead, page("audit", run_out(audit))) == 8
+
+
+def test_an_audit_that_nobody_has_answered_is_withdrawn(lead, page, audit):
+    assert "has been withdrawn" in text(send(lead, page("close_audit", audit)))
+    assert not NeedsAudit.objects.exists()
+
+
+def test_an_audit_is_not_withdrawn_once_a_school_has_answered(cast, lead, page, audit):
+    opened = lead.get(page("close_audit", audit))
+    actions.answer(audit, cast.moss_bank, themes=audit.themes.all()[:1], by=cast.member)
+
+    assert "A school has answered since" in text(press(lead, opened))
+    assert NeedsAudit.objects.get().is_open

@@ -7,8 +7,9 @@ from django.core.exceptions import ValidationError
 
 from common.editing import Overtaken
 from partnerships.measures import actions
+from partnerships.measures.figures import read
 from partnerships.models import Measure
-from tests.pages import hidden, queries, send, text
+from tests.pages import confirm, hidden, queries, send, text
 
 
 def lines():
@@ -39,7 +40,9 @@ def test_the_lead_chooses_a_measure_enters_its_figures_and_removes_it(lead, page
 def test_a_line_whose_name_stays_keeps_its_figures(cast, lead, page, progress_8):
     typed = {"title": "Progress 8", "decimals": 2, "better": "higher", "source": "DfE"}
 
-    send(lead, page("change_measure", progress_8), **typed, ours="Borough", others="England\nLondon")
+    asked = send(lead, page("change_measure", progress_8), **typed, ours="Borough", others="England\nLondon")
+    assert "Delete the figures of" in text(asked)
+    confirm(lead, asked)
     assert lines() == {"Borough": 6, "England": 6, "London": 0}
 
     measure = Measure.objects.get()
@@ -105,3 +108,20 @@ def test_the_pages_take_few_queries(lead, page, choose, enter, rows):
     assert [queries(lead, page(name)) for name in ("measures", "new_measure")] == [6, 3]
     assert [queries(lead, page(name, measure)) for name in ("measure", "figures", "change_measure")] == [5, 5, 5]
     assert queries(lead, page("remove_measure", measure)) == 5
+
+
+def test_a_comparator_that_is_renamed_keeps_its_figures(lead, page, progress_8):
+    typed = {"title": "Progress 8", "decimals": 2, "better": "higher", "source": "DfE", "ours": "Northmoor"}
+    others = "All of England\nNorth West\nStatistical neighbours"
+
+    asked = send(lead, page("change_measure", progress_8), **typed, others=others)
+    confirm(lead, asked)
+
+    assert "Rename “England” as “All of England”?" in text(asked)
+    assert lines()["All of England"] == 6
+
+
+def test_a_comma_only_separates_thousands():
+    assert read("1,250", decimals=0).value == 1250
+    with pytest.raises(ValidationError, match="must be a number"):
+        read("94,2", decimals=1)

@@ -7,6 +7,7 @@ from django.utils import timezone
 from clusters.permissions.table import Job
 from outbox.models import Email
 from partnerships.models import HelpOffer, HelpRequest, Story
+from partnerships.support import actions
 from partnerships.support.models import OPEN_FOR
 from tests import factories
 from tests.pages import confirm, pages_in, press, queries, send, text, today_in
@@ -135,3 +136,30 @@ def test_the_council_and_colleagues_dont_learn_of_it_from_the_history(cast, offe
         page = text(sign_in(reader).get(reverse("clusters:school_history", args=[school.pk])))
         assert "help" in page
         assert "Behaviour" not in page
+
+
+def test_an_offer_that_changed_while_the_page_was_open_is_shown_again(cast, offer, sign_in):
+    asker = sign_in(cast.member)
+    actions.offer(offer, text="Two mornings free", by=cast.organiser)
+    opened = asker.get(at("accept_help", offer))
+    actions.offer(offer, text="Two mornings at £400", by=cast.organiser)
+
+    again = press(asker, opened)
+    assert "has changed its offer" in text(again)
+    assert "Two mornings at £400" in text(again)
+    assert HelpOffer.objects.get().accepted_at is None
+    press(asker, again)
+
+    assert HelpOffer.objects.get().accepted_at
+
+
+def test_a_visit_is_recorded_afterwards_and_can_be_removed(cast, offer, sign_in):
+    asker, today = sign_in(cast.member), today_in("on")
+    actions.accept(actions.offer(offer, text="Come and see", by=cast.organiser), by=cast.member)
+
+    early = send(asker, at("record_visit", offer), **today | {"on_day": 1, "on_year": today["on_year"] + 1}, days="1")
+    send(asker, at("record_visit", offer), **today, days="1")
+    send(asker, f"{at('remove_visit', offer)}?visit={offer.visits.get().pk}")
+
+    assert "once it has taken place" in text(early)
+    assert not offer.visits.exists()

@@ -197,7 +197,7 @@ def test_its_pages_take_few_queries(cast, client, sign_in, rows):
     organiser, member = sign_in(cast.organiser), sign_in(cast.member)
 
     assert [queries(reader, page) for reader in (client, member, organiser)] == [3, 6, 8]
-    assert [queries(client, reverse("training:events")), queries(organiser, guests)] == [1, 6]
+    assert [queries(client, reverse("training:events")), queries(organiser, guests)] == [1, 7]
     assert queries(client, reverse("training:events_ics")) == 1
 
 

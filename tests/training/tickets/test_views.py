@@ -151,3 +151,15 @@ def test_whoever_confirms_sees_whose_name_others_will_read(book, client):
     book()
 
     assert "The place is for Somebody Else." in text(client.get(book(name="Somebody Else")))
+
+
+def test_who_waits_for_a_workshop_reads_so_and_organisers_see_who_chose_what(cast, event, choices, sign_in):
+    small, _ = choices
+    _, second = (actions.book(event, [small], by=by) for by in (cast.member, cast.sbm))
+
+    ticket = text(sign_in(cast.sbm).get(second.get_absolute_url()))
+    guests = text(sign_in(cast.organiser).get(reverse("training:guests", args=[event.pk])))
+
+    assert "You’re on its waiting list" in ticket
+    assert guests.count(f"11am: {small.title}") == 2
+    assert guests.count(f"{small.title} (waiting)") == 1
