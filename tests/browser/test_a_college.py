@@ -42,7 +42,7 @@ def invite_a_college(page, partnership):
     page.get_by_label("Email address").fill(PRINCIPAL)
     press(page, "Add it")
 
-    expect(page.get_by_role("main")).to_contain_text("East College is invited")
+    expect(page.get_by_role("main")).to_contain_text("East College has been invited")
     assert not partnership.memberships.filter(school__name="East College").exists()
 
 

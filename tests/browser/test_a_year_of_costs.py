@@ -150,7 +150,7 @@ def remind_and_settle(page):
     expect(page.get_by_role("main")).to_contain_text("of it is overdue")
     look(page)
     press(page, "Remind St Alban")
-    expect(page.get_by_role("main")).to_contain_text("St Alban School gets an email.")
+    expect(page.get_by_role("main")).to_contain_text("We’re reminding St Alban School.")
     owed = Recharge.objects.unpaid().for_listing()
     lines = [f"01/12/2026,{each.reference},{each.unrecorded_pence / 100:.2f}" for each in owed]
     page.goto("/costs/payments/match/")

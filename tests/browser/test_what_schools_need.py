@@ -80,6 +80,7 @@ def answer(page):
 
 
 def close(page):
+    page.reload()  # since the answer it can be closed, and no longer withdrawn
     press(page, "Close it now")
     look(page)
     press(page, "Close it and tell the members")
