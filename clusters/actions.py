@@ -204,7 +204,7 @@ def take_out(membership, *, ends_on, by):
         raise ValidationError(f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
-    membership.ends_on = ends_on
+    membership.ends_on, membership.ended_with_school = ends_on, False  # so no successor takes its place
     if membership.is_to_come and ends_on == membership.starts_on:
         membership.delete()
     else:

@@ -8,14 +8,17 @@ from crispy_forms.helper import FormHelper
 from crispy_forms.layout import Fieldset, Layout
 from django import forms
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from common import dates, money
 from common.markdown import refuse_if_long
-from common.validators import refuse_far_future
 
 MONTHS = ("january", "february", "march", "april", "may", "june", "july")
 MONTHS += ("august", "september", "october", "november", "december")
 CLOCK = re.compile(r"(?P<hour>\d{1,2})(?:[:.]?(?P<minute>\d{2}))?(?P<half>am|pm)?")
+
+MOST_YEARS_AHEAD = 30
+"""Longer than any contract lasts, and less than 2072 typed for 2027."""
 
 
 class IfAsked(Layout):
@@ -122,7 +125,8 @@ class DateField(forms.Field):
             return None
         parsed = self._read(texts)
         self.run_validators(parsed)
-        refuse_far_future(parsed)
+        if parsed.year > timezone.localdate().year + MOST_YEARS_AHEAD:
+            raise ValidationError(f"Check the year: {parsed.year} is too far ahead", code="year")
         return parsed
 
     def has_changed(self, initial, data):

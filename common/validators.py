@@ -7,7 +7,6 @@ from django.core.validators import RegexValidator
 from django.utils import timezone
 
 LONGEST_AGO, FURTHEST_AHEAD = timedelta(days=50 * 365), timedelta(days=2 * 365)
-MOST_YEARS_AHEAD = 15
 
 # Names of people, schools and groups are shown in emails to people who don’t know whoever typed them.
 refuse_links = RegexValidator(
@@ -19,12 +18,6 @@ def refuse_invisible(text):
     """Refuse characters that nobody sees, by which one name could pass for another."""
     if not text.isprintable():
         raise ValidationError("Leave out characters that can’t be seen, such as line breaks", code="invisible")
-
-
-def refuse_far_future(day):
-    """Refuse a `day` that is later than any contract, certificate or term of office lasts, such as 2072 for 2027."""
-    if day.year > timezone.localdate().year + MOST_YEARS_AHEAD:
-        raise ValidationError(f"Check the year: {day.year} is too far ahead", code="year")
 
 
 def refuse_unlikely(day):

@@ -197,7 +197,7 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
 
 
 @transaction.atomic
-def leave(post, *, successors, ends_on=None, note="", by):
+def leave(post, *, successors, ends_on=None, note=None, by):
     """End `post` at a school, as `end` does, and from the same day what its person does in groups because of it.
 
     `successors` is {post in a group: who is asked to take it over}; `note` is for the next person at the school. Nobody
@@ -206,10 +206,12 @@ def leave(post, *, successors, ends_on=None, note="", by):
     offices = list(members.offices_that_end_with(post))
     list(Group.objects.locked().filter(pk__in=[office.group_id for office in offices]).order_by("pk"))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
-    if not is_saved:  # or else only the note or the successors change
+    if is_saved:  # only the note or the successors change
+        emails.ended(post, by=by)
+    else:
         end(post, ends_on=ends_on, by=by)
     post = Post.objects.locked(post)
-    if note:
+    if note is not None:
         post.note = note
         post.save(update_fields=["note"])
     for office in offices:
@@ -219,6 +221,8 @@ def leave(post, *, successors, ends_on=None, note="", by):
         _stop(office, max(post.ends_on, office.starts_on), by=by)
         if to := successors.get(office):
             _refuse_outsider(office.group, to)
+            if taken := office.successors.accepted().first():
+                raise ValidationError(f"{taken.user} has already agreed to take over as {office.title}.")
             follows = {"starts_on": office.ends_on, "replaces": office}
             _offer(Post(user=to, group=office.group, job=office.job, **follows), by=by)
 

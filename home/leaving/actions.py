@@ -19,7 +19,7 @@ def followups_left_by(post):
 
 
 @transaction.atomic
-def leave(post, *, ends_on, successors, owners, next_name="", next_email="", note="", by):
+def leave(post, *, ends_on, successors, owners, next_name="", next_email="", note=None, by):
     """End `post` at a school. `successors` is {post in a group: who is asked to take it over}, `owners` {action: who
     does it instead}.
 

@@ -127,5 +127,5 @@ class LeavingForm(forms.Form):
             "owners": {followup: said[name] for name, followup in self.followups.items()},
             "next_name": said.get("next_name", ""),
             "next_email": said.get("next_email", ""),
-            "note": said.get("note", ""),
+            "note": said.get("note"),
         }

@@ -29,37 +29,50 @@ def record_several(amounts, *, reference, by, paid_on=None):
     """The same for several recharges at once: `amounts` is [(recharge, pence or None for all that is left)]. Either all
     are recorded, or none."""
     paid_on = paid_on or timezone.localdate()
-    return record_lines([(recharge, pence, paid_on, reference) for recharge, pence in amounts], by=by)
+    reference, payments = reference.strip(), []
+    for recharge, pence in sorted(amounts, key=lambda each: each[0].pk):
+        locked = Recharge.objects.locked(recharge)
+        pence = locked.unrecorded_pence if pence is None else pence
+        earlier = _recorded_before(locked, pence, reference, paid_on, by=by)  # a second press
+        payments.append(earlier or _record_one(locked, pence, reference, paid_on, by=by))
+    return _ask_to_confirm(payments, by=by)
 
 
 @transaction.atomic
 def record_lines(lines, *, by):
-    """The same for the lines of a bank statement, each with its own day and reference: [(recharge, pence, paid_on,
-    reference)]. Lines that differ only in their amount, or not at all, become one payment."""
-    payments, amounts = [], {}
-    for recharge, pence, paid_on, reference in sorted(lines, key=lambda line: line[0].pk):
-        key = recharge, paid_on, reference
-        amounts[key] = pence and pence + amounts.get(key, 0)
-    for (recharge, paid_on, reference), pence in amounts.items():
-        if paid_on > timezone.localdate():
-            raise ValidationError("The date of the payment can’t be in the future.", code="paid_on")
-        locked = Recharge.objects.locked(recharge)
-        if reason := locked.invoice.why_too_early(paid_on):
-            raise ValidationError(reason, code="paid_on")
-        payments.append(_record_one(locked, pence, reference.strip(), paid_on, by=by))
+    """The same for the lines of a bank statement: [(recharge, pence, paid_on, reference, seen)]. Two lines may be the
+    same. Raises ValidationError if what is left of a recharge is no longer what was `seen` when they were matched."""
+    locked, payments = {}, []
+    for recharge, pence, paid_on, reference, seen in sorted(lines, key=lambda line: line[0].pk):
+        if recharge not in locked:
+            locked[recharge] = Recharge.objects.locked(recharge)
+            if locked[recharge].unrecorded_pence != seen:
+                raise ValidationError("Some of this has been recorded since you chose the file. Choose the file again.")
+        payments.append(_record_one(locked[recharge], pence, reference.strip(), paid_on, by=by))
+    return _ask_to_confirm(payments, by=by)
+
+
+def _ask_to_confirm(payments, *, by):
     if new := [payment for payment in payments if payment.is_new]:
         holders = dict(members.budget_holders_by_school({each.payee for each in new if is_member(each.payee)}))
         emails.recorded(new, [side_to_confirm(payment, holders) for payment in new], by=by)
     return payments
 
 
-def _record_one(recharge, pence, reference, paid_on, *, by):
-    pence = recharge.unrecorded_pence if pence is None else pence
+def _recorded_before(recharge, pence, reference, paid_on, *, by):
     signed = -pence if recharge.is_credit else pence
     same = recharge.payments.not_undone().filter(reference=reference, recorded_by=by, paid_on=paid_on)
     if earlier := same.filter(**({"amount_pence": signed} if pence else {})).first():
         earlier.is_new = False
-        return earlier  # a second press
+    return earlier
+
+
+def _record_one(recharge, pence, reference, paid_on, *, by):
+    if paid_on > timezone.localdate():
+        raise ValidationError("The date of the payment can’t be in the future.", code="paid_on")
+    if reason := recharge.invoice.why_too_early(paid_on):
+        raise ValidationError(reason, code="paid_on")
+    signed = -pence if recharge.is_credit else pence
     if reason := why_not_payable(recharge):
         raise ValidationError(reason)
     if not 0 < pence <= recharge.unrecorded_pence:

@@ -15,7 +15,7 @@ from common import dates
 from ledger.models import Payment, Recharge
 from ledger.payments.bank_file import BankLine
 
-SALT = "ledger.payments.matching"
+SALT = "ledger.payments.matches"
 ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "community", "england", "federation"}
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""
@@ -36,7 +36,8 @@ class Match:
     @property
     def signed(self):
         """What the box on the page sends back, so that the file needn't be kept."""
-        return signing.dumps([self.recharge.pk, self.pence, str(self.line.day), self.line.reference], salt=SALT)
+        said = [self.recharge.pk, self.pence, str(self.line.day), self.line.reference, self.recharge.unrecorded_pence]
+        return signing.dumps(said, salt=SALT)
 
 
 def recorded_of(lines, recharges):
@@ -85,8 +86,8 @@ def match(lines, recharges, *, own=(), recorded=None):
 
 
 def ticked(values, recharges):
-    """[(recharge, pence, day, reference)] of the Matches whose `signed` came back, as far as they pay any of
-    `recharges`, a queryset. Raises ValidationError if none does, and for values that we didn't sign."""
+    """The lines for `record_lines` of the Matches whose `signed` came back, as far as they pay any of `recharges`, a
+    queryset. Raises ValidationError if none does, and for values that we didn't sign."""
     try:
         said = [signing.loads(value, salt=SALT) for value in values]
     except signing.BadSignature:
@@ -94,7 +95,7 @@ def ticked(values, recharges):
     known = recharges.in_bulk([pk for pk, *_ in said])
     if not known:
         raise ValidationError("Nothing was ticked, so nothing is recorded. Choose the file again.")
-    return [(known[pk], pence, date.fromisoformat(day), reference) for pk, pence, day, reference in said if pk in known]
+    return [(known[pk], pence, date.fromisoformat(day), *more) for pk, pence, day, *more in said if pk in known]
 
 
 class _Open:

@@ -73,9 +73,10 @@ def _take_off(credit, earlier):
     if credit.left_pence * earlier.left_pence >= 0:
         return
     moved = min(abs(credit.left_pence), earlier.unrecorded_pence) * (1 if earlier.left_pence > 0 else -1)
+    is_part_used = earlier.is_part_paid or earlier.payable_pence < earlier.left_pence < 0  # or deducted elsewhere
     earlier.left_pence -= moved
     credit.left_pence += moved
-    if not earlier.left_pence and not earlier.is_part_paid:
+    if not earlier.left_pence and not is_part_used:
         earlier.cancelled_at = timezone.now()
     if not credit.left_pence:
         credit.included_in = earlier

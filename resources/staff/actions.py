@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.members import refuse_outsiders
 from clusters.models import Group, Post
-from clusters.permissions.roles import roles_of
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from common import constraints, dates
 from outbox import actions as outbox
 from outbox.models import label_of
@@ -182,12 +182,20 @@ def be_away(absence, *, by):
     if not shared.charged_until <= absence.starts_on < absence.ends_on <= shared.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
         raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
-    if absence.school_id != shared.employer_id and absence.ends_on - absence.starts_on > LONGEST_ON_OWN_WORD:
-        raise ValidationError({"last_day": f"Enter up to 2 weeks. For longer, ask {shared.employer} to enter it"})
+    if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ON_OWN_WORD:
+        problem = f"Enter up to 2 weeks in a row. For longer, ask {shared.employer} to change the timetable, or leave"
+        raise ValidationError({"last_day": problem})
     absence.said_by = by
     constraints.save(absence)
     emails.away(absence, by=by)
     return absence
+
+
+def _with_those_nearby(absence):
+    """How long `absence` lasts together with those that its school entered for the two weeks before and after it."""
+    first, after = absence.starts_on - LONGEST_ON_OWN_WORD, absence.ends_on + LONGEST_ON_OWN_WORD
+    nearby = absence.shared.absences.filter(school=absence.school_id, starts_on__lt=after, ends_on__gt=first)
+    return sum((each.ends_on - each.starts_on for each in [absence, *nearby]), timedelta())
 
 
 @transaction.atomic
@@ -207,7 +215,8 @@ def come_after_all(absence, *, by):
 
 def is_from_today(absence, *, by):
     """Whether `by` takes `absence` back as the employer, and so not for days that are over."""
-    return absence.school_id == absence.shared.employer_id or absence.school_id not in roles_of(by).jobs
+    led = roles_of(by).places_with("school", BUDGET_HOLDERS)
+    return absence.school_id == absence.shared.employer_id or absence.school_id not in led
 
 
 @transaction.atomic

@@ -276,13 +276,14 @@ def test_head_and_officer_who_accept_at_once_let_the_school_join_once(cast):
 
 
 def test_a_leaving_day_can_be_brought_forward_but_not_put_off(cast, membership):
+    Membership.objects.update(ends_on=SOON + timedelta(days=60), ended_with_school=True)
     for days in (30, 10):
         actions.take_out(membership, ends_on=SOON + timedelta(days=days), by=cast.officer)
 
     with pytest.raises(ValidationError, match="already leaving"):
         actions.take_out(membership, ends_on=SOON + timedelta(days=20), by=cast.officer)
 
-    assert Membership.objects.get(pk=membership.pk).ends_on == SOON + timedelta(days=10)
+    assert Membership.objects.get(pk=membership.pk, ended_with_school=False).ends_on == SOON + timedelta(days=10)
 
 
 def test_nothing_is_kept_of_a_membership_that_never_began(cast):

@@ -4,6 +4,7 @@ from datetime import date, time
 
 import pytest
 from django import forms
+from django.utils import timezone
 
 from common.forms import Choice, DateField, TimeField
 
@@ -153,5 +154,8 @@ def test_choice_is_its_label_and_carries_a_hint():
 
 
 def test_no_date_is_decades_ahead():
-    with pytest.raises(forms.ValidationError, match="Check the year: 2072 is too far ahead"):
-        DateField().clean(["22", "1", "2072"])
+    year = timezone.localdate().year
+
+    assert DateField().clean(["31", "3", str(year + 25)])
+    with pytest.raises(forms.ValidationError, match="is too far ahead"):
+        DateField().clean(["22", "1", str(year + 45)])

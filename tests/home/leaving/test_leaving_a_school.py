@@ -169,3 +169,16 @@ def test_the_last_day_that_was_saved_stays_when_the_page_is_sent_again(cast, sig
     assert (post.last_day, post.note) == (last, "Keys and alarm")
     link = re.search(r"/schools/\S+", Email.objects.get(template="clusters/people/emails/successor").text)[0]
     assert sign_in(cast.officer).get(link).context["form"]["starts_on"].value() == post.ends_on
+
+
+def test_nobody_else_is_asked_once_a_successor_has_accepted(cast, sign_in, chairing):
+    client, page = sign_in(cast.member), page_of(cast.member, cast.moss_bank)
+    last = timezone.localdate() + timedelta(days=30)
+    typed = {"last_on_day": last.day, "last_on_month": last.month, "last_on_year": last.year}
+    send(client, page, **typed, **{f"office-{chairing.pk}": cast.organiser.pk})
+    accept(chairing.successors.get(), by=cast.organiser)
+
+    refused = send(client, page, **typed, **{f"office-{chairing.pk}": cast.sbm.pk})
+
+    assert "has already agreed to take over" in text(refused)
+    assert chairing.successors.count() == 1

@@ -6,10 +6,12 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from accounts.models import User
 from ledger import actions
 from ledger.corrections.actions import correct, last_correction, shares_now
 from ledger.models import Recharge, SharedInvoice
 from ledger.payments.actions import record
+from tests import factories
 
 
 @pytest.fixture
@@ -173,3 +175,16 @@ def test_the_journal_of_a_recharge_has_the_credit_that_was_deducted(seven, invoi
     file = sign_in(seven.heads[1]).get(reverse("ledger:recharge_csv", args=[credit.included_in_id]))
 
     assert credit.reference in file.getvalue().decode()
+
+
+def test_the_statement_adds_up_when_a_credit_that_was_partly_deducted_is_cancelled(seven, invoice, changed):
+    school = seven.schools[1]
+    record(invoice.recharges.get(debtor_school=school), pence=10_000, reference="J1", by=seven.heads[1])
+    change = changed(invoice, {each: 2 for each in seven.schools if each != school}, reason="School 102 left")
+    for each in seven.schools[1:]:
+        factories.post(seven.organiser, each, "sbm")
+
+    actions.cancel(change, reason="It stays", by=User.objects.get(pk=seven.organiser.pk))
+
+    sides = [each.sides(school) for each in Recharge.objects.filter(debtor_school=school)]
+    assert sum((pays or 0) - (gets or 0) for pays, gets in sides) == 17_858

@@ -102,7 +102,7 @@ def test_a_file_is_matched_looked_at_and_recorded_once(seven, recharges, sign_in
     sent = {"matched": 1, "payment": boxes}
     for _ in range(2):  # a second press
         assert "£278.58 is marked as paid" in words(client.post(url, sent | {"form_key": "first"}, follow=True))
-    assert "You’d already recorded £278.58" in words(client.post(url, sent | {"form_key": "another"}, follow=True))
+    assert "has been recorded since" in words(client.post(url, sent | {"form_key": "another"}, follow=True))
 
     paid = list(Payment.objects.order_by("recharge"))
     assert [(each.paid_on, each.amount_pence, each.reference) for each in paid] == [
@@ -138,13 +138,17 @@ def test_queries_of_the_preview(seven, recharges, sign_in, lines, django_assert_
         upload(client, [f"14/01/2026,{recharge.reference},178.58" for recharge in recharges[:lines]])
 
 
-def test_two_lines_that_are_the_same_are_both_recorded(seven, recharges, sign_in):
-    client = sign_in(seven.organiser)
-    _, boxes = upload(client, [f"14/01/2026,{recharges[0].reference},50"] * 2)
+@pytest.mark.parametrize("at_first", [1, 2])
+def test_two_lines_that_are_the_same_are_each_recorded_once(seven, recharges, sign_in, at_first):
+    client, lines = sign_in(seven.organiser), [f"14/01/2026,{recharges[0].reference},50"] * 2
+    _, boxes = upload(client, lines)
 
-    client.post(reverse("ledger:match"), {"matched": 1, "payment": boxes})
+    for ticked in (boxes[:at_first], boxes):  # the second from a page that is out of date
+        client.post(reverse("ledger:match"), {"matched": 1, "payment": ticked})
+    assert Payment.objects.count() == at_first
+    client.post(reverse("ledger:match"), {"matched": 1, "payment": upload(client, lines)[1]})
 
-    assert Payment.objects.get().amount_pence == 100_00
+    assert [payment.amount_pence for payment in Payment.objects.all()] == [50_00, 50_00]
 
 
 def test_what_went_back_on_the_same_day_is_doubtful(recharges):

@@ -91,3 +91,12 @@ def test_a_mistyped_year_is_refused_beside_the_date(seven, sign_in, years, sente
 
     assert sentence in refused.context["form"].errors["paid_on"][0]
     assert not recharge.payments.exists()
+
+
+def test_the_same_payment_typed_again_is_said_to_be_left_out(seven, sign_in):
+    recharge, payer = seven.issued().recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
+    typed = TYPED | {"pence": "50", "reference": "J1"}
+    payer.post(page("pay", recharge), typed)
+
+    assert "You’d already recorded £50.00" in words(payer.post(page("pay", recharge), typed, follow=True))
+    assert recharge.payments.count() == 1

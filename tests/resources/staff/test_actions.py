@@ -12,6 +12,7 @@ from resources import tasks
 from resources.cover import actions as cover
 from resources.models import Absence, SharedPerson, WeeklyTime
 from resources.staff import actions
+from tests import factories
 from tests.resources.helpers import refusal_of
 
 
@@ -284,6 +285,8 @@ def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist,
     agree()
     assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 4, 29), by=cast.sbm)
     absence = actions.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
+    assert "Enter up to 2 weeks" in refusal_of(actions.be_away, away(therapist, cast.moss_bank, 18, 29), by=cast.sbm)
+    factories.post(cast.lender, cast.moss_bank, "governor")
     now.move_to(datetime(2027, 1, 11, 9, tzinfo=UTC))
 
     assert cast.lender.has_perm(Permission.STAFF_ANSWER, absence)
