@@ -191,7 +191,7 @@ def say(page, person, answer):
     """Press a button beside the name of a member of the panel."""
     button = page.locator("#votes li", has_text=str(person)).get_by_role("button", name=answer)
     with page.expect_response(lambda response: response.request.redirected_from):
-        button.click()
+        stay_and_click(button)
     expect(button).to_have_attribute("aria-pressed", "true")
 
 

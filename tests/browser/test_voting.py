@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from funding.models import Vote
 from tests.browser.axe import look
+from tests.browser.clicks import go_by, stay_and_click
 from tests.funding.conftest import give_money
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -18,8 +19,11 @@ def test_quick_presses_all_count_and_the_decision_stays(cast, open_page, sign_in
     page.goto(request.get_absolute_url())
     page.get_by_label("Why?").fill("Half a thought")
 
-    buttons = [f"against-{first.pk}", f"against-{second.pk}", f"for-{first.pk}"]
-    page.evaluate("ids => ids.forEach(id => document.getElementById(id).click())", buttons)
+    held = []  # the first vote is on its way while the others are pressed
+    page.route("**/vote/", lambda route: held.append(route), times=1)
+    for button in (f"#against-{first.pk}", f"#against-{second.pk}", f"#for-{first.pk}"):
+        stay_and_click(page.locator(button))
+    held[0].continue_()
 
     expect(page.locator("#count")).to_contain_text("1 for, 1 against")
     expect(page.locator(f"#for-{first.pk}")).to_have_attribute("aria-pressed", "true")
@@ -28,5 +32,5 @@ def test_quick_presses_all_count_and_the_decision_stays(cast, open_page, sign_in
     look(page)
 
     money.award(request, by=cast.organiser)
-    page.locator(f"#for-{second.pk}").click()
+    go_by(page.locator(f"#for-{second.pk}"))
     expect(page.get_by_text("This has already been decided.")).to_be_visible()
