@@ -194,7 +194,7 @@ def put_in(group, schools, *, starts_on, by):
 @transaction.atomic
 def take_out(membership, *, ends_on, by):
     """Take a member out of its group: `ends_on` is the first day on which it is no longer in. A day to come can be
-    brought forward; staying longer takes its word again. Of a membership that never began nothing is kept."""
+    brought forward; to stay longer, it must join again. A membership that never began is deleted."""
     group = _locked(membership.group)
     try:
         membership.refresh_from_db(fields=["starts_on", "ends_on"])

@@ -86,7 +86,7 @@ def _booked_by_others(school, closed, before):
 
 @requires(Permission.STATEMENT_VIEW, on=School)
 def give_and_take(request, school):
-    """What a school gave others and got from them, for those who lead it. The page of a group fetches it in short."""
+    """What a school gave others and got from them, for those who lead it. A group's page loads a short version."""
     template = "home/_gave_and_got.html" if request.htmx else "home/give_and_take.html"
     return render(request, template, sharing.page_of(school, request.GET.get("year", "")))
 

@@ -334,8 +334,8 @@ class SharedInvoice(models.Model):
         return self.invoiced_on < timezone.localdate() - HALF_A_YEAR
 
     def why_too_early(self, day):
-        """Why its recharges can hardly be posted or paid on `day`; empty if they can. Closing a year may take months,
-        but a day before that has a mistyped year."""
+        """Why its recharges can't be posted or paid on `day`; empty if they can. A day may be some months before the
+        invoice, to close a year. An earlier one probably has a mistyped year."""
         first = min(filter(None, [self.invoiced_on, self.delivered_on, timezone.localdate()]))
         if day >= first - HALF_A_YEAR:
             return ""

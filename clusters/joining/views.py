@@ -50,11 +50,12 @@ def _check(form):
         )
     names = defaultdict(set)
     for each in invitations:
-        names[each["email"]].add(each["name"])
+        if each["name"]:
+            names[each["email"]].add(each["name"])
     for email, called in names.items():
-        if len(called - {""}) > 1:
+        if len(called) > 1:
             warnings.append(
-                f"{listed(sorted(called - {''}))} have the same address, {email}. Whoever reads it gets both roles"
+                f"{listed(sorted(called))} have the same address, {email}. Whoever reads it gets both roles"
             )
     if form.filled:
         warnings.append(f"Somebody else has this role, and keeps it until you remove them, at {listed(form.filled)}")

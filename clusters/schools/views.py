@@ -33,8 +33,8 @@ def school(request, pk):
     if context["shows_people"]:
         posts = list(school.posts.not_ended().by_name())
         posts.sort(key=lambda post: job_rank(post.job))
-        context["is_own"] = any(post.user == request.user and post.is_held for post in posts)
-        context["is_governor"] = any(post.user == request.user and post.has_term and post.is_held for post in posts)
+        own = [post for post in posts if post.user == request.user and post.is_held]
+        context["is_own"], context["is_governor"] = bool(own), any(post.has_term for post in own)
         context["posts"] = [
             (post, request.user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(request.user))
             for post in posts

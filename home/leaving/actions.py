@@ -32,5 +32,5 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     if next_email and by.has_perm(Permission.LEADER_INVITE, post.school):
         people.offer(post.school, job=Job.HEAD, email=next_email, name=next_name, starts_on=ends_on, by=by)
     elif next_email:
-        post.ends_on = ends_on
+        post.refresh_from_db(fields=["ends_on"])
         emails.successor_suggested(post, next_name, next_email, by=by)

@@ -139,7 +139,7 @@ class _Open:
         return [recharge for recharge in named if not self.why_unlikely(line, recharge)] or named
 
     def why_unlikely(self, line, recharge):
-        """Why `line` hardly pays `recharge`, whatever it says; empty if it may."""
+        """Why `line` probably doesn't pay `recharge`, whatever it says; empty if it may."""
         pays, gets = recharge.payer in self.own, recharge.payee in self.own
         if gets and not pays and line.pence < 0:
             return "Money went out, but this is owed to you"

@@ -52,10 +52,13 @@ def match(request):
 
 def marked_as_paid(payments):
     """What the page says once `payments` are recorded."""
-    new, known = (sum(abs(each.amount_pence) for each in payments if each.is_new == is_new) for is_new in (True, False))
-    marked = f"{pounds(new)} is marked as paid. We’ll ask somebody else to confirm it." if new else ""
-    again = f"You’d already recorded {pounds(known)} with the same date and reference, so we haven’t added it again."
-    return f"{marked} {again if known else ''}".strip()
+    said = []
+    if new := sum(abs(each.amount_pence) for each in payments if each.is_new):
+        said.append(f"{pounds(new)} is marked as paid. We’ll ask somebody else to confirm it.")
+    if known := sum(abs(each.amount_pence) for each in payments if not each.is_new):
+        already = f"You’d already recorded {pounds(known)} with the same date and reference"
+        said.append(f"{already}, so we haven’t added it again.")
+    return " ".join(said)
 
 
 @signed_in

@@ -110,10 +110,17 @@ def remind_school(school):
 @transaction.atomic
 def set_terms(terms, *, by):
     """Save the PaymentTerms of a group."""
-    closed_before, text = PaymentTerms.of_group(terms.group).closed_until, "changed how recharges are paid"
-    if terms.closed_until != closed_before:
-        text = f"closed the books up to {dates.day(terms.closed_until)}" if terms.closed_until else "reopened the books"
-    if terms.closed_until and closed_before and terms.closed_until < closed_before:
-        text = f"reopened the books after {dates.day(terms.closed_until)}"
+    text = _what_changed(PaymentTerms.of_group(terms.group).closed_until, terms.closed_until)
     constraints.save(terms)
     history.record(text, by=by, group=terms.group, about=terms.group)
+
+
+def _what_changed(closed_before, closed_until):
+    """What the history says, from the day up to which the books were closed and the day up to which they are now."""
+    if closed_until == closed_before:
+        return "changed how recharges are paid"
+    if closed_until is None:
+        return "reopened the books"
+    if closed_before and closed_until < closed_before:
+        return f"reopened the books after {dates.day(closed_until)}"
+    return f"closed the books up to {dates.day(closed_until)}"

@@ -25,15 +25,15 @@ def result(audit, *, by):
     outbox.tell(f"What is needed most: {first}", to=to, about=audit, by=by)
 
 
+def withdrawn(audit, *, by):
+    """Tell the schools that were asked, and stop the emails about it that haven't gone out yet."""
+    outbox.withdraw(about=audit)
+    to = people_with({Role.BUDGET_HOLDER}, on=audit.group)
+    outbox.tell(f"{by} withdrew the audit of need for {audit.school_year}", to=to, about=audit.group, by=by)
+
+
 def _ask(audit, **said):
     expires_at = audit.closes_at
     outbox.send(
         "partnerships/audits/emails/audit", about=audit, audit=audit, expires_at=expires_at, include_by=True, **said
     )
-
-
-def withdrawn(audit, *, by):
-    """Those who were asked. Emails about it that haven't gone out yet stay here."""
-    outbox.withdraw(about=audit)
-    to = people_with({Role.BUDGET_HOLDER}, on=audit.group)
-    outbox.tell(f"{by} withdrew the audit of need for {audit.school_year}", to=to, about=audit.group, by=by)

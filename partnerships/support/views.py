@@ -26,8 +26,6 @@ USUAL = ["Attendance", "Behaviour", "Maths", "Reading", "SEND"]
 """What schools ask about while their group has no themes of its own."""
 CHANGES = 20
 
-IN_REPORT = "The group’s annual report shows how many days of help each school gave and got"
-
 
 @requires(Permission.PARTNERSHIP_VIEW, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
 def support(request, group):
@@ -77,7 +75,7 @@ def ask_for_help(request, group):
             "happens": [
                 "Their head teachers get an email",
                 "Nobody else in the group sees what you ask for",
-                IN_REPORT,
+                "The group’s annual report shows how many days of help each school gave and got",
             ],
             "button": f"Ask {count(len(form.cleaned_data['schools']), 'school')}",
         },

@@ -19,7 +19,8 @@ from resources.staff.models import DAY, SharedPerson, SharingSchool, WeeklyTime
 from resources.staff.timetable import month_to_charge
 from resources.uses.actions import CFR_CODES, issue
 
-LONGEST_ON_OWN_WORD = timedelta(days=14)
+LONGEST_ABSENCE = timedelta(days=14)
+"""For an absence that a school enters, and not the employer."""
 
 
 @transaction.atomic
@@ -176,13 +177,13 @@ def stop_with_job(person, school, *, ends_on, by):
 @transaction.atomic
 def be_away(absence, *, by):
     """Keep that the person doesn't come on some days, and tell the other side. Nobody pays for these. Raises
-    ValidationError for days that are charged already, and if a school would stop paying for longer than two weeks on
-    its own word: that is leaving, which takes notice."""
+    ValidationError for days that are charged already, and if a school other than the employer enters more than two
+    weeks: to stop paying for longer, it must give notice."""
     shared = absence.shared = SharedPerson.objects.locked(absence.shared)
     if not shared.charged_until <= absence.starts_on < absence.ends_on <= shared.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
         raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
-    if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ON_OWN_WORD:
+    if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ABSENCE:
         problem = f"Enter up to 2 weeks in a row. For longer, ask {shared.employer} to change the timetable, or leave"
         raise ValidationError({"last_day": problem})
     absence.said_by = by
@@ -193,7 +194,7 @@ def be_away(absence, *, by):
 
 def _with_those_nearby(absence):
     """How long `absence` lasts together with those that its school entered for the two weeks before and after it."""
-    first, after = absence.starts_on - LONGEST_ON_OWN_WORD, absence.ends_on + LONGEST_ON_OWN_WORD
+    first, after = absence.starts_on - LONGEST_ABSENCE, absence.ends_on + LONGEST_ABSENCE
     nearby = absence.shared.absences.filter(school=absence.school_id, starts_on__lt=after, ends_on__gt=first)
     return sum((each.ends_on - each.starts_on for each in [absence, *nearby]), timedelta())
 

@@ -266,8 +266,8 @@ def be_away(request, shared):
 @requires(Permission.STAFF_ANSWER, on=Absence)
 def remove_absence(request, absence):
     """Take back that somebody is away."""
-    is_employers = actions.is_from_today(absence, by=request.user)
-    count_again = "The days from today on count again" if is_employers else "These days count again"
+    from_today = actions.is_from_today(absence, by=request.user)
+    count_again = "The days from today on count again" if from_today else "These days count again"
     return form_page(
         request,
         None,
