@@ -5,9 +5,12 @@ from contextlib import suppress
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
+from django.utils import timezone
+
 from common.wording import listed
 
 LONDON = ZoneInfo("Europe/London")
+DAYS_WITHOUT_YEAR = 300
 
 
 def in_london(value):
@@ -54,7 +57,14 @@ def short_day(value):
 
 
 def near_day(value):
-    """ "Thursday 14 January", for a day whose year is clear."""
+    """ "Thursday 14 January", from a date or a datetime. A day that is far from today has its year, so that a mistyped
+    one shows."""
+    local = in_london(value)
+    is_near = abs(local.toordinal() - timezone.localdate().toordinal()) <= DAYS_WITHOUT_YEAR
+    return _without_year(local) if is_near else day(local)
+
+
+def _without_year(value):
     return day(value).rpartition(" ")[0]
 
 
@@ -96,7 +106,7 @@ def spans(times):
     if len(times) == 1 or len(clocks) > 1:
         return "; ".join(span(start, end) for start, end in times)
     ((starts, ends),) = clocks
-    days = listed([near_day(start) for start, _ in times])
+    days = listed([_without_year(start) for start, _ in times])
     return f"{days} {in_london(times[-1][0]).year}, {starts} to {ends}"
 
 

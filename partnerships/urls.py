@@ -52,6 +52,7 @@ urlpatterns = [
     path("groups/<slug:slug>/audits/new/", audits.open_audit, name="open_audit"),
     path("audits/<int:pk>/", audits.audit, name="audit"),
     path("audits/<int:pk>/answer/", audits.answer_audit, name="answer_audit"),
+    path("audits/<int:pk>/change/", audits.change_audit, name="change_audit"),
     path("audits/<int:pk>/close/", audits.close_audit, name="close_audit"),
     path("groups/<slug:slug>/stories/", stories.stories, name="stories"),
     path("groups/<slug:slug>/stories/new/", stories.share_story, name="share_story"),

@@ -47,6 +47,7 @@ urlpatterns = [
     path("events/<int:pk>/cancel/", events.cancel_event, name="cancel_event"),
     path("events/<int:pk>/guests/", tickets.guests, name="guests"),
     path("events/<int:pk>/guests/remove/", tickets.remove_guest, name="remove_guest"),
+    path("events/<int:pk>/guests/let-in/", tickets.let_in, name="let_in"),
     path("answer/ticket/<str:token>/", tickets.ticket, name="ticket"),
     path("answer/ticket/<str:token>/cancel/", tickets.cancel_ticket, name="cancel_ticket"),
     path("answer/feedback/<str:token>/", feedback.feedback, name="feedback"),

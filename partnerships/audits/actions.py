@@ -12,6 +12,7 @@ from partnerships.audits.models import AuditAnswer, NeedsAudit, Ranking, Theme
 
 FEWEST, MOST = 2, 15
 """Themes of one audit."""
+CLOSED = "This audit of need is closed, so nothing in it can be changed."
 
 
 @transaction.atomic
@@ -22,8 +23,7 @@ def open_audit(audit, themes, *, by):
     """
     if not FEWEST <= len(themes) <= MOST:
         raise ValidationError({"themes": f"Enter {FEWEST} to {MOST} themes, one on each line."})
-    if audit.closes_on < timezone.localdate():
-        raise ValidationError({"closes_on": "The last day to answer must be today or later."})
+    _refuse_past(audit.closes_on)
     Group.objects.lock_open(audit.group)
     constraints.save(audit)
     Theme.objects.bulk_create(Theme(audit=audit, text=text, position=number) for number, text in enumerate(themes))
@@ -33,14 +33,26 @@ def open_audit(audit, themes, *, by):
 
 
 @transaction.atomic
+def change_last_day(audit, *, closes_on, by):
+    """Let the schools answer until the end of `closes_on`, and tell them. Raises ValidationError for a day that has
+    gone, and once the audit is closed."""
+    _refuse_past(closes_on)
+    Group.objects.lock_open(audit.group)
+    audit = _lock_open(audit)
+    if audit.closes_on != closes_on:
+        audit.closes_on, audit.reminded_at = closes_on, None
+        audit.save()
+        _record(f"moved the last day of the audit of need to {dates.day(closes_on)}", audit, by=by)
+        emails.last_day_changed(audit, by=by)
+
+
+@transaction.atomic
 def answer(audit, school, *, themes, comment="", seen=0, by):
     """Save `themes`, the most needed first, as what `school` needs, in place of the answer with the version `seen`.
 
     Raises ValidationError once the audit is closed, and common.editing.Overtaken if a colleague answered meanwhile.
     """
-    audit = NeedsAudit.objects.select_for_update(no_key=True).filter(pk=audit.pk).first()
-    if not audit or not audit.is_open:
-        raise ValidationError("This audit of need is closed, so you can no longer answer.")
+    audit = _lock_open(audit)
     given = audit.answers.of_school(school).first() or AuditAnswer(audit=audit, school=school)
     if given.version != seen:
         raise editing.Overtaken(given)
@@ -81,6 +93,18 @@ def withdraw(audit, *, by):
     _record(f"withdrew the audit of need for {audit.school_year}", audit, by=by)
     emails.withdrawn(audit, by=by)
     audit.delete()
+
+
+def _refuse_past(closes_on):
+    if closes_on < timezone.localdate():
+        raise ValidationError({"closes_on": "The last day to answer must be today or later."})
+
+
+def _lock_open(audit):
+    audit = NeedsAudit.objects.select_for_update(no_key=True).filter(pk=audit.pk).first()
+    if not audit or not audit.is_open:
+        raise ValidationError(CLOSED)
+    return audit
 
 
 def _record(text, audit, *, by, school=None):

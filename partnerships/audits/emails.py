@@ -3,6 +3,7 @@
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Role
+from common import dates
 from outbox import actions as outbox
 
 
@@ -16,6 +17,12 @@ def reminder(audit):
     answered = {answer.school for answer in audit.answers.for_listing()}
     silent = [school for school in members.member_schools(audit.group) if school not in answered]
     _ask(audit, to=members.budget_holders(silent), by=audit.opened_by, is_reminder=True)
+
+
+def last_day_changed(audit, *, by):
+    """Those that have answered hear it too: they can change their answer until then."""
+    to = people_with({Role.BUDGET_HOLDER}, on=audit)
+    outbox.tell(f"The last day to answer is now {dates.day(audit.closes_on)}", to=to, about=audit, by=by)
 
 
 def result(audit, *, by):

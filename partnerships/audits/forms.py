@@ -11,14 +11,17 @@ from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit, Theme
 LABELS = ["First choice", "Second choice", "Third choice", "Fourth choice", "Fifth choice"]
 
 
-class AuditForm(forms.ModelForm):
+class LastDayForm(forms.Form):
+    closes_on = DateField(label="Last day to answer", validators=[refuse_unlikely])
+
+
+class AuditForm(LastDayForm, forms.ModelForm):
     themes = LinesField(
         longest=Theme._meta.get_field("text").max_length,
         widget=forms.Textarea({"rows": 8}),
         help_text=f"One on each line, such as Reading in key stage 2. Each member chooses up to {CHOICES}",
     )
     year = forms.TypedChoiceField(label="School year to plan for", coerce=int, widget=forms.RadioSelect)
-    closes_on = DateField(label="Last day to answer", validators=[refuse_unlikely])
 
     class Meta:
         model = NeedsAudit

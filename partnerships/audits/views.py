@@ -15,7 +15,7 @@ from common.pages import form_page
 from common.wording import count
 from partnerships import years
 from partnerships.audits import actions
-from partnerships.audits.forms import AnswerForm, AuditForm
+from partnerships.audits.forms import AnswerForm, AuditForm, LastDayForm
 from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit
 
 
@@ -61,6 +61,23 @@ def open_audit(request, group):
     )
 
 
+@requires(Permission.PARTNERSHIP_LEAD, on=NeedsAudit)
+def change_audit(request, audit):
+    """Give the schools more time to answer, or less."""
+    return form_page(
+        request,
+        LastDayForm(request.POST or None, initial={"closes_on": audit.closes_on}),
+        lambda form: actions.change_last_day(audit, **form.cleaned_data, by=request.user),
+        title="Change the last day to answer",
+        happens=[
+            "The schools see the new day in their daily summary",
+            "Those that haven’t answered get a reminder in the last week",
+        ],
+        refusal="" if audit.is_open else actions.CLOSED,
+        back=audit,
+    )
+
+
 @requires(Permission.AUDIT_ANSWER, on=NeedsAudit)
 def answer_audit(request, audit):
     """Answer for one's school; for one of several, ?school= says which."""
@@ -84,7 +101,7 @@ def answer_audit(request, audit):
             f"You or a colleague can change it until {dates.day(audit.closes_on)}",
             "The organisers see your answer. Others see only the combined result",
         ],
-        refusal="" if audit.is_open else "This audit of need is closed, so you can no longer answer.",
+        refusal="" if audit.is_open else actions.CLOSED,
         button="Save the answer",
         done=f"You answered for {school}.",
         back=audit,

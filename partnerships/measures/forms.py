@@ -88,6 +88,18 @@ class FiguresForm(SharedForm, forms.Form):
         """{(line's id, year): Figure or None} of all that was entered."""
         return {(line.pk, year): self.cleaned_data[_name(line, year)] for year in self.years for line in self.lines}
 
+    @property
+    def over_100_percent(self):
+        """(label, figure) of the boxes that were changed to more than 100%."""
+        changed = [
+            (self[name].label, self.cleaned_data[name]) for name in self.changed_data if name.startswith("figure")
+        ]
+        return [
+            (label, self.instance.format(figure.value))
+            for label, figure in changed
+            if self.instance.unit == "%" and figure and figure.has_value and figure.value > 100
+        ]
+
 
 def _name(line, year):
     return f"figure_{line.pk}_{year}"

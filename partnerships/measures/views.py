@@ -77,7 +77,12 @@ def _figures_at_stake(measure, others):
 
 @requires(Permission.PARTNERSHIP_LEAD, on=Measure)
 def figures(request, measure):
-    """Enter the figures of every line and year."""
+    """Enter the figures of every line and year. Percentages over 100 are possible, but more often mistyped."""
+
+    def check(form):
+        rows = form.over_100_percent
+        return rows and {"title": "Check these figures", "lead": "They’re more than 100%.", "rows": rows}
+
     return form_page(
         request,
         FiguresForm(request.POST or None, instance=measure),
@@ -85,6 +90,7 @@ def figures(request, measure):
         title=f"Figures of {measure}",
         lead="Enter a number such as −0.20, “not published” or “suppressed”. Add “provisional” to a number that may "
         "still change. Leave a box empty if you don’t know.",
+        check=check,
         button="Save the figures",
         done="The figures are saved.",
         back=measure,

@@ -260,6 +260,11 @@ class ContractMember(Dated, models.Model):
         first = max(last_day + DAY, self.invoiced_until or last_day)
         return self.price_of(max((self.contract.ends_on - first).days, 0), 365)
 
+    @property
+    def owed_for_leaving(self):
+        """Pence of `owed_after` for a school that has left or is leaving. Needs the contract."""
+        return self.owed_after(self.last_day) if self.ends_on else 0
+
     def price_of(self, days, of):
         """Its price for `days` of a year that has `of` days, in pence."""
         return int((Decimal(self.together_pence) * days / of).quantize(Decimal(1), ROUND_HALF_UP))

@@ -95,5 +95,21 @@ def test_a_time_of_day_happens_once_twice_or_never(day, shown, instants):
         (date(2027, 3, 1), "15 February to 1 March"),
     ],
 )
-def test_days_near_today_go_without_a_year(last, reads):
+def test_days_near_today_go_without_a_year(time_machine, last, reads):
+    time_machine.move_to("2026-12-26T09:00Z")
+
     assert dates.near_days(date(2027, 2, 15), last) == reads
+
+
+@pytest.mark.parametrize(
+    ("day", "reads"),
+    [
+        (date(2027, 7, 14), "Wednesday 14 July"),
+        (date(2028, 1, 14), "Friday 14 January 2028"),
+        (date(2026, 1, 14), "Wednesday 14 January 2026"),
+    ],
+)
+def test_a_day_that_is_far_from_today_has_its_year(time_machine, day, reads):
+    time_machine.move_to("2026-12-26T09:00Z")
+
+    assert dates.near_day(day) == reads

@@ -37,6 +37,7 @@ partnerships:change_story      in   -   -    -   no  no  yes  no   no  yes   no 
 partnerships:choose_tallies    in   -   -    -   no  no  no   no   no  yes   no   no    no    -    -     -   no  yes
 partnerships:enter_numbers     in   -   -    -   yes no  yes  yes  yes no    no   no    no    -    -     -   no  no
 partnerships:numbers           in   -   -    -   yes yes yes  yes  yes yes   yes  yes   yes   -    -     -   yes yes
+partnerships:change_audit      in   -   -    -   no  no  no   no   no  yes   no   no   no    -    -     -   no  yes
 partnerships:close_audit       in   -   -    -   no  no  no   no   no  yes   no   no   no    -    -     -   no  yes
 partnerships:clusters          in   -   -    -   no  no  no   no   no  no    no   no   no    -    -     -   yes no
 partnerships:collect_fee       in   -   -    -   no  no  no   no   no  yes   no   no   no    -    -     -   no  yes
@@ -124,7 +125,7 @@ def stage(cast):
         "partnerships:change_priority": priority.pk,
         "partnerships:move_priority": priority.pk,
         "partnerships:remove_priority": priority.pk,
-        **dict.fromkeys(["partnerships:answer_audit", "partnerships:audit", "partnerships:close_audit"], audit.pk),
+        **{f"partnerships:{page}": audit.pk for page in ("answer_audit", "audit", "change_audit", "close_audit")},
         **dict.fromkeys(["partnerships:notice", "partnerships:withdraw_notice"], notice.pk),
         **dict.fromkeys([f"partnerships:{name}" for name in of_story], story.pk),
         "partnerships:change_measure": measure.pk,

@@ -155,6 +155,10 @@ class Event(models.Model):
     def is_today_or_over(self):
         return self.day <= timezone.localdate()
 
+    @property
+    def is_under_way(self):
+        return self.session.has_begun and not self.session.is_over and not self.course.cancelled_at
+
     def invited(self, groups=None):
         """The people who joined and whose jobs at the schools of `groups`, by default of all, invite them, by name."""
         schools = members.schools_in(groups or self.course.groups).order_by()

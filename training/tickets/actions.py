@@ -13,6 +13,7 @@ from training.models import Choice, Course, Place, Ticket
 from training.tickets import emails
 
 OWN_TICKET = "You can’t check yourself in. Ask somebody else who organises the event."
+NOT_UNDER_WAY = "You can pass on a place once the event has begun, and until it ends."
 
 
 @transaction.atomic
@@ -104,6 +105,29 @@ def check_in(ticket, *, has_come, by):
     marked = (Place.Attendance.ATTENDED, timezone.now(), by) if has_come else ("", None, None)
     said = dict(zip(("attendance", "marked_at", "marked_by"), marked, strict=True))
     Place.objects.filter(pk=ticket.place_id).update(**said)
+
+
+@transaction.atomic
+def let_in(ticket, *, instead_of, by):
+    """On the day, give the waiting `ticket` the place of somebody who hasn't come, and check it in. The other person is
+    told, and goes on the waiting list: if they come late, they can be let in the same way."""
+    ticket, absent = _locked(ticket), _locked(instead_of)
+    event = ticket.event
+    if ticket.place:
+        raise ValidationError(f"{ticket} already has a place.")
+    if not event.is_under_way:
+        raise ValidationError(NOT_UNDER_WAY)
+    if not absent.place or absent.place.attendance:
+        raise ValidationError({"instead_of": f"{absent} has been checked in or has no place. Choose somebody else"})
+    place, absent.place = absent.place, None
+    absent.save()
+    absent.choices.update(is_waiting=True)
+    place.delete()
+    ticket.place = _place_for(ticket, event)
+    ticket.save()
+    check_in(ticket, has_come=True, by=by)
+    fill(event, but=ticket)
+    emails.place_passed_on(absent)
 
 
 def fill(event, *, but=None):

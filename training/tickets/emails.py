@@ -15,6 +15,11 @@ def ticket(ticket, *, has_moved_up=False):
     _send("ticket", ticket.event, [ticket], has_moved_up=has_moved_up, in_calendar=ticket.place is not None)
 
 
+def place_passed_on(ticket):
+    """They hadn't come, and somebody who was waiting has their place."""
+    _send("passed_on", ticket.event, [ticket])
+
+
 def changed(event, tickets, changes, lost):
     """Another time or place, or parts of the day that are no more: `lost` says which, by ticket."""
     _send("changed", event, tickets, changes=changes.values(), lost=lost, in_calendar=True)

@@ -71,3 +71,20 @@ def _about(item, chosen):
     else:
         left = f"{count(item.capacity - item.taken, 'place')} left"
     return ". ".join(filter(None, [capfirst(item.detail), left]))
+
+
+class LetInForm(forms.Form):
+    instead_of = forms.ModelChoiceField(
+        None,
+        label="Whose place do they take?",
+        empty_label="Choose a person",
+        help_text="These people haven’t been checked in",
+        error_messages={
+            "required": "Choose somebody who hasn’t come",
+            "invalid_choice": "That person has been checked in or has no place. Choose somebody else",
+        },
+    )
+
+    def __init__(self, *args, event, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["instead_of"].queryset = event.tickets.not_checked_in()

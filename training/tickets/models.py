@@ -4,6 +4,7 @@ from django.conf import settings
 from django.core import signing
 from django.db import models
 from django.db.models import Q
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
@@ -30,6 +31,11 @@ class TicketQuerySet(models.QuerySet):
     def waiting(self):
         """Those that wait for a place, in the order in which they get one."""
         return self.confirmed().filter(place=None).select_related("user").order_by("confirmed_at", "pk")
+
+    def not_checked_in(self):
+        """Those of people who have a place and haven't come, by name."""
+        rows = self.filter(place__attendance="").select_related("user")
+        return rows.order_by(Coalesce("user__name", "name"), "pk")
 
     def by_name(self):
         """Of people who have a place."""

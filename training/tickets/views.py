@@ -11,7 +11,7 @@ from common.guards import public
 from common.pages import answered_before, form_page, press
 from training.models import Event, Ticket
 from training.tickets import actions
-from training.tickets.forms import TicketForm
+from training.tickets.forms import LetInForm, TicketForm
 from training.tickets.models import Choice
 
 
@@ -121,5 +121,26 @@ def remove_guest(request, event):
         stops=True,
         refusal=event.why_closed,
         done=f"{ticket} has been removed.",
+        back=back,
+    )
+
+
+@requires(Permission.COURSE_RUN, on=Event)
+def let_in(request, event):
+    """At the door, give the waiting ticket that the address names the place of somebody who hasn't come."""
+    ticket = _numbered(request.GET.get("ticket"), event.tickets.waiting())
+    back = reverse("training:guests", args=[event.pk])
+    if ticket is None:
+        return answered_before(request) or redirect(back)
+    refusal = "" if event.tickets.not_checked_in().exists() else "Everybody who has a place is here."
+    return form_page(
+        request,
+        LetInForm(request.POST or None, event=event),
+        lambda form: actions.let_in(ticket, **form.cleaned_data, by=request.user),
+        title=f"Let {ticket} in",
+        happens=[f"{ticket} is checked in", "The other person gets an email, and goes on the waiting list"],
+        button="Let them in",
+        refusal=refusal if event.is_under_way else actions.NOT_UNDER_WAY,
+        done=f"{ticket} is checked in.",
         back=back,
     )

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common import dates
 from partnerships import years
 from partnerships.audits import actions
 from partnerships.models import AuditAnswer, NeedsAudit
@@ -120,3 +121,16 @@ def test_an_audit_is_not_withdrawn_once_a_school_has_answered(cast, lead, page, 
 
     assert "A school has answered since" in text(press(lead, opened))
     assert NeedsAudit.objects.get().is_open
+
+
+def test_the_last_day_can_be_changed_until_the_audit_is_closed(cast, lead, page, answered, news_to):
+    change = page("change_audit", answered)
+    assert "must be today or later" in text(send(lead, change, **today_in("closes_on") | {"closes_on_year": 2025}))
+
+    shown = text(send(lead, change, **today_in("closes_on")))
+
+    today = dates.day(timezone.localdate())
+    assert f"The last day is {today}" in shown
+    assert news_to(cast.member)[-1].endswith(f"The last day to answer is now {today}")
+    actions.close(answered, by=cast.lead)
+    assert actions.CLOSED in text(lead.get(change))

@@ -125,3 +125,15 @@ def test_a_comma_only_separates_thousands():
     assert read("1,250", decimals=0).value == 1250
     with pytest.raises(ValidationError, match="must be a number"):
         read("94,2", decimals=1)
+
+
+def test_a_percentage_over_100_is_checked_first(lead, page, progress_8):
+    Measure.objects.update(unit="%")
+    line = progress_8.comparators.get(name="England")
+
+    asked = send(lead, page("figures", progress_8), **{f"figure_{line.pk}_2023": "945"})
+
+    assert "945.00%" in text(asked)
+    assert line.figures.get(year=2023).value == Decimal("-0.03")
+    confirm(lead, asked)
+    assert line.figures.get(year=2023).value == 945

@@ -76,7 +76,7 @@ def test_a_school_joins_and_leaves_once_it_has_read_what_it_pays(cast, contract,
     leave = page("leave_contract", contract.members.get())
     checked = send(client, leave, **boxes("last_day", "31 12 2026"))
     assert "£432.74" in text(checked)
-    assert "until Thursday 31 December 2026" in text(confirm(client, checked))
+    assert "until Thursday 31 December 2026; leaving early costs £432.74" in text(confirm(client, checked))
 
 
 def test_joining_is_offered_to_whoever_leads_a_school_that_is_not_in_it(cast, contract, member, sign_in):

@@ -1,5 +1,7 @@
 """Places go to those who ask first, and to those who wait as soon as one is free."""
 
+from functools import partial
+
 import pytest
 from django.core.exceptions import ValidationError
 
@@ -158,3 +160,15 @@ def test_organisers_do_not_check_themselves_in(cast, event):
 
     with pytest.raises(ValidationError, match="You can’t check yourself in"):
         tickets.check_in(ticket, has_come=True, by=cast.organiser)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_organisers_who_pass_on_the_same_place_at_once(cast, plan, now):
+    event = plan(maximum=1)
+    absent, *waiting = (tickets.book(event, [], by=by) for by in (cast.member, cast.sbm, cast.site_manager))
+    now.move_to(event.session.starts_at)
+
+    at_once(*(partial(tickets.let_in, each, instead_of=absent, by=cast.organiser) for each in waiting))
+
+    assert Place.objects.get().ticket in waiting
+    assert event.tickets.waiting().count() == 2

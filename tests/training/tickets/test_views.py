@@ -163,3 +163,21 @@ def test_who_waits_for_a_workshop_reads_so_and_organisers_see_who_chose_what(cas
     assert "You’re on its waiting list" in ticket
     assert guests.count(f"11am: {small.title}") == 2
     assert guests.count(f"{small.title} (waiting)") == 1
+
+
+def test_at_the_door_who_waits_takes_the_place_of_somebody_who_has_not_come(cast, event, sign_in, emails_to, now):
+    absent, present, waiting = (actions.book(event, [], by=by) for by in (cast.member, cast.sbm, cast.site_manager))
+    let_in = f"{reverse('training:let_in', args=[event.pk])}?ticket={waiting.pk}"
+    assert actions.NOT_UNDER_WAY in text(sign_in(cast.organiser).get(let_in))
+    now.move_to(event.session.starts_at)
+    actions.check_in(present, has_come=True, by=cast.organiser)
+    client = sign_in(cast.organiser)
+    assert let_in in text(client.get(reverse("training:guests", args=[event.pk])))
+    assert "Choose somebody else" in text(send(client, let_in, instead_of=present.pk))
+
+    page = send(client, let_in, instead_of=absent.pk)
+
+    assert "<b>2</b> of 2 are here" in text(page)
+    assert list(event.tickets.waiting()) == [absent]
+    assert Place.objects.count() == 2
+    assert emails_to(cast.member)[-1].subject.startswith("Your place has gone to somebody else")
