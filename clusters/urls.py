@@ -67,6 +67,7 @@ urlpatterns = [
     path("memberships/<int:pk>/representatives/", people.invite_representatives, name="invite_representatives"),
     path("grants/<int:pk>/end/", grants.end_grant, name="end_grant"),
     path("schools/<int:pk>/", schools.school, name="school"),
+    path("schools/<int:pk>/people/", schools.people, name="people"),
     path("schools/<int:pk>/interests/", interests.interests, name="interests"),
     path("schools/<int:pk>/history/", schools.school_history, name="school_history"),
     path("schools/<int:pk>/name/", schools.rename_school, name="rename_school"),

@@ -237,7 +237,8 @@ def term(request, post):
         button="Save the term of office",
         refusal=f"This term ended on {dates.day(post.last_day)}. Invite them again." if post.is_over else "",
         done=f"Saved. We’re telling {post.user}.",
-        back=post.school,
+        back=reverse("clusters:people", args=[post.school_id]),
+        back_name="People and roles",
     )
 
 

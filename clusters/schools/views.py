@@ -31,19 +31,28 @@ def school(request, pk):
         "shows_people": request.user.has_perm(Permission.POST_VIEW, school),
     }
     if context["shows_people"]:
-        posts = list(school.posts.not_ended().by_name())
-        posts.sort(key=lambda post: job_rank(post.job))
+        context["posts"] = posts = _posts_at(school)
         own = [post for post in posts if post.user == request.user and post.is_held]
         context["is_own"], context["is_governor"] = bool(own), any(post.has_term for post in own)
-        context["posts"] = [
-            (post, request.user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(request.user))
-            for post in posts
-        ]
         context["is_without_head"] = members.is_without_head(posts)
     if request.user.has_perm(Permission.SCHOOL_SEE_HISTORY, school):
         context["past"] = [each for each in memberships if each not in groups and each.ends_on != each.starts_on]
         context["may_see_history"] = True
     return render(request, "clusters/schools/school.html", context)
+
+
+@requires(Permission.POST_VIEW, on=School)
+def people(request, school):
+    """Who has which role at the school and until when, with what the reader can do about each."""
+    posts = [
+        (post, request.user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(request.user))
+        for post in _posts_at(school)
+    ]
+    return render(request, "clusters/schools/people.html", {"school": school, "posts": posts})
+
+
+def _posts_at(school):
+    return sorted(school.posts.not_ended().by_name(), key=lambda post: job_rank(post.job))
 
 
 @requires(Permission.SCHOOL_SEE_HISTORY, on=School)

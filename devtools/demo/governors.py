@@ -21,7 +21,7 @@ from devtools.demo.lookup import (
     school_day,
     schools,
 )
-from devtools.demo.partnerships import put_on_file
+from devtools.demo.partnerships import paper, put_on_file
 from devtools.demo.people import PRIMARY, SINCE
 from documents.models import Document
 
@@ -41,7 +41,13 @@ HELD = [
 JOINED = [each for each in HELD[1:] if each[-1]]
 """Who has declared interests this year. The chair of Moss Bank has yet to."""
 INTERESTS = [[], ["Director of Kellett Catering Ltd since 2019"], []]
-MOVING_UP = "Each school sends one teacher to the secondary school for two days in June, and takes one of theirs."
+MOVING_UP = [
+    ("March", "Year 6 teachers tell the secondary school which children will need more help."),
+    ("May", "Those children visit in small groups, with an adult they know."),
+    ("June", "Each school sends one teacher to the secondary school for two days, and takes one of theirs."),
+    ("July", "All of Year 6 spend a day at their new school. Parents come in the evening."),
+    ("November", "The secondary school tells us how the children have settled in, and we report to governors."),
+]
 OFFICES = [
     ("North governors’ group", 990001, Job.CHAIR_OF_GOVERNORS, Job.CHAIR),
     ("North governors’ group", 990001, Job.GOVERNORS_CLERK, Job.ORGANISER),
@@ -78,8 +84,8 @@ def build(made, *, officer, password):
             interests.declare(INTERESTS[number % 3], by=holder(urn, job))
         put_on_file(
             made["North primary cluster"],
-            "moving-up.txt",
-            MOVING_UP,
+            "moving-up.pdf",
+            paper("Moving up to secondary school", MOVING_UP),
             title="How we help children move up to secondary school",
             kind=Document.Kind.OTHER,
             reach=Document.Reach.GOVERNORS,

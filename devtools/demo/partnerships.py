@@ -9,6 +9,7 @@ from clusters.maps import grouping
 from clusters.models import Group, School
 from clusters.partners.actions import add as add_partner
 from clusters.permissions.table import Job
+from common import pdf
 from devtools.demo.lookup import accept_invitations, accepted, appointed, holder, on, school_day
 from devtools.demo.people import PRIMARY, SINCE
 from documents import actions as documents
@@ -95,10 +96,15 @@ def answer_questions(partnership, asked):
         questions.answer(Question(group=partnership, text=text, answer=answer), by=first_organiser(partnership))
 
 
-def put_on_file(partnership, name, text, *, title, kind, reach=Document.Reach.PUBLIC):
-    """Put a file called `name` that holds `text` on file under its `title`. Nobody is written to."""
+def paper(title, rows):
+    """A PDF with `rows` of (heading, text)."""
+    return pdf.draw("meetings/agenda/pack.typ", title=title, facts=rows, items=[])
+
+
+def put_on_file(partnership, name, content, *, title, kind, reach=Document.Reach.PUBLIC):
+    """Put a file called `name` with the bytes of `content` on file under its `title`. Nobody is written to."""
     document = Document(group=partnership, title=title, kind=kind, reach=reach)
-    upload = uploads.check(ContentFile(text.encode(), name=name))
+    upload = uploads.check(ContentFile(content, name=name))
     documents.add(document, upload, is_quiet=True, by=first_organiser(partnership))
 
 
@@ -113,7 +119,7 @@ def _file_clusters_and_schools(partnership):
     put_on_file(
         partnership,
         "clusters-and-schools.csv",
-        text.getvalue(),
+        text.getvalue().encode(),
         title="Clusters and schools",
         kind=Document.Kind.GROUPING,
     )

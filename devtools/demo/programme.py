@@ -5,9 +5,9 @@ from datetime import timedelta
 
 from django.core.files.base import ContentFile
 
-from common.pdf import draw
 from devtools.demo import minutes
 from devtools.demo.lookup import holder, last_june, moment, on, school, school_day
+from devtools.demo.partnerships import paper
 from documents import uploads
 from meetings import actions
 from meetings.agenda.actions import accept, add, change, give_views
@@ -39,6 +39,8 @@ HELD = [
     ("Westfold cluster", "Head teachers’ meeting", -20, -35, 990027, SWIMMING),
     ("Catholic Schools Partnership", "Head teachers’ meeting", -36, -55, 990063, BUDGETS),
 ]
+UNWRITTEN = ("Planning next term", -1, -10, 990021, PLANNING)
+"""A meeting of the secondary cluster, whose organisers have still to write its minutes."""
 AHEAD = [
     ("North primary cluster", "Head teachers’ meeting", 8, -6, 990002, HEADS),
     ("North primary cluster", "Moderation afternoon", 27, None, 990001, MODERATION),
@@ -68,7 +70,6 @@ TIMETABLE = [
     ("Wednesday", "Larkhill, and Whinfield from Easter"),
 ]
 WAITING = "School,Children waiting\nMoss Bank,6\nBrook Lane,4\nHarrow Edge,9\n"
-PAPER = "meetings/agenda/pack.typ"
 VIEW = "We share a room with the nursery on Mondays and Tuesdays, so any other day suits us. Happy to go last."
 REGRETS = "Our only cover teacher is away. We support the shared training."
 
@@ -79,6 +80,7 @@ def book(groups, *, officer):
     for name, title, number, *more in [(HELD[0][0], HELD[0][1], june, june - 15, 990007, SPEECH), *HELD]:
         _hold(_meeting(groups[name], title, number, *more, officer=officer), number)
     _hold(*_chosen_together(groups["North primary cluster"]))
+    _hold(_meeting(groups["Secondary cluster"], *UNWRITTEN, officer=officer), UNWRITTEN[1], is_written_up=False)
     soon, *others = [_meeting(groups[name], *more, officer=officer) for name, *more in AHEAD]
     with on(school_day(-2)):
         answer(soon, school(990002), choice=Answer.Choice.COMING, by=holder(990002))
@@ -152,7 +154,7 @@ def _prepare(meeting):
     """Let heads suggest items, one of them with papers, on which a school that can't come gives its view."""
     therapist = add(
         AgendaItem(meeting=meeting, **THERAPIST),
-        paper=_file("Proposed timetable.pdf", draw(PAPER, title="Proposed timetable", facts=TIMETABLE, items=[])),
+        paper=_file("Proposed timetable.pdf", paper("Proposed timetable", TIMETABLE)),
         by=holder(990003),
     )
     change(therapist, paper=_file("Children waiting, by school.csv", WAITING.encode()), seen=1, by=holder(990003))
@@ -165,7 +167,7 @@ def _file(name, content):
     return uploads.check(ContentFile(content, name))
 
 
-def _hold(meeting, number):
+def _hold(meeting, number, *, is_written_up=True):
     """Let most schools answer and come, on the school day `number`. Each fifth sends apologies."""
     with on(school_day(number - 4)):
         for place, (at, posts) in enumerate(invited_to(meeting).posts.items()):
@@ -175,8 +177,9 @@ def _hold(meeting, number):
                 give_views(meeting, at, {meeting.agenda.accepted().last().pk: REGRETS}, by=person)
             elif person:
                 answer(meeting, at, choice=Answer.Choice.COMING, by=person)
-    with on(school_day(number + 1)):
-        minutes.write_up(meeting, by=meeting.booked_by)
+    if is_written_up:
+        with on(school_day(number + 1)):
+            minutes.write_up(meeting, by=meeting.booked_by)
 
 
 def _st_brigids_comes(meeting):

@@ -14,7 +14,7 @@ from devtools.demo.lookup import (
     school_day,
     schools,
 )
-from devtools.demo.partnerships import answer_questions, first_organiser, found, officer_authority, put_on_file
+from devtools.demo.partnerships import answer_questions, first_organiser, found, officer_authority, paper, put_on_file
 from documents.models import Document
 from partnerships import years
 from partnerships.audits import actions as audits
@@ -55,14 +55,12 @@ Every school in Northmoor, and partners that the members invite.
 
 A school leaves at the end of a school year, and says so by Easter.
 """
-MINUTES = """General meeting of Northmoor Together
-
-Present: 48 schools, 3 partners. Apologies with a written view: 6 schools.
-
-1. The audit of need puts speech and language first. Agreed: the first training day is about it.
-2. The constitution is agreed as it stands.
-3. The attendance working party reports next time.
-"""
+MINUTES = [
+    ("Present", "48 schools and 3 partners. 6 schools sent apologies with a written view."),
+    ("Audit of need", "Speech and language comes first. Agreed: the first training day is about it."),
+    ("Constitution", "Agreed as it stands."),
+    ("Attendance", "The working party reports next time."),
+]
 QUESTIONS = [
     ("What does it cost a school?", "Membership is free. Each event says beforehand what a place on it costs."),
     ("Who chooses the themes of the training days?", "The schools do: **the audit of need** ranks them each spring."),
@@ -165,8 +163,8 @@ def _start(partnership):
     answer_questions(partnership, QUESTIONS)
     put_on_file(
         partnership,
-        "general-meeting.txt",
-        MINUTES,
+        "general-meeting.pdf",
+        paper(f"General meeting of {NAME}", MINUTES),
         title="Minutes of the last general meeting",
         kind=Document.Kind.MINUTES,
         reach=Document.Reach.MEMBERS,

@@ -88,7 +88,7 @@ WAITING = {
         "training:detail",
     ],
     "governor": ["clusters:declare"],
-    "lead": ["meetings:followup", "partnerships:answer_audit", "resources:decide"],
+    "lead": ["meetings:followup", "meetings:write_minutes", "partnerships:answer_audit", "resources:decide"],
     "college": ["ledger:detail", "partnerships:answer_audit"],
     "outsider": ["meetings:followup", "resources:decide"],
 }

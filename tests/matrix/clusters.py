@@ -31,6 +31,7 @@ clusters:register                 in   -   -    -   -   -   -    -    -   -     
 clusters:remind_all               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:register_run             in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:rename_school            in   no  no   no  no  no  yes  no   no  no    no   no   no    no   no    no  yes
+clusters:people                   in   no  yes  yes yes yes yes  yes  yes yes   yes  yes  yes   no   no    yes yes
 clusters:school_history           in   no  yes  yes yes yes yes  no   no  no    no   no   no    no   no    no  yes
 clusters:school_invitation        in   -   -    -   -   -   yes  -    -   -     -    -    -     -    -     -   yes
 clusters:start_network            in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  yes

@@ -39,7 +39,7 @@ def test_an_officer_renews_a_term(cast, sign_in, post, news_to):
     typed = {"last_on_day": "31", "last_on_month": "8", "last_on_year": "2030"}
     response = send(sign_in(cast.officer), f"/posts/{post.pk}/term/", **typed)
 
-    assert response.request["PATH_INFO"] == cast.moss_bank.get_absolute_url()
+    assert response.request["PATH_INFO"] == f"{cast.moss_bank.get_absolute_url()}people/"
     assert "Term of office ends on 31 August 2030" in text(response)
     assert HistoryLine.objects.of_school(cast.moss_bank).get().text == (
         "renewed the term of office of Governor, Moss Bank as governor at Moss Bank Primary School, "
@@ -54,7 +54,7 @@ def test_the_type_of_governor_is_chosen_with_the_term_and_stands_beside_it(cast,
 
     shown = text(send(client, page, **typed))
 
-    assert "Governor<br>Co-opted governor<br>Term of office ends on 31 August 2030" in shown
+    assert "Governor. Co-opted governor<br>Term of office ends on 31 August 2030" in shown
     assert '<option value="co_opted" selected>' in text(client.get(page))
 
 

@@ -103,12 +103,14 @@ def test_people_are_offered_what_they_may_change(cast, sign_in):
     posts = {"own": cast.member.posts.get(), "sbm": cast.sbm.posts.get(), "head": factories.post(head, cast.moss_bank)}
     posts["invited"] = factories.post(invited, cast.moss_bank, Job.GOVERNORS_CLERK)
 
-    pages = {who: page_of(sign_in(getattr(cast, who)), cast.moss_bank) for who in ("sbm", "member", "officer")}
+    people = at("people", cast.moss_bank)
+    pages = {who: text(sign_in(getattr(cast, who)).get(people)) for who in ("sbm", "member", "officer")}
 
     offered = {who: {name for name, post in posts.items() if at("end_post", post) in pages[who]} for who in pages}
     assert offered == {"sbm": set(), "member": {"own", "sbm", "invited"}, "officer": {"own", "sbm", "head", "invited"}}
     assert pages["officer"].count("Withdraw the invitation<") == 1
     assert "Invite somebody" in pages["officer"]
+    assert people in page_of(sign_in(cast.sbm), cast.moss_bank)
     change(cast.moss_bank, status="closed")
     assert "Invite somebody" not in page_of(sign_in(cast.officer), cast.moss_bank)
 
