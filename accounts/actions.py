@@ -31,7 +31,7 @@ def invite(email, name, *, purpose, about=None, by):
     """Find or make the person at `email` and invite them; return (user, token).
 
     `purpose` is what they are invited to be, such as "head teacher at Moss Bank Primary School", and `about` the row
-    that it is for. The token goes into the email alone. It is None for somebody who has joined and needs no invitation.
+    that it is for. The token goes into the email alone. It is None for someone who has joined and needs no invitation.
     Every link works until one of them has been used. Raises ValidationError if the account was closed.
     """
     user = person_at(email, name)
@@ -44,7 +44,7 @@ def invite(email, name, *, purpose, about=None, by):
 def person_at(email, name):
     """The person at `email`, locked; made if there is none.
 
-    Somebody who has joined has their own name. Until then they have the `name` that was typed, or none once somebody
+    Someone who has joined has their own name. Until then they have the `name` that was typed, or none once someone
     types another, so that nobody reads what another person typed. Raises ValidationError if their account was closed.
     """
     email = User.objects.normalize_email(email)
@@ -108,7 +108,7 @@ def close_account(user, *, by):
     """Close `user`'s account: from the next request on they are signed out everywhere and can't sign in. What they did
     stays. Raises ValidationError for one's own account."""
     if by == user:
-        raise ValidationError("You can’t close your own account. Ask somebody else in support to do it.")
+        raise ValidationError("You can’t close your own account. Ask someone else in support to do it.")
     user = _locked(user.pk)
     user.is_active = False
     user.save(update_fields=["is_active"])

@@ -38,7 +38,7 @@ class AccountAdapter(DefaultAccountAdapter):
         "account_inactive": "This account is closed. Ask your local authority’s governance officer",
         "duplicate_email": "This is already your email address. Enter another one",
         "email_password_mismatch": "The email address or the password is wrong. Check both, or sign in with a code",
-        "email_taken": "Somebody else uses this email address. Enter another one",
+        "email_taken": "Someone else uses this email address. Enter another one",
         "enter_current_password": "This isn’t your current password. Check it and try again",
         "incorrect_code": "The code is wrong. Check it, or ask for a new one",
         "incorrect_password": "The password is wrong. Check it and try again",
@@ -55,7 +55,7 @@ class AccountAdapter(DefaultAccountAdapter):
         return reverse("accounts:settings")
 
     def pre_login(self, request, user, *, email, **options):
-        """Refuse somebody who proved that they read an address which the person no longer has."""
+        """Refuse someone who proved that they read an address which the person no longer has."""
         if email and email.lower() != user.email:
             return redirect("account_login")
         return super().pre_login(request, user, email=email, **options)
@@ -150,7 +150,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         return False
 
     def authenticate_by_email(self, sociallogin):
-        """(person, address) when somebody signs in like this for the first time, or None. Somebody who was invited has
+        """(person, address) when someone signs in like this for the first time, or None. Someone who was invited has
         joined then: their organisation vouches for the address to which the invitation went."""
         address = User.objects.normalize_email(organisations.address_of(sociallogin))
         user = User.objects.filter(email=address).first()
@@ -168,7 +168,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
 
 
 class SecondStep(AuthenticateStage):
-    """Asks for the second factor while somebody signs in, unless their organisation has just done so."""
+    """Asks for the second factor while someone signs in, unless their organisation has just done so."""
 
     def handle(self):
         """(response, whether to go on), as allauth wants it."""

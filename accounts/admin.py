@@ -22,7 +22,7 @@ class UserAdmin(admin.ModelAdmin):
     actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step"]
 
     def get_queryset(self, request):
-        """Everybody; to support staff who are no superusers, everybody but superusers."""
+        """Everyone; to support staff who are no superusers, everyone but superusers."""
         people = super().get_queryset(request)
         return people if request.user.is_superuser else people.who_are_no_superusers()
 

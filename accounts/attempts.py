@@ -1,4 +1,4 @@
-"""How often somebody may try to sign in, or to write, as one person. Attempts are counted for each place that they come
+"""How often someone may try to sign in, or to write, as one person. Attempts are counted for each place that they come
 from, so that nobody can use up another person's.
 
 A place is the browser in which that person signed in before, or else a network address. A whole school shares one

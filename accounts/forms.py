@@ -19,7 +19,7 @@ FULL_NAME = forms.TextInput({"autocomplete": "name"})
 
 
 class JoinForm(forms.Form):
-    """The name and the first password of somebody who was invited."""
+    """The name and the first password of someone who was invited."""
 
     name = forms.CharField(
         validators=[refuse_links],

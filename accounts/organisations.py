@@ -28,7 +28,7 @@ def address_of(sociallogin):
 
 def may_vouch_for(address, sociallogin):
     """Whether `address` is in one of the organisation's `domains`; any is, if the settings name none. Otherwise whoever
-    runs the directory of one school could sign in as anybody at the council."""
+    runs the directory of one school could sign in as anyone at the council."""
     domains = sociallogin.account.get_provider().app.settings["domains"]
     return not domains or address.rpartition("@")[2].lower() in map(str.lower, domains)
 

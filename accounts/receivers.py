@@ -1,4 +1,4 @@
-"""What follows when somebody signs in, sets up two-step verification or chooses another password."""
+"""What follows when someone signs in, sets up two-step verification or chooses another password."""
 
 from allauth.account.signals import password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
@@ -22,7 +22,7 @@ def trust_second_factor_of_organisation(sender, *, request, user, sociallogin=No
 def trust_this_session_alone(sender, *, request, user, authenticator, **kwargs):
     """Let the session in which two-step verification was set up count as having used it, and end the person's others.
 
-    A session that somebody else opened with the password alone ends here.
+    A session that someone else opened with the password alone ends here.
     """
     if authenticator.type == Authenticator.Type.RECOVERY_CODES:
         return
@@ -33,5 +33,5 @@ def trust_this_session_alone(sender, *, request, user, authenticator, **kwargs):
 
 @receiver(password_reset)
 def count_passwords_anew(sender, *, request, user, **kwargs):
-    """Let somebody who has chosen another password use it at once, however often they tried to remember the old one."""
+    """Let someone who has chosen another password use it at once, however often they tried to remember the old one."""
     attempts.forget(request, "password", user.email)

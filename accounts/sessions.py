@@ -18,7 +18,7 @@ OFTEN_ENOUGH = timedelta(minutes=5)
 
 
 def begin(session):
-    """Remember that somebody has just signed in."""
+    """Remember that someone has just signed in."""
     session[BEGAN] = session[SEEN] = timezone.now().isoformat()
 
 

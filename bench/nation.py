@@ -286,7 +286,7 @@ class Nation(Tables):
 
     def load_emails(self):
         """To the head teachers of five schools about each past meeting of a cluster; and about each meeting ahead to
-        everybody but those who came in lately, as if the portal had invited them."""
+        everyone but those who came in lately, as if the portal had invited them."""
         self.fill(
             "outbox_email",
             """meetings_meeting m JOIN nation g ON g.id = m.group_id JOIN clusters_group c ON c.id = g.id

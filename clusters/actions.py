@@ -166,7 +166,7 @@ def plan(group, schools, *, starts_on, by):
 
 def _may_agree(school, staffed, *, by):
     """Whether `by` may put `school` in a group. A partner isn't the council's: only its leader agrees for it, who may
-    have to be found first. While it isn't among those `staffed` by anybody, it takes part by its name alone."""
+    have to be found first. While it isn't among those `staffed` by anyone, it takes part by its name alone."""
     if school.is_partner:
         return school.pk not in staffed or _leads(school, by)
     return by.has_perm(Permission.SCHOOL_JOIN_GROUP, school)

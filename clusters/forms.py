@@ -19,7 +19,7 @@ from common.validators import FURTHEST_AHEAD, refuse_unlikely
 PROFILES = [
     (
         Profile.INFORMAL,
-        Choice("Informal cluster", "Any member may book a meeting, and a school may send somebody else"),
+        Choice("Informal cluster", "Any member may book a meeting, and a school may send someone else"),
     ),
     (Profile.FORUM, Choice("Forum run by an officer", "Only officers and those who run the group book meetings")),
     (Profile.STATUTORY, Choice("Statutory board", "No substitutes: only its members may answer for a school")),
@@ -47,7 +47,7 @@ class GroupForm(SharedForm, forms.ModelForm):
         model = Group
         fields = ["name", "purpose", "managed_by", "seats", "profile"]
         widgets = {"purpose": forms.Textarea({"rows": 4})}
-        help_texts = {"purpose": "Why the group meets, in a few sentences. Anybody can read this"}
+        help_texts = {"purpose": "Why the group meets, in a few sentences. Anyone can read this"}
 
     def __init__(self, *args, for_officer=True, **kwargs):
         super().__init__(*args, **kwargs)

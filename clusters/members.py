@@ -105,7 +105,7 @@ def _by_school(posts, schools):
 
 
 def with_people(schools, **job):
-    """The ids of those of `schools` where somebody has a post, or can still accept one: any, or that of `job`."""
+    """The ids of those of `schools` where someone has a post, or can still accept one: any, or that of `job`."""
     can_accept = Q(accepted_at=None, offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
     has_it = Q(accepted_at__isnull=False, user__is_active=True)
     posts = Post.objects.held_or_offered().filter(can_accept | has_it, school__in=schools, **job)
@@ -172,7 +172,7 @@ def officers_of(authority):
 
 
 def who_is_told(*groups):
-    """Everybody who gets emails about any of `groups`: those who sit in it for a school, those with a post in it and,
+    """Everyone who gets emails about any of `groups`: those who sit in it for a school, those with a post in it and,
     for a governor group, the authority's officers. Only people who joined, by name, each once."""
     return _people_with(*_ways_into(groups))
 
@@ -195,14 +195,14 @@ def offices_that_end_with(post):
 
 
 def people_near(group):
-    """The people who may be given a post in `group`: those in it, and everybody who works at one of its schools. A
+    """The people who may be given a post in `group`: those in it, and everyone who works at one of its schools. A
     working party or network also draws on the schools of the group that it is part of."""
     groups = [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]
     return _people_with(*_ways_into([group]), Q(school__in=schools_in(groups).order_by()))
 
 
 def _ways_into(groups, schools=None):
-    """Conditions under which a post puts somebody in `groups`. `schools`: their members, if they are known already."""
+    """Conditions under which a post puts someone in `groups`. `schools`: their members, if they are known already."""
     yield Q(group__in=groups)
     by_seats = defaultdict(list)
     for group in groups:
@@ -254,7 +254,7 @@ def groups_joined_since(day):
 
 
 def job_titles(people, schools=()):
-    """{person's id: "Head teacher, Moss Bank Primary School"}: what anybody may read in place of the name."""
+    """{person's id: "Head teacher, Moss Bank Primary School"}: what anyone may read in place of the name."""
     return {person: str(post) for person, post in main_posts(people, schools).items()}
 
 

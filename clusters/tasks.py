@@ -48,6 +48,6 @@ def ask_for_interests(after=0):
 
 @shared_task(expires=3600)
 def remind_invited(after=0):
-    """Remind people who haven't answered an invitation, at hours when somebody may work there."""
+    """Remind people who haven't answered an invitation, at hours when someone may work there."""
     if tasks.is_daytime():
         tasks.in_batches(Post.objects.to_remind().for_guard(), joining.remind, task=remind_invited, after=after)

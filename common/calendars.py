@@ -45,7 +45,7 @@ def published(events, *, name, remind=""):
 
 
 def note(events):
-    """The attachment by which somebody who isn't invited can keep `events` in mind."""
+    """The attachment by which someone who isn't invited can keep `events` in mind."""
     return "invite.ics", "text/calendar; method=PUBLISH; charset=utf-8", _file("PUBLISH", events)
 
 

@@ -1,11 +1,11 @@
-"""Several people edit the same row: nothing that anybody typed is lost or overwritten unseen.
+"""Several people edit the same row: nothing that anyone typed is lost or overwritten unseen.
 
     class GroupForm(SharedForm, forms.ModelForm): ...
 
     form_page(request, GroupForm(request.POST or None, instance=group),
               lambda form: actions.change(form.instance, seen=form.seen, by=request.user), ...)
 
-The action calls `claim`, which refuses whoever saves at the same moment as somebody else.
+The action calls `claim`, which refuses whoever saves at the same moment as someone else.
 """
 
 from django import forms
@@ -16,10 +16,10 @@ SALT = "common.editing"
 
 
 class Overtaken(ValidationError):
-    """Somebody else saved the row after it was read. `row` is what is stored now."""
+    """Someone else saved the row after it was read. `row` is what is stored now."""
 
     def __init__(self, row):
-        super().__init__("Somebody else saved this at the same moment. Check it, then save again.")
+        super().__init__("Someone else saved this at the same moment. Check it, then save again.")
         self.row = row
 
 
@@ -38,7 +38,7 @@ def claim(row, *, seen):
 class SharedForm:
     """Mixed into the form of a row that has a `version`, before forms.ModelForm.
 
-    A hidden field remembers what each field held when the page was opened. Where somebody else has saved the row since,
+    A hidden field remembers what each field held when the page was opened. Where someone else has saved the row since,
     their changes are taken over. Fields that both changed are in `both_changed`, and the page asks which of the two
     values to keep (templates/kit/form_changed.html).
     """
@@ -55,7 +55,7 @@ class SharedForm:
             self._take_over()
         super().full_clean()
         if self.both_changed:
-            self.add_error(None, "Somebody else changed this while you had it open. Choose what to keep.")
+            self.add_error(None, "Someone else changed this while you had it open. Choose what to keep.")
 
     def _take_over(self):
         opened, stored = self._unpack(), self.as_stored()

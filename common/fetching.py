@@ -1,4 +1,4 @@
-"""Fetch what lies at an address that somebody typed, and let nobody reach the portal's own network that way.
+"""Fetch what lies at an address that someone typed, and let nobody reach the portal's own network that way.
 
 Only https and port 443. A name is looked up once, and the connection goes to the very address that was checked, also
 after each redirect. No proxy, no cookies, no passwords.

@@ -8,7 +8,7 @@ from django.http import Http404
 
 
 def public(view):
-    """Let anybody open `view`, signed in or not."""
+    """Let anyone open `view`, signed in or not."""
     view = login_not_required(view)
     view.guard = "public"
     return view

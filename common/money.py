@@ -36,7 +36,7 @@ def plain_pounds(pence):
 
 
 def pence_of(text):
-    """The pence of an amount that somebody typed: "1,250", "£1250.00", "1250.5", "-£20".
+    """The pence of an amount that someone typed: "1,250", "£1250.00", "1250.5", "-£20".
 
     Raises TooFine for more than two decimals and NotAnAmount for anything else that is no amount.
     """

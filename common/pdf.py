@@ -28,7 +28,7 @@ def draw(template, *, title, **data):
 
 @cache
 def picture(template):
-    """The PNG that `template` draws of this portal. Drawn once: anybody can ask for it."""
+    """The PNG that `template` draws of this portal. Drawn once: anyone can ask for it."""
     how = {"root": TEMPLATES, "font_paths": _fonts(), "sys_inputs": _inputs()}
     return typst.compile(TEMPLATES / template, format="png", ppi=72, **how)
 

@@ -1,4 +1,4 @@
-"""The rows of a table that somebody uploads as CSV or XLSX, or pastes."""
+"""The rows of a table that someone uploads as CSV or XLSX, or pastes."""
 
 import csv
 import io

@@ -349,7 +349,7 @@ INVITATION_LIFETIME = timedelta(days=14)
 
 SESSION_ENGINE = "accounts.sessions"
 SESSION_CACHE_ALIAS = "sessions"
-# Seconds without a page; what somebody was typing is shown to them when they send it.
+# Seconds without a page; what someone was typing is shown to them when they send it.
 SESSION_COOKIE_AGE = 60 * 60
 LONGEST_SESSION = timedelta(hours=12)
 SESSION_EXPIRE_AT_BROWSER_CLOSE = True

@@ -42,7 +42,7 @@ def council_colours(request):
 @public
 @cache_control(public=True, max_age=24 * 60 * 60)
 def preview(request):
-    """The picture beside a link to the portal that somebody shares."""
+    """The picture beside a link to the portal that someone shares."""
     return HttpResponse(pdf.picture("kit/preview.typ"), content_type="image/png")
 
 
@@ -68,7 +68,7 @@ def healthz(request):
 
 @public
 def readyz(request):
-    """Whether the portal can do its work: 200, or 503 with what is wrong in words. Notices are of what somebody should
+    """Whether the portal can do its work: 200, or 503 with what is wrong in words. Notices are of what someone should
     look into although it works."""
     problems = health.problems()
     found = {"status": "not ready" if problems else "ready", **problems}

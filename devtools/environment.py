@@ -71,7 +71,7 @@ def trial_services():
 
 def versions():
     """What a trial database is made by, to tell when it no longer fits: the migrations, PostgreSQL, and the checkout,
-    which is another one where somebody has removed it and made it anew: then the demo's password is new too."""
+    which is another one where someone has removed it and made it anew: then the demo's password is new too."""
     migrations = {str(file.relative_to(CHECKOUT)): digest_of(file) for file in CHECKOUT.glob("*/migrations/*.py")}
     checkout = hashlib.sha256(kept_secret("secret-key", 50).encode()).hexdigest()
     return {"PostgreSQL": POSTGRESQL.partition(".")[0], "checkout": checkout, **migrations}

@@ -32,7 +32,7 @@ PICTURES = {
 
 
 def sign_in(page, person):
-    """Sign in as somebody of the demo."""
+    """Sign in as someone of the demo."""
     page.goto("/account/login/")
     page.fill("input[name=login]", f"{person}@demo.example")
     page.fill("input[name=password]", environment.kept_secret("demo-password", 9))

@@ -122,7 +122,7 @@ def wait_until_ready(programs, seconds=60):
 
 
 def run():
-    """Run the portal until a program ends or somebody stops it."""
+    """Run the portal until a program ends or someone stops it."""
     environment.set_defaults()
     check_port()
     host, port = environment.host_and_port()

@@ -10,7 +10,7 @@ from common import constraints
 from documents.models import Document, Version
 from outbox import actions as outbox
 
-MEANWHILE = "Somebody added a newer version while you had this page open. Read it, then choose your file again."
+MEANWHILE = "Someone added a newer version while you had this page open. Read it, then choose your file again."
 
 
 @transaction.atomic
@@ -28,7 +28,7 @@ def add(document, upload, *, is_quiet=False, by):
 def replace(document, upload, *, seen, is_quiet=False, by):
     """Make the checked `upload` the version after number `seen`, the newest that `by` knew of; earlier ones are kept.
 
-    Raises ValidationError where somebody was faster, for a withdrawn document, and in a closed group.
+    Raises ValidationError where someone was faster, for a withdrawn document, and in a closed group.
     """
     Group.objects.lock_open(document.group)
     document = Document.objects.locked(document)

@@ -15,7 +15,7 @@ REACHES = [
         Document.Reach.GOVERNORS,
         Choice("Members and governors", "Also the governors and clerks of the member schools"),
     ),
-    (Document.Reach.PUBLIC, Choice("Everybody", "Anybody can save it, and a partnership’s public page lists it")),
+    (Document.Reach.PUBLIC, Choice("Everyone", "Anyone can save it, and a partnership’s public page lists it")),
 ]
 
 

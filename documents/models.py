@@ -20,7 +20,7 @@ def stored_name(stored, _):
 
 
 class StoredFile(models.Model):
-    """A file that somebody uploaded. What files belong to has a model of its own for them:
+    """A file that someone uploaded. What files belong to has a model of its own for them:
 
         class Paper(StoredFile):
             item = models.ForeignKey("meetings.AgendaItem", on_delete=models.CASCADE, related_name="papers")
@@ -86,7 +86,7 @@ class DocumentQuerySet(ScopedQuerySet):
         return shared.for_listing().order_by("-pk")
 
     def public(self):
-        """What everybody may read."""
+        """What everyone may read."""
         return self.not_withdrawn().filter(reach=Document.Reach.PUBLIC)
 
     def for_listing(self):
@@ -100,7 +100,7 @@ class DocumentQuerySet(ScopedQuerySet):
 
 
 class Document(models.Model):
-    """Something that a group keeps for its people or for everybody. Its newest version comes first in `versions`. Once
+    """Something that a group keeps for its people or for everyone. Its newest version comes first in `versions`. Once
     it is withdrawn, only those who look after the group's documents can read it."""
 
     SCOPE = Scope(group="group_id", authority="group__authority_id")
@@ -115,7 +115,7 @@ class Document(models.Model):
     class Reach(models.TextChoices):
         MEMBERS = "members", "Members only"
         GOVERNORS = "governors", "Members and governors"
-        PUBLIC = "public", "Everybody"
+        PUBLIC = "public", "Everyone"
 
     group = models.ForeignKey("clusters.Group", on_delete=models.CASCADE, related_name="documents")
     title = models.CharField(max_length=150)
@@ -161,7 +161,7 @@ class Document(models.Model):
 
     @property
     def is_public(self):
-        """Whether everybody may read it now."""
+        """Whether everyone may read it now."""
         return self.reach == self.Reach.PUBLIC and self.withdrawn_at is None
 
     @property

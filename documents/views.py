@@ -126,7 +126,7 @@ def change(request, document):
         ChangeForm(request.POST or None, instance=document),
         lambda form: actions.change(form.instance, by=request.user),
         title=f"Change {document}",
-        lead="Nobody gets an email. Once it’s public, anybody can download it.",
+        lead="Nobody gets an email. Once it’s public, anyone can download it.",
         back=_list(document.group),
         back_name="Documents",
     )

@@ -57,7 +57,7 @@ class BudgetForm(forms.ModelForm):
 
     @staticmethod
     def of_this_year():
-        """What the form says before anybody has typed."""
+        """What the form says before anyone has typed."""
         year = year_of()
         days = {"first_day": date(year, 9, 1), "last_day": date(year + 1, 8, 31)}
         return {"name": f"SEND money {year_in_words(year)}", **days}

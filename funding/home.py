@@ -1,4 +1,4 @@
-"""What waits for somebody of the money that their groups award. Nobody else is asked about."""
+"""What waits for someone of the money that their groups award. Nobody else is asked about."""
 
 from django.urls import reverse
 

@@ -10,7 +10,7 @@ from funding.rounds import actions as rounds
 
 @shared_task(expires=3600)
 def ask_for_reviews():
-    """Ask schools what came of their awards, at hours when somebody may work there."""
+    """Ask schools what came of their awards, at hours when someone may work there."""
     if tasks.is_daytime():
         due = FundingRequest.objects.to_review().filter(review_asked_at=None)
         tasks.for_each(due.for_guard(), results.ask_for_review)

@@ -21,7 +21,7 @@ KINDS = [Group.Kind.GOVERNORS, Group.Kind.CLUSTER]
 LISTED = 10
 """So many groups of a kind are listed. The others have a page of their own."""
 SOON = timedelta(weeks=6)
-"""So long before a meeting somebody must be found who writes its minutes."""
+"""So long before a meeting someone must be found who writes its minutes."""
 
 
 class Area:

@@ -6,6 +6,7 @@ import resources.home
 import training.home
 from clusters.permissions.roles import roles_of
 from meetings.attendance.register import was_there
+from meetings.minutes.models import Correction
 
 
 def page_of(decision, user):
@@ -13,6 +14,7 @@ def page_of(decision, user):
     meeting, came = decision.meeting, was_there(decision.meeting)
     replies = {reply.school_id: reply for reply in decision.replies.select_related("given_by")}
     away = [(school, replies.get(school.pk)) for school, is_there in came.items() if not is_there]
+    away += [(school, replies[school.pk]) for school, is_there in came.items() if is_there and school.pk in replies]
     own = roles_of(user).seats.get(meeting.group_id, ())
     return {
         "decision": decision,
@@ -22,6 +24,7 @@ def page_of(decision, user):
         "away": away,
         "has_objection": any(reply.is_objection for reply in replies.values()),
         "asked": [school for school, reply in away if school.pk in own and not decision.why_closed and not reply],
+        "is_corrected_later": Correction.objects.after_agreeing(meeting).exists(),
         "followed": [
             *training.home.from_decision(decision, user),
             *ledger.home.from_decision(decision, user),

@@ -1,4 +1,4 @@
-"""What somebody needs who takes over from the last head teacher or business manager of a school."""
+"""What someone needs who takes over from the last head teacher or business manager of a school."""
 
 from datetime import timedelta
 
@@ -21,7 +21,7 @@ DECISIONS = 10
 
 
 def school_taken_over_by(user):
-    """The school at which `user` followed somebody else in the last two months; None for everybody else."""
+    """The school at which `user` followed someone else in the last two months; None for everyone else."""
     schools = [school for school, day in roles_of(user).since.items() if day > timezone.localdate() - NEW_FOR]
     if not schools:
         return None

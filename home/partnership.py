@@ -1,4 +1,4 @@
-"""The page of a partnership: what everybody may read of it, and what its members need first."""
+"""The page of a partnership: what everyone may read of it, and what its members need first."""
 
 from datetime import date
 

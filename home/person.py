@@ -1,4 +1,4 @@
-"""What the home page shows to somebody who is signed in."""
+"""What the home page shows to someone who is signed in."""
 
 from django.utils import timezone
 

@@ -64,11 +64,11 @@ def _sessions(priorities):
 
 def _story(priority, needs, sessions, user):
     """(what, more) of each step from the need to the measure that should improve."""
-    need, everybody = needs.called(priority.title), in_number(needs.schools)
+    need, everyone = needs.called(priority.title), in_number(needs.schools)
     if need.among_first:
-        yield f"{need.among_first} of {everybody} asked for it", "In their top three needs"
+        yield f"{need.among_first} of {everyone} asked for it", "In their top three needs"
     if need.in_plans:
-        yield f"{need.in_plans} of {everybody} have it in their own plan", priority.reason
+        yield f"{need.in_plans} of {everyone} have it in their own plan", priority.reason
     over = [session for session in sessions if session.came]
     if over:
         people = count(sum(session.came for session in over), "person", "people")

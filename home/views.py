@@ -51,7 +51,7 @@ def home(request):
 
 @requires(Permission.SCHOOL_TAKE_OVER, on=School)
 def handover(request, school):
-    """What the school has agreed, what is open and who can help, for somebody who is new there."""
+    """What the school has agreed, what is open and who can help, for someone who is new there."""
     return render(request, "home/handover.html", handovers.page_of(school, request.user))
 
 
@@ -73,7 +73,7 @@ def closed_days(request, school):
 
 
 def _booked_by_others(school, closed, before):
-    """What the page says before anybody gets an email about a new closed day."""
+    """What the page says before anyone gets an email about a new closed day."""
     bookings = list(Booking.objects.of_others_on(closed.keys() - before.keys(), school))
     return bookings and {
         "title": "Other schools have booked something of yours",
@@ -146,7 +146,7 @@ def group(request, slug):
 
 
 def _partnership(request, group):
-    """What its members need first; they read what everybody reads below it, or at `?public`."""
+    """What its members need first; they read what everyone reads below it, or at `?public`."""
     is_member = request.user.has_perm(Permission.PARTNERSHIP_VIEW, group)
     if is_member and "public" not in request.GET:
         page = partnerships.members_page_of(group, request.user) | _who_can_see(request.user, group)
@@ -219,7 +219,7 @@ def _allowed_in_groups(role):
 
 @requires(Permission.POST_ANSWER, on=Post)
 def answer_post(request, post):
-    """Accept or decline a post. Whoever takes it over from somebody finds here what they need."""
+    """Accept or decline a post. Whoever takes it over from someone finds here what they need."""
     is_handover = post.replaces and (post.is_held or not post.problem)
     offered_by = f"{post.offered_by} invites you" if post.offered_by else "You are invited"
     happens = [f"You can accept until {dates.day(post.last_day_to_accept)}"]

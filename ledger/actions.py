@@ -1,6 +1,6 @@
 """What can be done with a shared invoice: draft and change it, ask the schools, issue the recharges, cancel them.
 
-Its history is kept with the invoice alone, not with its group: not everybody who reads the group's history may see what
+Its history is kept with the invoice alone, not with its group: not everyone who reads the group's history may see what
 it shares and who pays whom.
 """
 
@@ -85,8 +85,8 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     """Save the values that `invoice` carries, with its lines by `parts` and `payers`, as `draft` does. A further `file`
     is kept beside those before.
 
-    Schools that were asked keep their answers, but those that would pay more, or somebody else, are asked again.
-    Raises ValidationError once it is issued or withdrawn, and common.editing.Overtaken if somebody changed it after
+    Schools that were asked keep their answers, but those that would pay more, or someone else, are asked again.
+    Raises ValidationError once it is issued or withdrawn, and common.editing.Overtaken if someone changed it after
     version `seen` (None: it is changed in any case).
     """
     before = SharedInvoice.objects.locked(invoice)
@@ -115,7 +115,7 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
 
 def to_ask_again(shares, recharges, before, recharges_before):
     """Those of the new `shares` and `recharges` that cost their school more than those before, or make it pay more to
-    somebody."""
+    someone."""
     cost = {share.school: share.gross_pence for share in before}
     owed = {(each.payer, each.payee): abs(each.left_pence) for each in recharges_before}
     more = {each.payer for each in recharges if abs(each.left_pence) > owed.get((each.payer, each.payee), -1)}
@@ -249,7 +249,7 @@ def who_cannot_agree(shares, recharges=()):
 def issue(invoice, *, by, posting_on=None, is_automatic=False):
     """Issue the recharges: make `invoice` final on the day `posting_on` (today), with who owes whom; tell the schools.
 
-    Raises ValidationError if `why_not_issued` says so, if somebody would have to pay who wasn't asked, and if `by`
+    Raises ValidationError if `why_not_issued` says so, if someone would have to pay who wasn't asked, and if `by`
     alone would let a fund pay their own school.
     """
     invoice = SharedInvoice.objects.locked(invoice)
@@ -298,13 +298,13 @@ def why_not_issued(invoice, shares):
 
 
 def _why_not_alone(shares, recharges, *, by):
-    """Why somebody else than `by` must issue this: a fund would pay a school where they work, or forgive it a fee, and
+    """Why someone else than `by` must issue this: a fund would pay a school where they work, or forgive it a fee, and
     no other school is asked. Empty if they can."""
     own = roles_of(by).jobs
     gets = [each.payee for each in recharges if isinstance(each.payer, Fund) and each.payee.pk in own]
     if not gets or any(share.needs_agreement and share.school_id not in own for share in shares):
         return ""
-    return f"{gets[0]} gets money from a fund. Somebody else who manages the group’s money must issue this."
+    return f"{gets[0]} gets money from a fund. Someone else who manages the group’s money must issue this."
 
 
 @transaction.atomic

@@ -29,7 +29,7 @@ class RechargeAdmin(ReadOnlyAdmin):
 
 @admin.register(Payment)
 class PaymentAdmin(ReadOnlyAdmin):
-    """Somebody's word that a recharge was paid."""
+    """Someone's word that a recharge was paid."""
 
     list_display = ["recharge", "reference", "recorded_by", "recorded_at", "confirmed_by", "undone_by"]
     list_select_related = ["recorded_by", "confirmed_by", "undone_by", *OF_RECHARGE]

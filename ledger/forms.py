@@ -96,7 +96,7 @@ class SharesForm:
 
     @property
     def leaves_out(self):
-        """Whether somebody in the group doesn't share it."""
+        """Whether someone in the group doesn't share it."""
         return not all(row.takes_part.value() for row in self.rows if not row.school.is_partner)
 
     def clean_vat(self):
@@ -306,7 +306,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
 
 
 class ChangeForm(SharedForm, InvoiceForm):
-    """The same for a shared invoice that is saved, with what somebody else changed meanwhile."""
+    """The same for a shared invoice that is saved, with what someone else changed meanwhile."""
 
     number = None
 
@@ -318,7 +318,7 @@ def _only_one(schools, ids):
 
 
 def _figure_of(invoice, share):
-    """What somebody typed for `share`."""
+    """What someone typed for `share`."""
     if share is None or totals.RULES[invoice.split].counts != "figures":
         return ""
     return share.net_pence if invoice.split == Split.EXACT else f"{share.weight.normalize():f}"

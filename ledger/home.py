@@ -88,7 +88,7 @@ def _late(user):
 
 
 def _to_confirm(user):
-    """Payments that somebody else recorded, and that this person is asked about."""
+    """Payments that someone else recorded, and that this person is asked about."""
     for payment in asked_to_confirm(user)[:AT_MOST]:
         text = f"Has {name_of(payment.payer)} paid {name_of(payment.payee)} {payment.amount}?"
         detail, url = str(payment.recharge.invoice), reverse("ledger:to_confirm")

@@ -1,4 +1,4 @@
-"""One shared invoice as somebody sees it: its status, each school's share, and what they may answer."""
+"""One shared invoice as someone sees it: its status, each school's share, and what they may answer."""
 
 from dataclasses import dataclass
 

@@ -1,4 +1,4 @@
-"""What the page of a shared invoice says before anybody is told: what each school pays, how, and who is asked."""
+"""What the page of a shared invoice says before anyone is told: what each school pays, how, and who is asked."""
 
 from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property

@@ -16,7 +16,7 @@ REMIND_AHEAD = timedelta(days=3)
 
 @shared_task
 def remind_of_shares(after=0):
-    """Ask schools once more before the last day to agree their shares, at hours when somebody may work there."""
+    """Ask schools once more before the last day to agree their shares, at hours when someone may work there."""
     today = timezone.localdate()
     if tasks.is_daytime() and today.weekday() < 5:
         near = SharedInvoice.objects.asked().filter(answer_by__range=(today, today + REMIND_AHEAD))
@@ -25,7 +25,7 @@ def remind_of_shares(after=0):
 
 @shared_task
 def remind_of_late_payments(after=0):
-    """Remind schools of what they should have paid, at hours when somebody may work there."""
+    """Remind schools of what they should have paid, at hours when someone may work there."""
     if tasks.is_daytime():
         late = School.objects.filter(pk__in=Recharge.objects.to_remind_of().paying_schools())
         tasks.in_batches(late, actions.remind_school, task=remind_of_late_payments, after=after)

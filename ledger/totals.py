@@ -38,7 +38,7 @@ RULES = {
 
 
 def hundredths(text):
-    """What somebody typed, such as "1,250.5" or "33.33%", in hundredths; 0 if it is no such figure."""
+    """What someone typed, such as "1,250.5" or "33.33%", in hundredths; 0 if it is no such figure."""
     try:
         return max(money.pence_of(str(text or "").replace("%", "")), 0)
     except money.NotAnAmount:

@@ -185,7 +185,7 @@ def _save(action, form, *, by, **kwargs):
 
 @requires(Permission.INVOICE_CHANGE, on=SharedInvoice)
 def change(request, invoice):
-    """Change one whose recharges aren't issued yet. Schools that would pay more, or somebody else, are asked again."""
+    """Change one whose recharges aren't issued yet. Schools that would pay more, or someone else, are asked again."""
     decisions = Decision.objects.recent_for(request.user, invoice.group)
     form = ChangeForm(_sent(request), request.FILES or None, instance=copy.copy(invoice), decisions=decisions)
     return _invoice_page(

@@ -56,7 +56,7 @@ def repeat_for(groups, meeting, *, by):
 
 
 def put_in_diary(meeting, *, agenda=(), said=None, by):
-    """The same without telling anybody, for who books several and tells everyone at once, in one transaction."""
+    """The same without telling anyone, for who books several and tells everyone at once, in one transaction."""
     meeting.group, meeting.booked_by = Group.objects.lock_open(meeting.group), by
     _refuse_unless_possible(meeting)
     meeting.clean_fields(exclude=["group", "booked_by", "host_school"])  # these have just been looked up
@@ -221,7 +221,7 @@ def _keep_answer(meeting, school, choice, *, by):
 
 
 def _plan_reminders(meeting):
-    """Plan the reminders whose moments still lie ahead; somebody who has just been told needs none."""
+    """Plan the reminders whose moments still lie ahead; someone who has just been told needs none."""
     starts_at = dates.in_london(meeting.starts_at)  # by the clock, also when it changes between
     planned = [
         Reminder(meeting=meeting, kind=kind, schedule_version=meeting.schedule_version, due_at=starts_at - lead)

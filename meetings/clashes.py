@@ -6,6 +6,7 @@ from clusters import members
 from clusters.models import Membership
 from clusters.permissions.table import Permission
 from common import dates
+from common.wording import count
 from meetings.models import Meeting
 from meetings.terms import closures
 
@@ -44,6 +45,16 @@ def _about_clashes(meeting, invited, by):
         # A meeting that `by` may not see isn't named to them.
         which = f": {other} ({other.group})" if by.has_perm(Permission.MEETING_VIEW, other) else ""
         yield f"{names} {have} another meeting at that time{which}."
+
+
+def of_series(meetings, schools):
+    """A sentence about each of a group's new `meetings` at whose time any of its `schools` has another. One query."""
+    days = [dates.in_london(meeting.starts_at).date() for meeting in meetings]
+    taken = times_taken(meetings[0], schools, days[0], days[-1]) if meetings else []
+    for meeting in meetings:
+        if busy := {school for school, start, end in taken if start < meeting.ends_at and meeting.starts_at < end}:
+            have = count(len(busy), "school has", "schools have")
+            yield f"{have} another meeting at that time on {dates.near_day(meeting.starts_at)}."
 
 
 def times_taken(meeting, schools, first, last):

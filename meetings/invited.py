@@ -33,7 +33,7 @@ class Invited:
         return [user for user in self.people if user.pk not in self.schools_of]
 
     def job_of(self, person):
-        """ "head teacher of Moss Bank"; empty for somebody who sits for no school."""
+        """ "head teacher of Moss Bank"; empty for someone who sits for no school."""
         for school, posts in self.posts.items():
             for post in posts:
                 if post.user_id == person.pk:

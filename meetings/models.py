@@ -77,7 +77,7 @@ class MeetingQuerySet(ScopedQuerySet):
     def locked(self, meeting):
         """`meeting` as it is now, locked until the transaction ends.
 
-        Its host school is asked for afterwards: after a wait for somebody who changes it, a join would find none.
+        Its host school is asked for afterwards: after a wait for someone who changes it, a join would find none.
         """
         rows = self.select_related("group", "booked_by")
         return rows.select_for_update(no_key=True, of=["self"]).get(pk=meeting.pk)
@@ -158,7 +158,7 @@ class MeetingQuerySet(ScopedQuerySet):
         return unsent.filter(Q(note_taker=user) | usual).order_by("starts_at", "pk")
 
     def with_late_minutes(self):
-        """Meetings of more than two weeks ago whose minutes somebody has yet to send out, the latest first."""
+        """Meetings of more than two weeks ago whose minutes someone has yet to send out, the latest first."""
         late = self.not_cancelled().filter(ends_at__lte=timezone.now() - timedelta(weeks=2), minutes__sent_at=None)
         return late.filter(Q(starts_at__gt=timezone.now() - UNWRITTEN) | Q(minutes__isnull=False)).latest_first()
 
@@ -293,7 +293,7 @@ class Meeting(models.Model):
 
     @property
     def may_be_joined(self):
-        """Whether somebody who follows its link can still meet others there."""
+        """Whether someone who follows its link can still meet others there."""
         return not self.cancelled_at and not self.is_over
 
     @property

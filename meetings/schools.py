@@ -39,7 +39,7 @@ class SchoolRow:
 
     @property
     def is_sending(self):
-        """Whether somebody else comes for the school."""
+        """Whether someone else comes for the school."""
         return bool(self.answer and self.answer.choice == Answer.Choice.SENDING)
 
     @property

@@ -21,7 +21,7 @@ from meetings.polls import actions as polls
 logger = logging.getLogger(__name__)
 
 A_LONG_WEEKEND = timedelta(days=4)
-"""For how long the worker may be away before somebody is missed."""
+"""For how long the worker may be away before someone is missed."""
 
 
 @shared_task

@@ -1,4 +1,4 @@
-"""How other apps send emails: `send` what somebody must act on, `tell` the rest, `withdraw` what is out of date.
+"""How other apps send emails: `send` what someone must act on, `tell` the rest, `withdraw` what is out of date.
 
 Call these inside the action's transaction: if that is rolled back, nobody is emailed.
 """
@@ -37,7 +37,7 @@ def send(
     is_secret=False,
     **context,
 ):
-    """Email the users `to`, or one address of somebody without an account, about the row `about`.
+    """Email the users `to`, or one address of someone without an account, about the row `about`.
 
     `template` such as "meetings/emails/cancelled" is a Markdown file whose first line is the subject; `context` fills
     it. `each(user)` returns what is different for each reader: more context, or their own `attachments`. People whose
@@ -47,7 +47,7 @@ def send(
     - `attachments` are (name, content type, text); `day` is shown as a calendar leaf.
     - After `expires_at`, by default a month, it is no longer worth sending.
     - The text of one that `is_secret`, such as a code to sign in with, is not kept once it is sent. Links that let
-      somebody in never are.
+      someone in never are.
 
     An email that repeats the last one about the same thing within the hour is a second press, and is not sent.
     """
@@ -124,7 +124,7 @@ def withdraw(*, about):
 
 def replace(text, new, *, about):
     """Write `new` wherever `text` stands in the emails about the rows `about`, those that were sent already too. What
-    has reached somebody's mailbox stays there. The caller opens the transaction."""
+    has reached someone's mailbox stays there. The caller opens the transaction."""
     body, subject = (Email._meta.get_field(name) for name in ("body", "subject"))
     marked = str(rendering.as_typed(text))
     Email.objects.about(*about).update(subject=replaced(subject, text, new), body=replaced(body, marked, new))
@@ -160,7 +160,7 @@ def summarise(user, *, until):
 
 
 def wants_summary(user):
-    """Whether `user` gets the daily summary, as everybody does who has not stopped it."""
+    """Whether `user` gets the daily summary, as everyone does who has not stopped it."""
     return not who_want_no_summary([user])
 
 

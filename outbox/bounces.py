@@ -21,7 +21,7 @@ def take(content):
         if email.get_content_type() != "multipart/report":
             return False
         parts = {part.get_content_type(): part.as_bytes() for part in email.get_payload()}
-    except Exception as error:  # anybody can write to the address, and what fails would be read again each minute
+    except Exception as error:  # anyone can write to the address, and what fails would be read again each minute
         logger.info("A report of an email that came back can't be read: %s", type(error).__name__)
         return False
     status = parts.get("message/delivery-status", b"")

@@ -66,7 +66,7 @@ class Email(Outgoing):
     template = models.CharField(max_length=80)
     once = models.CharField(max_length=80, blank=True, help_text="Which reminder it is, such as “60 days”")
     subject = models.CharField(max_length=250)
-    body = models.TextField(help_text="In Markdown. Links that let somebody in are removed once it is sent")
+    body = models.TextField(help_text="In Markdown. Links that let someone in are removed once it is sent")
     is_secret = models.BooleanField(default=False, help_text="The text is not kept once it is sent")
     day = models.DateField(null=True, help_text="Shown as a calendar leaf beside the first heading")
     attachments = models.JSONField(default=list, help_text="[name, content type, text] of each")
@@ -111,7 +111,7 @@ class Email(Outgoing):
 
 
 class News(models.Model):
-    """One line of somebody's next daily summary."""
+    """One line of someone's next daily summary."""
 
     reader = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, related_name="+")
     about = models.CharField(max_length=80, db_index=True)
@@ -125,7 +125,7 @@ class News(models.Model):
 
 
 class Unsubscribed(models.Model):
-    """Somebody who wants no daily summary. Every other email asks its reader for something, so it always comes."""
+    """Someone who wants no daily summary. Every other email asks its reader for something, so it always comes."""
 
     user = models.OneToOneField(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, primary_key=True, related_name="+")
 

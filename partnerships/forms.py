@@ -49,7 +49,7 @@ class DescribeForm(SharedForm, forms.ModelForm):
         model = Group
         fields = ["summary", "purpose", "values"]
         widgets = {"summary": forms.Textarea({"rows": 2}), "purpose": forms.Textarea({"rows": 5})}
-        help_texts = {"purpose": "Why the partnership exists and what it does. Anybody can read this"}
+        help_texts = {"purpose": "Why the partnership exists and what it does. Anyone can read this"}
 
 
 class ConstitutionForm(SharedForm, forms.ModelForm):
@@ -97,7 +97,7 @@ class WorkingPartyForm(GroupForm):
     class Meta(GroupForm.Meta):
         fields = ["name", "purpose", "seats", "profile"]
         labels = {"name": "Name of the working party or network", "purpose": "Its task"}
-        help_texts = {"purpose": "What it is to do, and by when. Anybody can read this"}
+        help_texts = {"purpose": "What it is to do, and by when. Anyone can read this"}
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)

@@ -27,7 +27,7 @@ INVITED = (
 
 @open_to_all
 def list_(request):
-    """Every open partnership, for anybody."""
+    """Every open partnership, for anyone."""
     page = page_of(Partnership.objects.active().for_listing(), request)
     return render(request, "partnerships/list.html", {"page": page})
 
@@ -91,7 +91,7 @@ def _describe(request, partnership, form_of, title):
         form_of(request.POST or None, instance=partnership),
         lambda form: groups.change(form.instance, seen=form.seen, by=request.user),
         title=title,
-        lead="Everybody can read it on the public page.",
+        lead="Everyone can read it on the public page.",
         back=partnership,
     )
 

@@ -64,12 +64,12 @@ def _uses(user):
 
 
 def _staff(user):
-    """Questions whether the person's school shares somebody, due when that begins."""
+    """Questions whether the person's school shares someone, due when that begins."""
     sharing = SharingSchool.objects.to_answer(roles_of(user).places_with("school", BUDGET_HOLDERS))
     sharing = sharing.select_related("shared", "school")
     for each in sharing.only("shared__job_title", "shared__starts_on", *school_names("school"))[:AT_MOST]:
         text, url = (
-            f"Will {each.school.short_name} share somebody?",
+            f"Will {each.school.short_name} share someone?",
             reverse("resources:agree_to_share", args=[each.pk]),
         )
         yield ToDo(text, each.shared.job_title, "Reply", url, each.shared.starts_on, each.school)
@@ -77,7 +77,7 @@ def _staff(user):
 
 def _contracts(user):
     """Contracts that go on unless notice is given within a month; and the yearly invoices that the portal added for
-    them, until somebody enters the supplier's invoice number."""
+    them, until someone enters the supplier's invoice number."""
     if not (user.is_superuser or roles_of(user).anywhere(MONEY_MANAGERS)):
         return
     for contract in Contract.objects.where(user, may=Permission.CONTRACT_RECORD).to_give_notice()[:AT_MOST]:

@@ -30,7 +30,7 @@ class Vat(models.IntegerChoices):
 
 
 USUAL_OR_CHOSEN_VAT = [("", "The usual rate"), *((rate.value, rate.label) for rate in Vat)]
-"""The choices where the kind of work decides, unless somebody chooses a rate."""
+"""The choices where the kind of work decides, unless someone chooses a rate."""
 
 
 class Priced(models.Model):

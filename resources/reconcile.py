@@ -14,7 +14,7 @@ CHECKS = {
         SELECT DISTINCT least(one.id, other.id), greatest(one.id, other.id) FROM overlapping one JOIN live other
         ON one.resource_id = other.resource_id AND one.period && other.period AND one.id <> other.id
     """,
-    "Somebody covers at two schools at the same time: requests {} and {}.": """
+    "Someone covers at two schools at the same time: requests {} and {}.": """
         SELECT one.id, other.id FROM resources_coverrequest one JOIN resources_coverrequest other
         ON one.person_id = other.person_id AND one.id < other.id
         AND (one.starts_at, one.ends_at) OVERLAPS (other.starts_at, other.ends_at)

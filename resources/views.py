@@ -86,7 +86,7 @@ def calendar(request, resource):
 @public
 @require_safe
 def feed(request, token):
-    """Which schools have a resource and when, for the calendar program of somebody who may see it."""
+    """Which schools have a resource and when, for the calendar program of someone who may see it."""
     address = CalendarAddress.objects.with_token(token)
     resource = address and Resource.objects.for_guard().labelled(address.about).first()
     if not (resource and address.user.has_perm(Permission.RESOURCE_VIEW, resource)):

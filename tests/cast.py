@@ -100,7 +100,7 @@ class Cast:
 
     @cached_property
     def site_manager(self) -> User:
-        """Site manager of Moss Bank: somebody who works there and has no say in a group."""
+        """Site manager of Moss Bank: someone who works there and has no say in a group."""
         return self._employed("site_manager", self.moss_bank, Job.SITE_MANAGER)
 
     @cached_property

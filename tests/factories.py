@@ -50,7 +50,7 @@ def partner(name="East College", kind="college", area=None):
 
 
 def person(email=None, name=None, **fields):
-    """Somebody who has joined. Signing in in tests goes through `client.force_login`."""
+    """Someone who has joined. Signing in in tests goes through `client.force_login`."""
     return _saved(new_person(email, name, **fields))
 
 

@@ -59,7 +59,7 @@ username_attribute = user
 
 @contextmanager
 def running(*, tokens_at):
-    """The port of a server with a mailbox for anybody who knows PASSWORD, or has a token that `tokens_at` knows."""
+    """The port of a server with a mailbox for anyone who knows PASSWORD, or has a token that `tokens_at` knows."""
     folder, port = make_private(HOME / f"test-{os.getpid()}-imap", empty=True), free_port()
     names = {"user": OWNER.pw_name, "group": grp.getgrgid(OWNER.pw_gid).gr_name}
     (folder / "conf").write_text(CONFIGURATION.format(folder=folder, port=port, password=PASSWORD, **names))

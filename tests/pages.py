@@ -30,7 +30,7 @@ def text(response):
 
 
 def hidden(response):
-    """What the page's form sends without anybody typing it."""
+    """What the page's form sends without anyone typing it."""
     return {name: unescape(value) for name, value in HIDDEN.findall(response.content.decode())}
 
 

@@ -1,4 +1,4 @@
-"""A number in an address that no row can have is a page that is not there, for everybody."""
+"""A number in an address that no row can have is a page that is not there, for everyone."""
 
 import pytest
 from django.urls import NoReverseMatch, reverse
@@ -27,6 +27,6 @@ def test_a_number_without_a_row_is_not_found(cast, sign_in, who, number):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_nor_is_it_for_somebody_who_is_not_signed_in(client):
+def test_nor_is_it_for_someone_who_is_not_signed_in(client):
     for address in numbered(10**20):
         assert client.get(address).status_code in (302, 404, 405), address

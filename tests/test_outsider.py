@@ -1,4 +1,4 @@
-"""Somebody with high office elsewhere finds nothing of Ashworth on any list, though both are full of the same."""
+"""Someone with high office elsewhere finds nothing of Ashworth on any list, though both are full of the same."""
 
 import io
 from dataclasses import dataclass
@@ -132,7 +132,7 @@ def address(name, here):
 
 
 def text_of(response):
-    """What somebody reads there; of a workbook, what stands in its cells."""
+    """What someone reads there; of a workbook, what stands in its cells."""
     assert response.status_code == 200
     if "spreadsheet" not in response["Content-Type"]:
         return response.content.decode()

@@ -1,4 +1,4 @@
-"""Everybody opens every page of the matrix, and meets what it says."""
+"""Everyone opens every page of the matrix, and meets what it says."""
 
 from operator import attrgetter
 

@@ -131,15 +131,15 @@ def confirm(course, *, by):
 
 @transaction.atomic
 def cancel(course, *, reason, seen=None, by):
-    """Cancel `course` and tell everybody concerned why.
+    """Cancel `course` and tell everyone concerned why.
 
-    Raises ValidationError once a session has begun, and if somebody confirmed or changed it after version `seen` (None:
+    Raises ValidationError once a session has begun, and if someone confirmed or changed it after version `seen` (None:
     it is cancelled in any case).
     """
     course = Course.objects.locked(course)
     if seen not in (None, course.version):
         what = "confirmed" if course.confirmed_at else "changed"
-        raise ValidationError(f"Somebody {what} this course while you had this page open. Open it again to cancel it.")
+        raise ValidationError(f"Someone {what} this course while you had this page open. Open it again to cancel it.")
     if begun := course.sessions.not_cancelled().begun().first():
         raise ValidationError(
             f"The session on {dates.moment(begun.starts_at)} has begun, so the course can no longer be cancelled. "

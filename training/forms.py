@@ -82,7 +82,7 @@ class CourseForm(forms.ModelForm):
 
 
 class ChangeCourseForm(SharedForm, CourseForm):
-    """The same for a course that is there, with what somebody else changed meanwhile."""
+    """The same for a course that is there, with what someone else changed meanwhile."""
 
 
 class SessionForm(forms.ModelForm):

@@ -100,7 +100,7 @@ def _courses(user):
 
 
 def _attendance(user):
-    """Sessions of the person's courses that have begun and where somebody's attendance or result isn't recorded yet."""
+    """Sessions of the person's courses that have begun and where someone's attendance or result isn't recorded yet."""
     sessions = Session.objects.to_mark().filter(course__in=Course.objects.run_by(user).values("pk"))
     sessions = sessions.select_related("course__group").only("ends_at", "course__title", "course__group__name")
     for session in sessions.order_by("ends_at", "pk")[:AT_MOST]:

@@ -16,7 +16,7 @@ CHECKS = {
         SELECT session.id, capacity, count(*) FROM training_session session
         JOIN training_place ON session_id = session.id GROUP BY session.id HAVING count(*) > capacity
     """,
-    "Somebody is in two sessions at the same time: places {} and {}.": """
+    "Someone is in two sessions at the same time: places {} and {}.": """
         SELECT one.id, other.id FROM training_place one JOIN training_place other
         ON one.person_id = other.person_id AND one.during && other.during AND one.id < other.id
     """,

@@ -230,7 +230,7 @@ def confirm(request, course):
 
 @requires(Permission.COURSE_RUN, on=Course)
 def cancel(request, course):
-    """Cancel a course, with the reason that everybody reads."""
+    """Cancel a course, with the reason that everyone reads."""
     told = "Schools with places or on the waiting list get an email with your reason"
     return form_page(
         request,

@@ -1,4 +1,4 @@
-"""The form by which anybody writes to the organisers of a group."""
+"""The form by which anyone writes to the organisers of a group."""
 
 from django import forms
 

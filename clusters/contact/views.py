@@ -1,4 +1,4 @@
-"""Writing to the organisers of a group, for anybody."""
+"""Writing to the organisers of a group, for anyone."""
 
 from django.shortcuts import get_object_or_404
 from django.views.decorators.cache import never_cache

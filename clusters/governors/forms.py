@@ -40,7 +40,7 @@ MOST_PROBLEMS = 5
 
 class GovernorsForm(ListForm):
     """What is new of people who are governors or clerks here already. Once it is valid, `terms` and `certificates` are
-    what `actions.keep` takes."""
+    what `actions.keep` takes, and `left_out` has a sentence about each day that was of no use."""
 
     COLUMNS = {
         **{kind: label for kind, label in people.COLUMNS.items() if kind},
@@ -53,11 +53,11 @@ class GovernorsForm(ListForm):
     HEADINGS = {
         "by": r"awarded by|provider|trainer",
         "category": r"type|category|appointed by|appointing body",
-        "renew": r"renew\w*|expir\w*|valid until",
+        "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid until)",
         "awarded": r"awarded|completed|attended|(course|training|certificate) date|^date$",
         "certificate": r"certificate|qualification|course|training",
-        "starts": r"appoint\w*|start\w*|from|since",
-        "ends": r"end\w*|until|term",
+        "starts": r"(?<!end of )appoint\w*(?!.*(end|expir))|start\w*|from|since",
+        "ends": r"end\w*|expir\w*|until|term",
         **people.HEADINGS,
     }
     CONTENT = {**people.CONTENT, "ends": r"\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}( .*)?"}
@@ -72,7 +72,7 @@ class GovernorsForm(ListForm):
         self.fields["text"].help_text = "With headings such as school, name, type of governor, term ends, course, date"
 
     def ask_about(self, person):
-        """Somebody is known by their email address, or by their name at their school."""
+        """Someone is known by their email address, or by their name at their school."""
         if not person.email and not person.name:
             self.problems.append(f"Row {person.number} has no name. Add one, or delete the row")
             return
@@ -95,7 +95,7 @@ class GovernorsForm(ListForm):
             [(str(post.pk), Choice(post.holder, f"{post.job_name}, {post.school}")) for post in possible],
         )
         if person.said.get("certificate") and person.name and self.school_of(person):
-            choices.append((BY_NAME, "Somebody else: keep the certificate under this name"))
+            choices.append((BY_NAME, "Someone else: keep the certificate under this name"))
         self.fields[name] = forms.ChoiceField(
             label=f"Who is {person.called}?",
             choices=[*choices, (LEAVE_OUT, "Leave them out")],
@@ -106,7 +106,7 @@ class GovernorsForm(ListForm):
 
     def clean(self):
         """Collect what the list says that isn't on record yet."""
-        cleaned, self.terms, self.certificates = super().clean(), {}, []
+        cleaned, self.terms, self.certificates, self.left_out = super().clean(), {}, [], []
         for person in self.people:
             post, days = self.chosen.get(person.number), self._days_of(person)
             if post and (term := _new_in(post, person.said.get("category", ""), days)):
@@ -117,7 +117,7 @@ class GovernorsForm(ListForm):
         if self.problems:
             self.add_error("text", self.problems[:MOST_PROBLEMS])
         if not self.terms and not self.certificates and not self.errors:
-            self.add_error(None, "Everything in the list is already on record")
+            self.add_error(None, self.left_out[:MOST_PROBLEMS] or "Everything in the list is already on record")
         return cleaned
 
     def _days_of(self, person):
@@ -128,7 +128,21 @@ class GovernorsForm(ListForm):
                     days[kind] = dates.day_typed(text)
                 except ValueError:
                     self.problems.append(f"{label} of {person.called}: “{text}” isn’t a date like 31/8/2030")
+        self._check_days(person, days)
         return days
+
+    def _check_days(self, person, days):
+        today = timezone.localdate()
+        for kind, latest in ("ends", today + LONGEST_TERM), ("awarded", today):
+            if days.get(kind, latest) > latest:
+                self.problems.append(f"{DAYS[kind]} of {person.called}: check the year {days[kind].year}")
+        if days.get("ends", today) < today:
+            self.left_out.append(f"The term of {person.called} ended on {dates.short_day(days['ends'])}")
+        if "renew" in days and not person.said.get("certificate"):
+            self.left_out.append(
+                f"{person.called} has a day to renew by, but no certificate. If it’s the last day of their term, "
+                "change the column’s heading to “Term ends”"
+            )
 
     def _add_certificate(self, person, post, days):
         if "awarded" not in days:
@@ -136,7 +150,7 @@ class GovernorsForm(ListForm):
             return
         if post and post.accepted_at:
             holder = {"user": post.user}
-        else:  # an invitation alone puts nothing on somebody's own record
+        else:  # an invitation alone puts nothing on someone's own record
             holder = {
                 "name": post.holder if post else person.name,
                 "school": post.school if post else self.school_of(person),
@@ -155,9 +169,9 @@ def _new_in(post, category, days):
     """What `people.actions.set_term` should change of `post`. A term that is over is left out: the list may be old."""
     new, today = {}, timezone.localdate()
     ends_on = days["ends"] + timedelta(days=1) if "ends" in days else post.ends_on
-    if ends_on != post.ends_on and today < ends_on <= today + LONGEST_TERM:
+    if ends_on != post.ends_on and today < ends_on:
         new["ends_on"] = ends_on
-    if days.get("starts", post.starts_on) < post.starts_on:
+    if "starts" in days and post.starts_on != days["starts"] <= post.latest_start:
         new["starts_on"] = days["starts"]
     known = next((each for each, words in TYPES.items() if re.search(words, category.lower())), post.category)
     if known != post.category and post.job in BOARD:

@@ -17,7 +17,7 @@ from outbox import actions as outbox
 def give(grant, *, email="", name="", by):
     """Let its group, or the person at `email`, read what `grant` says, and tell them; return it.
 
-    Somebody who has not joined the portal gets an invitation. Nothing that the caller learns tells the two apart.
+    Someone who has not joined the portal gets an invitation. Nothing that the caller learns tells the two apart.
     Raises ValidationError for a closed group, and for a reader who can read it already.
     """
     group = Group.objects.lock_open(grant.group)

@@ -16,7 +16,7 @@ def given_to_group(grant, people, *, by):
 
 
 def invitation(grant, *, token):
-    """One person gets the same invitation, joined or not. `token` is None for somebody who has joined."""
+    """One person gets the same invitation, joined or not. `token` is None for someone who has joined."""
     outbox.send(
         "clusters/grants/emails/invitation",
         to=grant.to_person.email,

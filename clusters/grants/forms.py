@@ -42,7 +42,7 @@ class GrantForm(forms.ModelForm):
         super().__init__(*args, **kwargs)
         self.matched = matched
         person = ("person", Choice("One person", "For example an auditor, or an adviser of the trust"))
-        group = [("group", Choice(str(matched), "Everybody who is in that group"))] if matched else []
+        group = [("group", Choice(str(matched), "Everyone who is in that group"))] if matched else []
         self.fields["reader"].choices = [*group, person]
         if not matched:
             self.initial["reader"] = "person"

@@ -13,7 +13,7 @@ from common.pages import form_page
 
 @requires(Permission.GRANT_GIVE, on=Group)
 def grants(request, group):
-    """What others can read today and could before, and the form that lets somebody read."""
+    """What others can read today and could before, and the form that lets someone read."""
     matched = Group.objects.matched_to(group).first()
 
     def give(form):

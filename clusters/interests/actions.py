@@ -24,7 +24,7 @@ def declare(interests, *, by):
     """Keep the `interests` of `by`, a list of texts, for each school that they help to govern; an empty list says that
     they have none. Head teacher and clerk are told of a change. The same once more in one school year changes nothing.
 
-    Raises ValidationError for somebody who governs no school.
+    Raises ValidationError for someone who governs no school.
     """
     schools = schools_governed_by(by)
     if not schools:

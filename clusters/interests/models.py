@@ -36,7 +36,7 @@ class DeclarationQuerySet(ScopedQuerySet):
 
 
 class Declaration(models.Model):
-    """What somebody declared to one school. It never changes: a later one takes its place, and earlier ones stay."""
+    """What someone declared to one school. It never changes: a later one takes its place, and earlier ones stay."""
 
     SCOPE = Scope(person="user_id", school="school_id", authority="school__authority_id")
     MAY_SEE = Permission.INTERESTS_VIEW

@@ -12,7 +12,7 @@ from clusters.people import emails
 
 @transaction.atomic
 def invite_all(invitations, *, by):
-    """Invite everybody, or nobody. Each of `invitations` is what `people.actions.offer` takes."""
+    """Invite everyone, or nobody. Each of `invitations` is what `people.actions.offer` takes."""
     for each in invitations:
         try:
             people.offer(**each, by=by)
@@ -32,7 +32,7 @@ def remind(post):
 
 
 def remind_all(authority, *, by):
-    """Invite everybody again who was invited to lead a school of `authority` and hasn't joined; return how many.
+    """Invite everyone again who was invited to lead a school of `authority` and hasn't joined; return how many.
     Whoever got an email about it in the last day isn't bothered."""
     posts = list(Post.objects.unanswered_heads_of(authority))
     for post in posts:

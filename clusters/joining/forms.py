@@ -50,7 +50,7 @@ class InvitationsForm(ListForm):
 
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, and the
-        schools where it is `filled` by somebody else."""
+        schools where it is `filled` by someone else."""
         cleaned, found, self.left_out = super().clean(), {}, []
         for person in self.people:
             school, email = self.school_of(person), cleaned.get(f"email-{person.number}", person.email)
@@ -72,5 +72,5 @@ class InvitationsForm(ListForm):
             {str(each["place"]) for each in self.invitations if (each["place"].pk, each["job"]) in filled}
         )
         if not self.invitations and not self.errors:
-            self.add_error(None, "Everybody in the list has already joined or been invited")
+            self.add_error(None, "Everyone in the list has already joined or been invited")
         return cleaned

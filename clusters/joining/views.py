@@ -39,7 +39,7 @@ def _check(form):
     happens = [
         f"{count(len(invitations), 'person gets', 'people get')} an email with a link to join",
         "Anyone who hasn’t joined gets a reminder after a week, and another two weeks later",
-        "Nothing changes at a school until somebody accepts",
+        "Nothing changes at a school until someone accepts",
     ]
     if form.left_out:
         happens.append(f"{listed(form.left_out)} {'is' if len(form.left_out) == 1 else 'are'} left out")
@@ -58,7 +58,7 @@ def _check(form):
                 f"{listed(sorted(called))} have the same address, {email}. Whoever reads it gets both roles"
             )
     if form.filled:
-        warnings.append(f"Somebody else has this role, and keeps it until you remove them, at {listed(form.filled)}")
+        warnings.append(f"Someone else has this role, and keeps it until you remove them, at {listed(form.filled)}")
     send = f"Send {count(len(invitations), 'invitation')}"
     return {
         "title": f"{send}?",
@@ -87,7 +87,7 @@ def remind_all(request, authority):
         about="clusters/joining/_who.html" if posts else None,
         posts=[(post.school, post.holder, dates.day(post.offered_at)) for post in posts],
         button=f"Send {count(len(posts), 'reminder')}",
-        refusal="" if posts else "Everybody who was invited has joined, or got an email in the last day.",
+        refusal="" if posts else "Everyone who was invited has joined, or got an email in the last day.",
         done=lambda number: f"{count(number, 'reminder')} {'is' if number == 1 else 'are'} on the way.",
         back="home",
     )

@@ -663,7 +663,7 @@ class Migration(migrations.Migration):
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
                 (
                     "name",
-                    models.CharField(blank=True, max_length=120, verbose_name="name of somebody without an account"),
+                    models.CharField(blank=True, max_length=120, verbose_name="name of someone without an account"),
                 ),
                 ("job", models.CharField(blank=True, max_length=80)),
                 ("title", models.CharField(max_length=150)),

@@ -65,7 +65,7 @@ class Migration(migrations.Migration):
                         condition=models.Q(("done_at", None), ("withdrawn_at", None)),
                         fields=("authority",),
                         name="reorganisation_planned_once_at_a_time",
-                        violation_error_message="Somebody else has just begun a plan for this council. Change that one.",
+                        violation_error_message="Someone else has just begun a plan for this council. Change that one.",
                     )
                 ],
             },

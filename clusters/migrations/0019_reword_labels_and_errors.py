@@ -137,7 +137,7 @@ class Migration(migrations.Migration):
                 condition=models.Q(("done_at", None), ("withdrawn_at", None)),
                 fields=("authority",),
                 name="reorganisation_planned_once_at_a_time",
-                violation_error_message="Somebody else has just started a plan for this council. Change that one.",
+                violation_error_message="Someone else has just started a plan for this council. Change that one.",
             ),
         ),
         migrations.AlterConstraint(

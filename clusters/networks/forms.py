@@ -8,7 +8,7 @@ from common.validators import refuse_links
 
 
 class NetworkForm(forms.Form):
-    """A network of everybody who has one `job` at the schools of `cluster`."""
+    """A network of everyone who has one `job` at the schools of `cluster`."""
 
     job = forms.ChoiceField(label="Who is the network for?")
     name = forms.CharField(

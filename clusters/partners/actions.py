@@ -16,7 +16,7 @@ from outbox import actions as outbox
 def add(group, partner, *, starts_on, leader=None, by):
     """Put `partner`, which may be new to the portal, in `group` from the day `starts_on`; return the Plan of it.
 
-    `leader` is the (name, email) of whoever is invited to lead it, and then decides whether it joins. Without anybody
+    `leader` is the (name, email) of whoever is invited to lead it, and then decides whether it joins. Without anyone
     to ask it joins at once. Raises ValidationError if that was done already, and if `why_not_led` says so.
     """
     Group.objects.lock_open(group)
@@ -32,7 +32,7 @@ def add(group, partner, *, starts_on, leader=None, by):
 
 @transaction.atomic
 def invite_leader(partner, group, name, email, *, by):
-    """Invite somebody to lead `partner`, a member of `group`, in place of whom `by` invited before; tell the council's
+    """Invite someone to lead `partner`, a member of `group`, in place of whom `by` invited before; tell the council's
     officers. Raises ValidationError if `why_not_led` says so."""
     if reason := why_not_led(partner, group, by=by):
         raise ValidationError(reason)
@@ -48,7 +48,7 @@ def why_not_led(partner, group, *, by):
     """Why `by`, who looks after `group`, can't say who leads `partner`; empty if they can.
 
     Its council's officers always can. Others bring in its first leader if it never was in another group and nobody else
-    has invited anybody there, so that nobody lets a friend speak for an organisation that others know, or owe money.
+    has invited anyone there, so that nobody lets a friend speak for an organisation that others know, or owe money.
     """
     if by.has_perm(Permission.LEADER_INVITE, partner):
         return ""

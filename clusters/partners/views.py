@@ -25,7 +25,7 @@ def add_partner(request, group):
         title="Add an organisation",
         happens=[
             "Its leader gets an email and decides whether to join",
-            "Until somebody there signs up, it’s a member in name only: it can’t answer or agree a cost",
+            "Until someone there signs up, it’s a member in name only: it can’t answer or agree a cost",
         ],
         refusal=group.why_closed,
         button="Add it",

@@ -64,7 +64,7 @@ def set_jobs(authority, jobs, *, by):
 def hand_over(post, to, *, note="", by):
     """Offer the group's `post` to the person `to`, who takes it over by accepting; return the offered Post.
 
-    Raises ValidationError if it isn't held today or is on offer already, and for somebody from outside the group.
+    Raises ValidationError if it isn't held today or is on offer already, and for someone from outside the group.
     """
     post = Post.objects.locked(post)
     _refuse_unless_passes(post, to)
@@ -201,7 +201,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
     """End `post` at a school, as `end` does, and from the same day what its person does in groups because of it.
 
     `successors` is {post in a group: who is asked to take it over}; `note` is for the next person at the school. Nobody
-    loses a day over an answer: until somebody accepts, the group's other organisers and the governance officers look
+    loses a day over an answer: until someone accepts, the group's other organisers and the governance officers look
     after it."""
     offices = list(members.offices_that_end_with(post))
     list(Group.objects.locked().filter(pk__in=[office.group_id for office in offices]).order_by("pk"))
@@ -249,7 +249,7 @@ def is_last_organiser(post):
 @transaction.atomic
 def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
     """Renew or correct the term of office of `post`: it runs until the day before `ends_on`, and the person is told.
-    `starts_on` is since when they serve, if that is before the day on record; `category`, which type of governor they
+    `starts_on` is since when they serve, at the latest since they were invited; `category`, which type of governor they
     are. What is None stays as it is.
 
     Raises ValidationError for one's own post, for one that is over, and for a day that has gone.
@@ -262,7 +262,7 @@ def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
     if ends_on and ends_on <= max(timezone.localdate(), post.starts_on):
         raise ValidationError("The last day of the term must be today or later, and not before it begins.")
     before = copy.copy(post)
-    post.starts_on = min(starts_on or post.starts_on, post.starts_on)
+    post.starts_on = min(starts_on or post.starts_on, post.latest_start)
     post.ends_on = ends_on or post.ends_on
     post.category = post.category if category is None else category
     with constraints.checked(Post):
@@ -309,7 +309,7 @@ def _offer(post, *, by):
 
 
 def _invite(post, *, by):
-    """Email the person of `post`; somebody who has not joined gets a link to create their account."""
+    """Email the person of `post`; someone who has not joined gets a link to create their account."""
     person = post.user
     _, token = accounts.invite(person.email, person.name, purpose=post.title, about=post, by=by)
     emails.invitation(post, token=token, by=by)
@@ -350,7 +350,7 @@ def _refuse_unless_passes(post, to):
 def _refuse_outsider(group, to):
     if not members.people_near(group).filter(pk=to.pk).exists():
         raise ValidationError(
-            f"{to} can’t take over: choose somebody who has joined and is in {group} or works at one of its schools."
+            f"{to} can’t take over: choose someone who has joined and is in {group} or works at one of its schools."
         )
 
 

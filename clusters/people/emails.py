@@ -16,7 +16,7 @@ from outbox import actions as outbox
 
 
 def invitation(post, *, token, by, is_reminder=False):
-    """Ask the person whether they accept. `token` is for the link of somebody who has not joined, None for others:
+    """Ask the person whether they accept. `token` is for the link of someone who has not joined, None for others:
     whoever invites them can't tell the two apart, so it goes to the address."""
     outbox.send(
         "clusters/people/emails/invitation",
@@ -33,7 +33,7 @@ def invitation(post, *, token, by, is_reminder=False):
 
 
 def handed_over_for_you(post, *, by):
-    """Somebody else offers what a person does to another, who can object."""
+    """Someone else offers what a person does to another, who can object."""
     former = post.replaces
     outbox.send("clusters/people/emails/handed_over", to=[former.user], about=post, by=by, post=post, former=former)
 
@@ -64,7 +64,7 @@ def leader_joined(post, to, *, by):
 
 
 def ended(post, *, by):
-    """The person whose post somebody else ended learns how that can be undone."""
+    """The person whose post someone else ended learns how that can be undone."""
     role = members.job_title_of(by)
     outbox.send("clusters/people/emails/ended", to=[post.user], about=post, by=by, post=post, role=role)
 

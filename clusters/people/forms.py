@@ -55,7 +55,7 @@ class CategoryField(forms.ChoiceField):
 
 
 class PersonField(forms.ModelChoiceField):
-    """Somebody near a group, shown with what they do: names alone are easily mixed up."""
+    """Someone near a group, shown with what they do: names alone are easily mixed up."""
 
     def __init__(self, **kwargs):
         super().__init__(User.objects.none(), **kwargs)
@@ -83,10 +83,10 @@ class PersonField(forms.ModelChoiceField):
 
 
 class InvitationForm(forms.Form):
-    """Who is invited to which of `jobs` at `place`: in a group somebody near it, or anybody by their email address."""
+    """Who is invited to which of `jobs` at `place`: in a group someone near it, or anyone by their email address."""
 
     job = forms.ChoiceField(label="Role")
-    user = PersonField(label="Who", required=False, empty_label="Somebody else")
+    user = PersonField(label="Who", required=False, empty_label="Someone else")
     name = NameField()
     email = AddressField(help_text="Use their own address, not a shared inbox: they’ll sign in with it")
     category = CategoryField(help_text="Only if you invite a governor")
@@ -100,7 +100,7 @@ class InvitationForm(forms.Form):
         if isinstance(place, Group):
             self.marks_optional = False  # of the three fields that name a person some must be filled in
             self.fields["user"].offer_people_near(place)
-            for name, label in (("name", "Full name of somebody else"), ("email", "Email address of somebody else")):
+            for name, label in (("name", "Full name of someone else"), ("email", "Email address of someone else")):
                 self.fields[name].required, self.fields[name].label = False, label
         else:
             del self.fields["user"]
@@ -115,7 +115,7 @@ class InvitationForm(forms.Form):
         if person := cleaned.pop("user", None):
             return cleaned | {"name": person.name, "email": person.email}
         if not self.errors and not (cleaned["name"] and cleaned["email"]):
-            self.add_error("user", "Choose a person, or enter the name and email address of somebody else")
+            self.add_error("user", "Choose a person, or enter the name and email address of someone else")
         return cleaned
 
 

@@ -26,7 +26,7 @@ from common import dates
 from common.wording import lower_first
 
 PERSON = settings.AUTH_USER_MODEL
-# Time enough to elect or appoint somebody at the next meeting of a governing body, which meets each half term.
+# Time enough to elect or appoint someone at the next meeting of a governing body, which meets each half term.
 TERM_NOTICE = timedelta(days=60)
 A_WEEK = timedelta(days=7)
 
@@ -165,7 +165,7 @@ class Post(Dated, models.Model):
     """A person's job at one school, in one group or at one authority. Until they accept it, it gives nobody anything.
 
     For governors and clerks, `ends_on` is the day after their term of office, and `term_told_on` the `ends_on` about
-    which people were told. A post in a group is handed over by offering the same one to somebody else: it `replaces`
+    which people were told. A post in a group is handed over by offering the same one to someone else: it `replaces`
     the other as soon as they accept."""
 
     SCOPE = Scope(
@@ -298,13 +298,18 @@ class Post(Dated, models.Model):
         return timezone.localdate(self.offered_at + TIME_TO_ACCEPT - timedelta(days=1))
 
     @property
+    def latest_start(self):
+        """The latest day to which its start can be corrected: what its person has done here stays within it."""
+        return max(self.starts_on, timezone.localdate(self.offered_at))
+
+    @property
     def has_expired(self):
         """Whether it was offered so long ago that nobody can accept it any more."""
         return self.accepted_at is None and self.last_day_to_accept < timezone.localdate()
 
     @property
     def has_holder(self):
-        """Whether somebody who can sign in has accepted it."""
+        """Whether someone who can sign in has accepted it."""
         return self.accepted_at is not None and self.user.is_active
 
     @property

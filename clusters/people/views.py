@@ -41,14 +41,14 @@ OPENED = "invitation"
 
 @requires(Permission.SCHOOL_INVITE_PEOPLE, on=School)
 def invite_to_school(request, school):
-    """Invite somebody to a post at the school. Its chair of governors invites governors and the next head teacher."""
+    """Invite someone to a post at the school. Its chair of governors invites governors and the next head teacher."""
     leads_it = request.user.has_perm(Permission.SCHOOL_EDIT, school)
     return _invite(request, school, school.jobs if leads_it else [Job.HEAD, *GOVERNORS])
 
 
 @requires(Permission.GROUP_INVITE_PEOPLE, on=Group)
 def invite_to_group(request, group):
-    """Invite somebody to a post in the group."""
+    """Invite someone to a post in the group."""
     return _invite(request, group, GROUP_JOBS)
 
 
@@ -92,7 +92,7 @@ def _invite(request, place, jobs, **page):
         check=lambda form: _check(place, form.cleaned_data),
         refusal=f"{place} is closed, so nobody can be given a role there." if place.is_closed else "",
         done="The invitation is on its way.",
-        **{"title": f"Invite somebody to {place}", "back": place, **page},
+        **{"title": f"Invite someone to {place}", "back": place, **page},
     )
 
 
@@ -152,7 +152,7 @@ def invite_representatives(request, membership):
 
 @requires(Permission.POST_CHANGE, on=Post)
 def invite_again(request, post):
-    """Invite somebody again who has not accepted."""
+    """Invite someone again who has not accepted."""
     _refuse_unless_may_change(request, post)
     return form_page(
         request,
@@ -178,7 +178,7 @@ def _refuse_unless_may_change(request, post):
 
 @requires(Permission.JOB_HAND_OVER, on=Post.objects.in_groups().for_guard())
 def hand_over(request, post):
-    """Offer what somebody does in a group to somebody else; while nobody has answered, withdraw that."""
+    """Offer what someone does in a group to someone else; while nobody has answered, withdraw that."""
     group = post.group
     if offered := post.successors.offered().for_guard().first():
         return form_page(

@@ -135,7 +135,7 @@ def _roles_at(roles, kind, place):
 
 
 class ScopedQuerySet(models.QuerySet):
-    """Rows of a model that has a SCOPE and a MAY_SEE (None where anybody may see the row)."""
+    """Rows of a model that has a SCOPE and a MAY_SEE (None where anyone may see the row)."""
 
     def for_guard(self):
         """What the guard in front of a view fetches: the row with all that its SCOPE follows."""
@@ -165,7 +165,7 @@ class ScopedQuerySet(models.QuerySet):
     def concerning(self, user, *, to_read=True):
         """Rows of the groups that `user` belongs to and, with `to_read`, of those that let them read; for an officer
         also those of the authority's governor groups and those they made. Everything an officer may see is more than
-        anybody's diary. What is shared with their groups or schools counts as theirs."""
+        anyone's diary. What is shared with their groups or schools counts as theirs."""
         roles = WHO_MAY[self.model.MAY_SEE] - (set() if to_read else ONLOOKERS)
         own = roles_for(user, roles)
         groups, authorities = own.places_with("group", roles), own.places_with("authority", roles)

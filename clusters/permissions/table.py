@@ -4,7 +4,7 @@ from django.db.models import TextChoices
 
 
 class Job(TextChoices):
-    """What somebody does at a school, in a group or at a local authority. What a council adds for its schools
+    """What someone does at a school, in a group or at a local authority. What a council adds for its schools
     is kept by its name."""
 
     HEAD = "head", "Head teacher"
@@ -87,13 +87,13 @@ class Role(TextChoices):
     NOTE_TAKER = "note_taker", "who takes the notes at the meeting"
     # to a school
     HEAD = "head", "its head teacher"
-    COLLEAGUE = "colleague", "somebody with a post at the school"
+    COLLEAGUE = "colleague", "someone with a post at the school"
     SBM = "sbm", "its business manager"
     CHAIR_OF_GOVERNORS = "chair_of_governors", "its chair of governors"
     GOVERNORS_CLERK = "governors_clerk", "the clerk to its governors"
     LENDER = "lender", "the head teacher or business manager of the school that lends what the row is about"
     HELPER = "helper", "the business manager of its cluster, whom it lets book its training"
-    NEIGHBOUR = "neighbour", "somebody in a group that the school is in"
+    NEIGHBOUR = "neighbour", "someone in a group that the school is in"
     # to a group
     CHAIR = "chair", "its chair"
     VICE_CHAIR = "vice_chair", "its vice-chair"
@@ -101,20 +101,20 @@ class Role(TextChoices):
     MANAGER = "manager", "the chair or organiser of the group that it is a working party or network of"
     CLUSTER_SBM = "cluster_sbm", "its business manager"
     CLERK = "clerk", "its clerk"
-    MEMBER = "member", "somebody who holds a seat in it"
-    PEER = "peer", "somebody who holds a seat in an informal cluster"
+    MEMBER = "member", "someone who holds a seat in it"
+    PEER = "peer", "someone who holds a seat in an informal cluster"
     DELEGATE = "delegate", "a leader of a member school who may answer for the school"
     BUDGET_HOLDER = "budget_holder", "the head teacher or business manager of a member school"
     GOVERNOR = "governor", "a governor of a member school, or their clerk"
-    READER = "reader", "somebody whose group was granted its papers"
-    AUDITOR = "auditor", "somebody who was granted its accounts"
+    READER = "reader", "someone whose group was granted its papers"
+    AUDITOR = "auditor", "someone who was granted its accounts"
     # to an authority, and so to its groups and schools
     OFFICER = "officer", "a governance officer of the authority"
     ADVISER = "adviser", "an adviser of the authority"
 
 
 class Permission(TextChoices):
-    """What somebody may do. The value is the code that `user.has_perm` and `{% may %}` take."""
+    """What someone may do. The value is the code that `user.has_perm` and `{% may %}` take."""
 
     AREA_RUN = "clusters.run_area", "See the whole area, and make clusters"
     GROUP_VIEW = "clusters.view_group", "See that the group exists"
@@ -181,7 +181,7 @@ class Permission(TextChoices):
     TRAINING_LET_BOOK = "training.let_book", "Let the business manager of one's cluster book training for one's school"
     TRAINING_BOOK_FOR = "training.book_for", "Agree to book training for a school"
     QUALIFICATION_VIEW = "training.view_qualifications", "See the staff qualifications of a school"
-    QUALIFICATION_RECORD = "training.record_qualification", "Enter and correct a qualification that somebody has"
+    QUALIFICATION_RECORD = "training.record_qualification", "Enter and correct a qualification that someone has"
     RESOURCE_VIEW = "resources.view", "See a shared resource and its calendar"
     RESOURCE_OFFER = "resources.offer", "Offer a school's room, vehicle, equipment or person to groups"
     RESOURCE_CHANGE = "resources.change", "Change a shared resource or take it out of sharing"
@@ -191,18 +191,18 @@ class Permission(TextChoices):
     BOOKING_CANCEL = "resources.cancel_booking", "Cancel a booking"
     BOOKING_DECIDE = "resources.decide_booking", "Approve or reject a booking"
     USE_AGREE = "resources.agree_use", "Agree how much of a booking or of cover was used"
-    COVER_ASK = "resources.ask_cover", "Ask a group's schools for somebody to cover"
+    COVER_ASK = "resources.ask_cover", "Ask a group's schools for someone to cover"
     COVER_VIEW = "resources.view_cover", "See a request for cover"
-    COVER_OFFER = "resources.offer_cover", "Accept a request for cover with somebody of one's own school"
+    COVER_OFFER = "resources.offer_cover", "Accept a request for cover with someone of one's own school"
     COVER_CANCEL = "resources.cancel_cover", "Cancel a request for cover"
     COVER_SEE_PERSON = "resources.see_cover_person", "See who it is that covers"
     COVER_WITHDRAW = "resources.withdraw_cover", "Take back that a school gives cover"
     SUPPLY_ANSWER = "resources.answer_supply", "Agree to be on a group's list of supply staff, and leave it"
-    SUPPLY_REMOVE = "resources.remove_supply", "Take somebody off a group's list of supply staff"
+    SUPPLY_REMOVE = "resources.remove_supply", "Take someone off a group's list of supply staff"
     STAFF_SHARE = "resources.share_staff", "Share staff of one's school with a group's other schools"
-    STAFF_VIEW = "resources.view_staff", "See where somebody works whom several schools share"
-    STAFF_RUN = "resources.run_staff", "Say when somebody whom one's school shares works where, and stop it"
-    STAFF_ANSWER = "resources.answer_staff", "Agree to share somebody, leave, and say when they don't come"
+    STAFF_VIEW = "resources.view_staff", "See where someone works whom several schools share"
+    STAFF_RUN = "resources.run_staff", "Say when someone whom one's school shares works where, and stop it"
+    STAFF_ANSWER = "resources.answer_staff", "Agree to share someone, leave, and say when they don't come"
     CONTRACT_VIEW = "resources.view_contract", "See a group's contract, its members and their savings"
     CONTRACT_RECORD = "resources.record_contract", "Record a group's contract, its members, renewal and notice"
     CONTRACT_JOIN = "resources.join_contract", "Put a school into a group's contract"
@@ -247,7 +247,7 @@ MONEY_MANAGERS = {Role.ORGANISER, Role.CLUSTER_SBM}
 PARTICIPANTS = {Role.MEMBER, Role.DELEGATE, Role.BUDGET_HOLDER, Role.OFFICER} | GROUP_ROLES
 MEETING_ORGANISERS = {Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK, Role.OFFICER}
 
-# Pages that anybody may read (the area, a cluster's public facts, a school's register entry) need no row here.
+# Pages that anyone may read (the area, a cluster's public facts, a school's register entry) need no row here.
 WHO_MAY = {
     Permission.AREA_RUN: {Role.OFFICER},
     Permission.GROUP_VIEW: {Role.MEMBER, Role.DELEGATE, Role.BUDGET_HOLDER, Role.READER, Role.AUDITOR}

@@ -13,7 +13,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MANAGES_MONEY, MANAGES_MONEY_FOR
 
 WANTED = "wanted_page"
-SET_UP = "Set up two-step verification first. Everybody who works for a council or manages a group’s money needs it."
+SET_UP = "Set up two-step verification first. Everyone who works for a council or manages a group’s money needs it."
 USE = "Use two-step verification to continue."
 OPEN_WITHOUT = {"account_logout", "account_reauthenticate", "accessibility", "cookies", "privacy"}
 """Pages that open without it, beside allauth's own, whose names begin with "mfa_"."""
@@ -21,7 +21,7 @@ OPEN_WITHOUT = {"account_logout", "account_reauthenticate", "accessibility", "co
 
 def is_needed(user, permission):
     """Whether `user` needs two-step verification for a page that asks for `permission`, or for none: officers and
-    support staff need it for everything, anybody else to manage money."""
+    support staff need it for everything, anyone else to manage money."""
     roles = roles_of(user)
     return (
         user.is_staff
@@ -33,7 +33,7 @@ def is_needed(user, permission):
 
 
 class RequireTwoStepVerification:
-    """Opens no page to somebody who needs two-step verification for it, until this session has used it."""
+    """Opens no page to someone who needs two-step verification for it, until this session has used it."""
 
     def __init__(self, get_response):
         self.get_response = get_response

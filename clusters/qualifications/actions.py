@@ -9,7 +9,7 @@ from common import constraints, dates
 
 @transaction.atomic
 def record(qualification, *, school, by):
-    """Save what somebody at `school` was certified for elsewhere, new or corrected; return it.
+    """Save what someone at `school` was certified for elsewhere, new or corrected; return it.
 
     Raises ValidationError for a renewal day before the award, and without a person.
     """

@@ -24,7 +24,7 @@ class QualificationQuerySet(models.QuerySet):
 
     def of_people(self, users, schools):
         """Those of `users`, and of people without an account at `schools`."""
-        ids = Qualification.objects.order_by().values("pk")  # an OR of subqueries would read everybody's
+        ids = Qualification.objects.order_by().values("pk")  # an OR of subqueries would read everyone's
         return self.filter(pk__in=ids.filter(user__in=users).union(ids.filter(user=None, school__in=schools)))
 
     def by_hand(self):
@@ -54,14 +54,14 @@ class QualificationQuerySet(models.QuerySet):
 
 
 class Qualification(models.Model):
-    """What a person is certified for, and when it must be renewed. The person is a user; or somebody without an
+    """What a person is certified for, and when it must be renewed. The person is a user; or someone without an
     account, known by a name and the school they work at. Of users, `school` says which one entered it."""
 
     user = models.ForeignKey(PERSON, on_delete=models.CASCADE, null=True, blank=True, related_name="qualifications")
     school = models.ForeignKey(
         "clusters.School", on_delete=models.PROTECT, null=True, blank=True, related_name="qualifications"
     )
-    name = models.CharField("name of somebody without an account", max_length=120, blank=True)
+    name = models.CharField("name of someone without an account", max_length=120, blank=True)
     job = models.CharField("their job", max_length=80, blank=True, help_text="For example, caretaker")
     title = models.CharField("qualification", max_length=150, help_text="For example, First aid at work")
     awarded_by = models.CharField(max_length=150, blank=True)

@@ -59,7 +59,7 @@ class ListImport(SchoolImport):
         return number, (values | {"register_number": number}, notes)
 
     def held(self, batch):
-        """{number: the school or college that has it}, and colleges that somebody typed without their number."""
+        """{number: the school or college that has it}, and colleges that someone typed without their number."""
         found, places = {}, {number: self.authorities.get(row["LA (code)"]) for number, (row, _) in batch.items()}
         for school in School.objects.defer("names").select_related("authority").filter(register_number__in=batch):
             place = places[school.register_number]

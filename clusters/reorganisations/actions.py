@@ -60,12 +60,13 @@ def refuse_day(day):
 
 
 @transaction.atomic
-def give(plan, authority, *, schools=(), takes_rest=False, officer=None, by):
+def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name="", by):
     """Let `authority`, which may be new to the portal, take over `schools`, or all that the plan doesn't name. Return
     the plan.
 
-    `officer` is (name, address) of the person invited as its first governance officer, who agrees for it. Raises
-    ValidationError where a council with schools has none: only whoever runs the portal appoints the first one there."""
+    `officer` is (name, address) of the person invited as its first governance officer, who agrees for it, in place of
+    whoever was invited before. `name` corrects that of a new council. Raises ValidationError where a council with
+    schools has no officer: only whoever runs the portal appoints the first one there."""
     plan = _locked(plan)
     if officer and authority.pk and (authority.schools.exists() or authority.groups.exists()):
         raise ValidationError(
@@ -74,6 +75,9 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, by):
     if not authority.pk:
         authority.nation = plan.authority.nation
         constraints.save(authority)
+    elif name and name != authority.name:
+        LocalAuthority.objects.made_by_plans_of(plan.authority).filter(pk=authority.pk).update(name=name)
+        authority.refresh_from_db()
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
         reorganisation=plan, authority=authority
     )
@@ -86,8 +90,8 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, by):
     named.filter(school__in=schools).exclude(reorganisationpart=part).delete()
     part.schools.set(schools)
     if officer:
-        name, email = officer
-        people.offer(authority, job=Job.OFFICER, name=name, email=email, by=by)
+        _withdraw_invitations([authority], by=by)
+        people.offer(authority, job=Job.OFFICER, name=officer[0], email=officer[1], by=by)
     _record(f"planned what {authority} takes over", plan, by=by)
     _ask_again(plan, by=by)
     return plan
@@ -101,7 +105,7 @@ def leave_out(part, *, by):
         raise ValidationError("A plan needs at least one other council. Withdraw the plan instead.")
     plan.parts.filter(pk=part.pk).delete()
     _keep_rest(plan)
-    _dismiss_officers(plan, [part.authority_id])
+    _dismiss_officers(plan, [part.authority_id], by=by)
     _record(f"took {part.authority} out of the plan", plan, by=by)
     _ask_again(plan, by=by)
 
@@ -156,7 +160,7 @@ def withdraw(plan, *, by):
     for part in plan.parts.for_listing().filter(is_own=False) if plan.asked_at else ():
         outbox.withdraw(about=part)
         outbox.tell(f"{by} withdrew the plan", to=members.officers_of(part.authority), about=part, by=by)
-    _dismiss_officers(plan, plan.parts.filter(is_own=False).values("authority"))
+    _dismiss_officers(plan, plan.parts.filter(is_own=False).values("authority"), by=by)
     _record("withdrew the plan for a reorganisation", plan, by=by)
 
 
@@ -194,11 +198,17 @@ def _ask(plan, *, by):
     plan.parts.filter(is_own=True).update(agreed_at=plan.asked_at, agreed_by=by)
 
 
-def _dismiss_officers(plan, authorities):
+def _withdraw_invitations(authorities, *, by):
+    for post in Post.objects.offered().filter(authority__in=authorities).order_by("pk"):
+        people.withdraw(post, by=by)
+
+
+def _dismiss_officers(plan, authorities, *, by):
     """End every post at those of `authorities` that there were only by this plan, whatever they have made meanwhile."""
     others = Reorganisation.objects.open().exclude(pk=plan.pk)
     only_here = LocalAuthority.objects.only_planned().filter(pk__in=authorities)
     only_here = only_here.exclude(parts__reorganisation__in=others)
+    _withdraw_invitations(only_here, by=by)
     posts = Post.objects.not_ended().filter(authority__in=only_here)
     posts.update(ends_on=Greatest(F("starts_on"), timezone.localdate()))
 

@@ -9,7 +9,7 @@ class Division:
     """A few queries, however many schools there are. Each of its `parts` gets `its_schools`, `its_partners` and
     `its_groups`; a group or a partner whose name is taken there gets a `new_name`.
 
-    A group goes with most of its schools, unless somebody decided otherwise, and a governor group with its cluster.
+    A group goes with most of its schools, unless someone decided otherwise, and a governor group with its cluster.
     `divided` are the groups whose schools part, each with `shares`: [(part, number of its schools)]."""
 
     def __init__(self, plan):

@@ -29,7 +29,7 @@ class ReorganisationQuerySet(ScopedQuerySet):
         return self.filter(done_at__isnull=False).select_related("authority").order_by("-done_at")
 
     def due(self):
-        """Those whose day has come, with everybody's agreement. One that leads to an authority that ended waits for a
+        """Those whose day has come, with everyone's agreement. One that leads to an authority that ended waits for a
         change."""
         missing = Q(agreed_at=None) | Q(authority__ended_on__isnull=False)
         waiting = ReorganisationPart.objects.filter(missing, reorganisation=OuterRef("pk"))
@@ -62,7 +62,7 @@ class Reorganisation(models.Model):
                 fields=["authority"],
                 condition=Q(done_at=None, withdrawn_at=None),
                 name="reorganisation_planned_once_at_a_time",
-                violation_error_message="Somebody else has just started a plan for this council. Change that one.",
+                violation_error_message="Someone else has just started a plan for this council. Change that one.",
             ),
         ]
 
@@ -110,7 +110,7 @@ class ReorganisationPartQuerySet(ScopedQuerySet):
 
 
 class ReorganisationPart(models.Model):
-    """What one authority takes over. `schools` are those that the plan names; `groups` those about which somebody
+    """What one authority takes over. `schools` are those that the plan names; `groups` those about which someone
     decided. Once it took effect, they are all that went there."""
 
     SCOPE = Scope(authority="authority_id")

@@ -17,7 +17,7 @@ from common import constraints
 def ask(asked, *, by=None):
     """Keep `asked`, a GroupRequest, and confirm it by email to its address; return the request that waits.
 
-    `by` is the member who asks, None for somebody who is not signed in. While a request from the same address for the
+    `by` is the member who asks, None for someone who is not signed in. While a request from the same address for the
     same cluster waits, what is said is added to it. Raises ValidationError for a closed cluster, one that has its
     governor group, and if no officer would read it.
     """
@@ -65,7 +65,7 @@ def answer_with(group, *, by):
 
 
 def refuse_if_decided(asked):
-    """Raise ValidationError if somebody has decided the request `asked`."""
+    """Raise ValidationError if someone has decided the request `asked`."""
     if outcome := GroupRequest.objects.for_guard().get(pk=asked.pk).outcome:
         raise ValidationError(outcome)
 

@@ -43,7 +43,7 @@ def _to_asker(asked, email, *, by=None, **context):
 
 
 def _to_officers(asked, officers, email, **context):
-    """The answer to somebody without an account goes straight to them."""
+    """The answer to someone without an account goes straight to them."""
     outbox.send(
         f"clusters/requests/emails/{email}",
         to=officers,

@@ -1,4 +1,4 @@
-"""Forms about a governor group that somebody asks for."""
+"""Forms about a governor group that someone asks for."""
 
 from django import forms
 

@@ -31,7 +31,7 @@ class GroupRequestQuerySet(ScopedQuerySet):
 
 
 class GroupRequest(models.Model):
-    """Somebody asks that a governor group be established for a cluster. `asked_by` is None for who was not signed in:
+    """Someone asks that a governor group be established for a cluster. `asked_by` is None for who was not signed in:
     they are emailed at `email`, and nobody has checked who they are."""
 
     SCOPE = Scope(person="asked_by_id", authority="cluster__authority_id")
@@ -116,4 +116,4 @@ class RequestMessage(models.Model):
     def writer(self):
         if self.author:
             return str(self.author)
-        return f"{'Somebody' if self.request.asked_by_id else self.request.name}, through the public form"
+        return f"{'Someone' if self.request.asked_by_id else self.request.name}, through the public form"

@@ -1,4 +1,4 @@
-"""Asking for a governor group, for anybody; and what the officers do with what was asked."""
+"""Asking for a governor group, for anyone; and what the officers do with what was asked."""
 
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.html import format_html
@@ -41,7 +41,7 @@ def request_group(request, slug):
         RequestForm(request.POST or None, instance=GroupRequest(cluster=cluster), user=user),
         ask,
         title=f"Ask for a governor group for {cluster}",
-        lead="In a governor group, governors and clerks of the cluster’s schools meet. Anybody can ask for one.",
+        lead="In a governor group, governors and clerks of the cluster’s schools meet. Anyone can ask for one.",
         happens=[
             "You get an email to confirm your request",
             f"The governance officers of {cluster.authority} read it. They may ask you something",

@@ -22,7 +22,7 @@ def _posts_of_heads():
 
 
 def _has_head():
-    """Whether somebody is head teacher of a school today."""
+    """Whether someone is head teacher of a school today."""
     return Exists(_posts_of_heads().current().accepted().filter(school=OuterRef("pk")))
 
 
@@ -58,7 +58,7 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.prefetch_related(Prefetch("memberships", joined, to_attr="cluster_memberships"))
 
     def with_successors(self):
-        """With `followed_by`: what the register says of the schools that follow each, unless somebody dismissed it."""
+        """With `followed_by`: what the register says of the schools that follow each, unless someone dismissed it."""
         links = apps.get_model("clusters", "Succession").objects.not_dismissed().prefetch_related("successor")
         return self.prefetch_related(Prefetch("successions", links, to_attr="followed_by"))
 
@@ -67,7 +67,7 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.open().filter(~_has_cluster())
 
     def with_whether_led(self):
-        """With `is_led`: whether somebody is head teacher today."""
+        """With `is_led`: whether someone is head teacher today."""
         return self.annotate(is_led=_has_head())
 
     def without_head(self):

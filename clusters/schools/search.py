@@ -1,4 +1,4 @@
-"""What somebody who looks for a school typed: a URN, a postcode or the beginning of one, or a name with its typos."""
+"""What someone who looks for a school typed: a URN, a postcode or the beginning of one, or a name with its typos."""
 
 import re
 from difflib import get_close_matches

@@ -119,7 +119,7 @@ def _locked(succession):
     """The succession as it is now, with the old school's groups locked. Raises ValidationError if it is decided."""
     succession = Succession.objects.select_for_update(no_key=True, of=("self",)).for_listing().get(pk=succession.pk)
     if succession.confirmed_at or succession.dismissed_at:
-        raise ValidationError("Somebody else has already decided this. Nothing was changed.")
+        raise ValidationError("Someone else has already decided this. Nothing was changed.")
     _lock_groups_of([succession.predecessor])
     return succession
 

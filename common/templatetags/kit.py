@@ -120,7 +120,7 @@ def pins(schools):
 
 @register.simple_tag
 def face(person, size="", school=None):
-    """A person: a circle with their initials, in the same colour on every page. Somebody of whom only the name is known
+    """A person: a circle with their initials, in the same colour on every page. Someone of whom only the name is known
     wears the colour of their `school`. `size`: "s" or "l"."""
     names = [name for name in str(person).split() if name.rstrip(".") not in TITLES] or ["?"]
     initials = names[0][0] + (names[-1][0] if len(names) > 1 else "")
@@ -141,7 +141,7 @@ def shape_of(thing, size=""):
 
 @register.simple_tag
 def who(whom, small="", size="", school=None):
-    """A person or a school: shape, name and a `small` line. With their `school`, a person may be somebody of whom only
+    """A person or a school: shape, name and a `small` line. With their `school`, a person may be someone of whom only
     the name is known."""
     shape = face(whom, size, school) if school else shape_of(whom, size)
     below = format_html("<small>{}</small>", small) if small else ""

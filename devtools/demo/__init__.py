@@ -54,7 +54,7 @@ class RefusesProduction(Exception):
 
 @dataclass
 class SignIns:
-    """Whom to sign in as. The password is None when the demo was loaded before by somebody else."""
+    """Whom to sign in as. The password is None when the demo was loaded before by someone else."""
 
     people: list[tuple[str, str]]
     password: str | None

@@ -29,7 +29,7 @@ SITE_STAFF = {
 """The site managers who use the portal."""
 PURPOSE = (
     "Twenty-one Catholic schools in Northmoor and Westfold buy together what none could afford alone, train their "
-    "staff together, and help each other out when somebody is missing."
+    "staff together, and help each other out when someone is missing."
 )
 VALUES = ["Faith lived in service", "Fair shares for small schools", "Help first, then the invoice"]
 NAME = "Catholic Schools Partnership"

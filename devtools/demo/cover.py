@@ -1,4 +1,4 @@
-"""Who is certified in the demo, who needs somebody to cover, and what software the Catholic schools buy together."""
+"""Who is certified in the demo, who needs someone to cover, and what software the Catholic schools buy together."""
 
 from datetime import timedelta
 
@@ -19,7 +19,7 @@ from devtools.demo.lookup import (
     school_day,
     schools,
 )
-from devtools.demo.names import somebody_at
+from devtools.demo.names import someone_at
 from devtools.demo.sharing import agree
 from resources.contracts import actions as contracts
 from resources.cover import actions
@@ -136,7 +136,7 @@ def _ask(group, urn, work, number, hour, until, qualification, note, *, pence=No
 def _accept(cover, urn, number):
     lender = school(urn)
     with on(school_day(number)):
-        return actions.accept(cover, school=lender, name=somebody_at(lender), by=holder(urn))
+        return actions.accept(cover, school=lender, name=someone_at(lender), by=holder(urn))
 
 
 def _software(group):

@@ -51,7 +51,7 @@ def build(group, secondary):
         description="A day for everyone who works with children aged 2 to 7: what helps them talk, and what helps them "
         "read later.",
         is_public=True,
-        price="Free for schools and parents in Northmoor, £45 for everybody else",
+        price="Free for schools and parents in Northmoor, £45 for everyone else",
         speakers=SPEAKERS,
         maximum=80,
     )

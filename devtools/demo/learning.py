@@ -150,7 +150,7 @@ def _priorities(partnership, lead):
 
 
 def _tell(partnership, urn, title, text, name, shows):
-    """A story with its picture, for everybody."""
+    """A story with its picture, for everyone."""
     by = holder(urn)
     story = Story(group=partnership, title=title, text=text, school=school(urn), reach=Story.Reach.PUBLIC)
     stories.share(story, by=by)

@@ -10,7 +10,7 @@ from meetings.minutes import actions
 from meetings.models import Meeting
 
 THERAPIST = "We share one speech and language therapist from September."
-# What was said about an item of the agenda, what was decided, and what somebody does about it.
+# What was said about an item of the agenda, what was decided, and what someone does about it.
 SAID = {
     "Speech therapy: who’s waiting, and for how long": (
         "61 children across the cluster are waiting for speech therapy, some since last spring. Four schools each buy "

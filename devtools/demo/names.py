@@ -21,7 +21,7 @@ def head_of(school):
     return HEADS.replace("\n", " ").split(", ")[school.urn - 990001]
 
 
-def somebody_at(school, number=0):
+def someone_at(school, number=0):
     """One of those who work at `school` and have no account."""
     place = school.urn * 3 + number
     return f"{FIRST_NAMES[place % len(FIRST_NAMES)]} {LAST_NAMES[place % len(LAST_NAMES)]}"

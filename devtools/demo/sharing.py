@@ -80,7 +80,7 @@ def _hall_and_laboratory(groups):
 
 
 def _people_and_kit(groups):
-    """A specialist teacher, whom Moss Bank has asked for, and a kit that anybody may take."""
+    """A specialist teacher, whom Moss Bank has asked for, and a kit that anyone may take."""
     teacher = _offer(
         990003,
         "Speech and language teacher",

@@ -113,7 +113,7 @@ STORIES = [
         Story.Kind.SOLUTION,
         "One supply teacher for three schools",
         "We share a teacher with Low Fold and Millrace, who knows all three schools.\n\nWhat it saves us:\n\n"
-        "- the agency’s fee\n- explaining everything to somebody new\n- looking for cover before seven in the morning",
+        "- the agency’s fee\n- explaining everything to someone new\n- looking for cover before seven in the morning",
     ),
 ]
 NOTICES = [

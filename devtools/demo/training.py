@@ -6,7 +6,7 @@ Days are school days from today.
 from clusters.models import Qualification, School
 from devtools.demo import catholic, together
 from devtools.demo.lookup import heads, holder, moment, on, organiser, put_in_post, school, school_day
-from devtools.demo.names import somebody_at
+from devtools.demo.names import someone_at
 from devtools.demo.people import NOT_JOINED, PRIMARY
 from training import actions
 from training.models import Course, Place, Session
@@ -283,7 +283,7 @@ def _fill(course, at, *jobs, number=None, session=None, first=None):
         if first and not number:
             _name(place, person=first, by=head)
         else:
-            _name(place, typed_name=somebody_at(at, number), job=job, by=head)
+            _name(place, typed_name=someone_at(at, number), job=job, by=head)
 
 
 def _name(place, *, by, **who):

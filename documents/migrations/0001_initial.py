@@ -39,7 +39,7 @@ class Migration(migrations.Migration):
                 (
                     "reach",
                     models.CharField(
-                        choices=[("members", "Members only"), ("public", "Everybody")],
+                        choices=[("members", "Members only"), ("public", "Everyone")],
                         default="members",
                         max_length=10,
                         verbose_name="who may read it",

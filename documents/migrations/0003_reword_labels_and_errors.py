@@ -13,7 +13,7 @@ class Migration(migrations.Migration):
             model_name="document",
             name="reach",
             field=models.CharField(
-                choices=[("members", "Members only"), ("governors", "Members and governors"), ("public", "Everybody")],
+                choices=[("members", "Members only"), ("governors", "Members and governors"), ("public", "Everyone")],
                 default="members",
                 max_length=10,
                 verbose_name="who can read it",

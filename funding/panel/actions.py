@@ -125,7 +125,7 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     if request.decided_at:
         if (request.outcome, request.decided_by) == (outcome, by):
             return request  # a second press
-        raise ValidationError("Somebody has already recorded a decision.")
+        raise ValidationError("Someone has already recorded a decision.")
     if refusal := why_not_decided_by(by, request):
         raise ValidationError(refusal)
     if seen not in (None, request.asked_pence):

@@ -29,7 +29,7 @@ class PanelMemberQuerySet(ScopedQuerySet):
 
 
 class PanelMember(models.Model):
-    """Somebody who decides for a school about a group's money. It counts once they accept."""
+    """Someone who decides for a school about a group's money. It counts once they accept."""
 
     SCOPE = Scope(person="person_id", group="budget__group_id")
     MAY_SEE = Permission.FUNDING_JOIN_PANEL

@@ -55,9 +55,9 @@ def count_votes(seats):
 def why_no_part(user, request):
     """Why `user` takes no part in decisions about `request`; empty if they may."""
     if own := [school.short_name for school in request.schools if school.pk in roles_of(user).jobs]:
-        return f"You work at {own[0]}, which made the request, so somebody else must record this."
+        return f"You work at {own[0]}, which made the request, so someone else must record this."
     if any(vote.interest for vote in request.votes.all() if vote.person_id == user.pk):
-        return "You have an interest in this request, so somebody else must record this."
+        return "You have an interest in this request, so someone else must record this."
     return ""
 
 

@@ -89,7 +89,7 @@ def _what_was_decided(asks):
 @requires(Permission.FUNDING_VIEW, on=SENT)
 @require_POST
 def vote(request, asks):
-    """Vote, or record how somebody in the room votes."""
+    """Vote, or record how someone in the room votes."""
 
     def act():
         form = VoteForm(request.POST)
@@ -132,7 +132,7 @@ def remark(request, asks):
         RemarkForm(request.POST or None),
         lambda form: actions.remark(asks, text=form.cleaned_data["text"], by=request.user),
         title=f"Ask or answer about “{asks}”",
-        lead="Everybody in the group can read it.",
+        lead="Everyone in the group can read it.",
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["text"]),
         button="Send",
         back=asks,
@@ -157,10 +157,10 @@ def choose_panel(request, budget):
         lambda form: actions.choose(budget, **form.cleaned_data, by=request.user),
         title=f"Who decides about {budget}?",
         happens=[
-            "Everybody who is new is asked by email first",
+            "Everyone who is new is asked by email first",
             "Anyone whose school is asking takes no part in that decision",
         ],
-        done="Saved. We’re inviting anybody new.",
+        done="Saved. We’re inviting anyone new.",
         back=budget,
     )
 

@@ -74,7 +74,7 @@ def move(request, *, school, by):
         raise ValidationError("It’s all been paid.")
     if school:
         if school.pk in roles_of(by).jobs:
-            problem = f"You work at {school}, which would get the money, so somebody else must record this."
+            problem = f"You work at {school}, which would get the money, so someone else must record this."
             raise ValidationError({"school": problem})
         members.refuse_outsiders(budget.group, [school], field="school")
         left.update(school=school)

@@ -207,7 +207,7 @@ class FundingRequest(models.Model):
         return self.title or "Request without a name"
 
     def get_absolute_url(self):
-        """Its page for everybody or, while only the school can read it, the form."""
+        """Its page for everyone or, while only the school can read it, the form."""
         return reverse("funding:request" if self.sent_at else "funding:write", args=[self.pk])
 
     @property

@@ -67,7 +67,7 @@ def refuse_identifiers(text):
 
 
 def _is_birthday(text):
-    """Whether somebody who was born on the day that `text` says would be at school, or about to be."""
+    """Whether someone who was born on the day that `text` says would be at school, or about to be."""
     with suppress(ValueError):
         age = timezone.localdate() - dates.day_typed(text.replace(" of ", " "))
         return timedelta(days=2 * 365) < age < timedelta(days=20 * 365)

@@ -169,7 +169,7 @@ def withdraw(request, asks):
 
 @requires(Permission.FUNDING_RUN, on=Group)
 def remove_name(request, group):
-    """Remove a child's name that somebody wrote in spite of all."""
+    """Remove a child's name that someone wrote in spite of all."""
     return form_page(
         request,
         RemoveForm(request.POST or None),

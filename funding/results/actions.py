@@ -67,7 +67,7 @@ def disagree(request, *, text, by):
 def why_not_answered_by(user, request):
     """Why `user` can't answer a disagreement about `request`; empty if they can."""
     if request.decided_by == user:
-        return "You recorded the decision, so somebody else must answer."
+        return "You recorded the decision, so someone else must answer."
     return why_no_part(user, request)
 
 
@@ -78,7 +78,7 @@ def answer(disagreement, *, text, is_decided_again, by):
     request = FundingRequest.objects.locked(disagreement.request)
     disagreement = Disagreement.objects.get(pk=disagreement.pk)
     if disagreement.answered_at:
-        raise ValidationError("Somebody has already answered.")
+        raise ValidationError("Someone has already answered.")
     if refusal := why_not_answered_by(by, request):
         raise ValidationError(refusal)
     disagreement.answer, disagreement.is_decided_again = text, is_decided_again

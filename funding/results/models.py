@@ -38,7 +38,7 @@ class Review(models.Model):
 
 
 class Disagreement(models.Model):
-    """A school disagrees with a decision. Somebody who didn't take it answers by a day."""
+    """A school disagrees with a decision. Someone who didn't take it answers by a day."""
 
     request = models.OneToOneField("funding.FundingRequest", on_delete=models.CASCADE, related_name="disagreement")
     text = models.TextField("why do you disagree?", max_length=2000, validators=[refuse_identifiers])

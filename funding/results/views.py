@@ -49,7 +49,7 @@ def disagree(request, asks):
         lead=f"“{asks}”: {asks.reason}",
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["text"]),
         button="Send",
-        happens=["Somebody who didn’t record the decision answers within 10 school days", "That answer is final here"],
+        happens=["Someone who didn’t record the decision answers within 10 school days", "That answer is final here"],
         refusal=actions.why_no_disagreement(asks),
         done="They have been told.",
         back=asks,

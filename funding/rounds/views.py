@@ -30,7 +30,7 @@ def plan_rounds(request, budget):
                 (f"Panel on {dates.near_day(each.panel_on)}", f"Schools ask by {dates.near_day(each.closes_on)}")
                 for each in rounds(form)
             ],
-            "happens": ["Everybody in the group will see the dates in their daily summary"],
+            "happens": ["Everyone in the group will see the dates in their daily summary"],
             "button": "Save these dates",
         },
         done="The dates are saved. Invite people to each panel as you would to any meeting.",

@@ -215,7 +215,7 @@ class SeveralDaysForm(MeetingForm):
 
 
 class MoveForm(SharedForm, MeetingForm):
-    """The same for a meeting that is in the diary, with what somebody else changed meanwhile. Papers and views may hang
+    """The same for a meeting that is in the diary, with what someone else changed meanwhile. Papers and views may hang
     on its agenda by now, so each item is changed by itself (meetings/agenda)."""
 
     agenda = None

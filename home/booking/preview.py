@@ -1,4 +1,4 @@
-"""What the booking page says before anybody is told: who is invited, who is free, and what to think of."""
+"""What the booking page says before anyone is told: who is invited, who is free, and what to think of."""
 
 import itertools
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Somebody leaves a school: their job there ends, and what they do for its groups goes to others."""
+"""Someone leaves a school: their job there ends, and what they do for its groups goes to others."""
 
 from django.db import transaction
 

@@ -32,7 +32,7 @@ class EndForm(forms.Form):
 
 
 class LeavingForm(forms.Form):
-    """The last day of somebody's `post` at a school, who is the next head teacher, and who takes over each
+    """The last day of someone's `post` at a school, who is the next head teacher, and who takes over each
     thing that they did for its groups."""
 
     last_on = DateField(
@@ -111,7 +111,7 @@ class LeavingForm(forms.Form):
         return field
 
     def clean_last_on(self):
-        """A day that is not over: what somebody did until now, they did in that role."""
+        """A day that is not over: what someone did until now, they did in that role."""
         day = self.cleaned_data["last_on"]
         if not timezone.localdate() <= day <= timezone.localdate() + FURTHEST_AHEAD:
             raise ValidationError("The last day must be today or later, within the next two years")

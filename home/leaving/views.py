@@ -68,14 +68,14 @@ def _leave(request, post):
 
 def _passes_on(post):
     """(text, detail) of what waits for the person of `post` now, and then for whoever leads the school. Nothing for
-    somebody who works at another school too, and keeps what concerns that."""
+    someone who works at another school too, and keeps what concerns that."""
     if len(roles_of(post.user).jobs) > 1:
         return []
     things = [*ledger.home.waiting_for(post.user), *training.home.waiting_for(post.user)]
     found = [(thing.text, thing.summary) for thing in [*things, *resources.home.waiting_for(post.user)]]
     for entry in training.home.diary(post.user):
         if entry.state == training.home.GOING:
-            found.append((f"Your place on {entry.title}", "The school can give it to somebody else"))
+            found.append((f"Your place on {entry.title}", "The school can give it to someone else"))
     return found
 
 

@@ -20,20 +20,20 @@ ERASED = "@erased.invalid"
 def erase(user):
     """Delete what is `user`'s alone, and write "Former head teacher at Moss Bank" wherever their name or address stood.
 
-    Only the owner of the tables can do this, because triggers keep history and agreed minutes from everybody else.
+    Only the owner of the tables can do this, because triggers keep history and agreed minutes from everyone else.
     Returns how many rows were changed or deleted. Raises ValidationError while the person has a job here.
     """
     held = Post.objects.not_ended().filter(user=user)
     if post := held.filter(accepted_at__isnull=False).first():
         raise ValidationError(f"{user} is {post.title}. Remove them from that role first.")
     held.delete()
-    # What somebody did for groups ends with their job at the school, which says more.
+    # What someone did for groups ends with their job at the school, which says more.
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
-    former = f"Former {last.title}" if last else "Somebody who has left"
+    former = f"Former {last.title}" if last else "Someone who has left"
     instead = {user.name: former[: User._meta.get_field("name").max_length], user.email: f"{user.pk}{ERASED}"}
     means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
-    user.grants_received.update(name="")  # as somebody else typed it
+    user.grants_received.update(name="")  # as someone else typed it
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
@@ -70,7 +70,7 @@ def _delete_what_is_theirs(user):
 
 def _may_mean_others(user):
     """Whether the person's name may also stand for something else, such as "May", "Head teacher" or a school that is
-    named after somebody. They typed it themselves, or whoever invited them did."""
+    named after someone. They typed it themselves, or whoever invited them did."""
     if len(user.name.split()) < 2 or any(user.name.lower() in job.label.lower() for job in Job):
         return True
     named = (User.objects.exclude(pk=user.pk), School.objects, Group.objects, LocalAuthority.objects)

@@ -7,12 +7,12 @@ from outbox.rendering import without_secrets
 from training.models import Certificate
 
 SECRET = {"password", "token_hash", "session_key", "data", "attachments", "encrypted", "answer_url"}
-"""Columns with which somebody could sign in as the person or read their calendar, or that hold files."""
+"""Columns with which someone could sign in as the person or read their calendar, or that hold files."""
 OF_OTHERS = {"email", "address", "reply_to", "substitute"}
-"""Columns of related rows that may name somebody else."""
+"""Columns of related rows that may name someone else."""
 ABOUT_THEM = {"actor", "given_by", "owner", "person", "recipient", "user"}
 """Columns that lead to the person from rows about them. Others, such as "sender" or "decided_by", lead from rows that
-may be about somebody else, or that the person may no longer read: what was written there is left out."""
+may be about someone else, or that the person may no longer read: what was written there is left out."""
 WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField)
 
 

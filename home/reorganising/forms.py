@@ -118,9 +118,21 @@ class CouncilForm(forms.Form):
         if self.part or not others.exists():
             del self.fields["council"]
         if self.part:
-            del self.fields["name"], self.fields["code"]
-        if self.part and _has_officer(self.part.authority):
+            del self.fields["code"]
+            self._ask_what_can_be_corrected(self.part.authority)
+
+    def _ask_what_can_be_corrected(self, council):
+        """A council that is only in these plans can get another name and, until one has accepted, another officer."""
+        is_ours = LocalAuthority.objects.made_by_plans_of(self.plan.authority).filter(pk=council.pk).exists()
+        officers = list(_officers_of(council))
+        self.initial["name"] = council.name
+        if not is_ours or any(post.accepted_at for post in officers):
+            del self.fields["name"]
+        if officers and "name" not in self.fields:
             del self.fields["officer_name"], self.fields["officer_email"]
+        elif officers:
+            invited = f"{officers[0].user.email} hasn’t accepted yet. Leave this empty unless you want someone else"
+            self.fields["officer_name"].help_text = invited
 
     def _show(self, part):
         """Tick the areas that `part` takes whole, and list its other schools."""
@@ -153,7 +165,9 @@ class CouncilForm(forms.Form):
         if len(self.lines) > MOST:
             self.add_error("text", f"Enter {MOST:,} lines or fewer")
         takes_rest, chosen = cleaned.get("which") == "rest", {}
-        if not takes_rest:
+        if takes_rest and (cleaned.get("areas") or cleaned.get("text", "").strip()):
+            self.add_error("which", "Choose “Some” to give it the schools that you’ve ticked or listed, or clear them")
+        elif not takes_rest:
             named = [school for name in cleaned.get("areas", ()) for school in self.area_schools[name]]
             named += [*self.found, *(school_meant(line, cleaned) for line in self.lines)]
             chosen = dict.fromkeys(filter(None, named))
@@ -166,6 +180,7 @@ class CouncilForm(forms.Form):
             "schools": list(chosen),
             "takes_rest": takes_rest,
             "officer": self._officer(cleaned),
+            "name": " ".join(cleaned.get("name", "").split()) if self.part else "",
         }
         return cleaned
 
@@ -183,9 +198,9 @@ class CouncilForm(forms.Form):
 
     def _officer(self, cleaned):
         council = self.part.authority if self.part else cleaned.get("council")
-        if council and _has_officer(council):
-            return None
         name, email = cleaned.get("officer_name"), cleaned.get("officer_email")
+        if council and _officers_of(council).exists() and not (self.part and (name or email)):
+            return None
         if not name and "officer_name" not in self.errors:
             self.add_error("officer_name", "Enter the name of the first governance officer")
         if not email and "officer_email" not in self.errors:
@@ -198,8 +213,9 @@ class CouncilForm(forms.Form):
         return [line.text for line in self.lines if self.cleaned_data.get(line.question) == LEAVE_OUT]
 
 
-def _has_officer(authority):
-    return Post.objects.of_council(authority).filter(job=Job.OFFICER).exists()
+def _officers_of(authority):
+    """With those who are invited."""
+    return Post.objects.of_council(authority).filter(job=Job.OFFICER)
 
 
 def _areas_of(schools):

@@ -55,11 +55,11 @@ def reorganisation(request, plan):
     if not refusal and not division.moving:
         refusal = "Add the first council next."
     elif not refusal and plan.has_come:
-        refusal = "Not everybody agreed in time. Choose another day."
+        refusal = "Not everyone agreed in time. Choose another day."
     elif not refusal and plan.asked_at and waiting:
         refusal = f"Waiting for {listed([str(part.authority) for part in waiting])} to agree."
     elif not refusal and plan.asked_at:
-        refusal = f"Everybody has agreed. It takes effect at midnight, as {dates.day(plan.takes_effect_on)} begins."
+        refusal = f"Everyone has agreed. It takes effect at midnight, as {dates.day(plan.takes_effect_on)} begins."
     return form_page(
         request,
         None,
@@ -153,7 +153,8 @@ def _check(form, plan):
     """What the page says before a council is added or changed."""
     said = form.settled
     schools, officer, council = said["schools"], said["officer"], said["authority"]
-    rows = [("Council", f"{council} ({council.code})")]
+    name, day = said["name"] or council.name, dates.day(plan.takes_effect_on)
+    rows = [("Council", f"{name} ({council.code})")]
     if officer:
         rows.append(("First governance officer", "\n".join(officer)))
     rows.append(
@@ -162,14 +163,15 @@ def _check(form, plan):
     if form.left_out and schools:
         rows.append(("Left out", "\n".join(form.left_out)))
     return {
-        "title": f"Check what {council} takes over",
+        "title": f"Check what {name} takes over",
         "rows": rows,
         "about": "home/reorganising/_schools.html",
         "schools": schools,
         "happens": [
-            *([f"{officer[0]} gets an email now, with an invitation to {council}"] if officer else []),
+            *([f"{officer[0]} gets an email now, with an invitation to {name}"] if officer else []),
             *_asks_again(plan),
-            f"Nothing moves before {dates.day(plan.takes_effect_on)}",
+            *([f"{plan.authority} keeps no schools, and ends on {day}"] if said["takes_rest"] else []),
+            f"Nothing moves before {day}",
         ],
         "button": "Save",
         "instead": "",

@@ -73,7 +73,7 @@ class FundLineQuerySet(models.QuerySet):
 
 
 class FundLine(models.Model):
-    """Money that came into a fund or, if negative, went out of it: by an issued invoice, or as somebody entered it,
+    """Money that came into a fund or, if negative, went out of it: by an issued invoice, or as someone entered it,
     such as the opening balance."""
 
     fund = models.ForeignKey(Fund, on_delete=models.PROTECT, related_name="lines")

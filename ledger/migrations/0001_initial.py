@@ -227,7 +227,7 @@ class Migration(migrations.Migration):
                     "to_confirm_pence",
                     models.BigIntegerField(
                         default=0,
-                        help_text="The part of what is left that somebody recorded as paid",
+                        help_text="The part of what is left that someone recorded as paid",
                         verbose_name="paid but not confirmed",
                     ),
                 ),
@@ -419,7 +419,7 @@ class Migration(migrations.Migration):
                             _connector="OR",
                         ),
                         name="payment_confirmed_by_somebody_else",
-                        violation_error_message="You recorded this payment, so somebody else must confirm it.",
+                        violation_error_message="You recorded this payment, so someone else must confirm it.",
                     ),
                     models.CheckConstraint(
                         condition=models.Q(

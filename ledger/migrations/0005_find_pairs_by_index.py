@@ -1,4 +1,4 @@
-"""What is left between two parties is found by an index, not by reading the recharges of everybody."""
+"""What is left between two parties is found by an index, not by reading the recharges of everyone."""
 
 from django.db import migrations
 

@@ -147,7 +147,7 @@ def why_not_undone_by(user, payment):
         return f"This payment is confirmed. Ask the business manager of {payer} to undo it."
     manages = manages_money(payment.recharge.invoice.group_id, user)
     if payment.confirmed_at and not is_member(payer) and (not manages or payee.pk in roles_of(user).jobs):
-        who = f"Somebody who manages the group’s money, and doesn’t work at {payee},"
+        who = f"Someone who manages the group’s money, and doesn’t work at {payee},"
         return f"This payment is confirmed. {who} must undo it."
     if SharedInvoice.objects.filter(cancels=payment.recharge.invoice).exists():
         return "This was cancelled, so anything already paid must be refunded. Record that payment."
@@ -163,24 +163,24 @@ def why_not_payable(recharge):
     if not recharge.left_pence:
         return f"{recharge.payer} has paid for {recharge.invoice}."
     if not recharge.unrecorded_pence:
-        return f"Somebody has recorded that {recharge.payer} paid for {recharge.invoice}. It’s waiting to be confirmed."
+        return f"Someone has recorded that {recharge.payer} paid for {recharge.invoice}. It’s waiting to be confirmed."
     return ""
 
 
 def why_not_confirmed_by(user, payment):
-    """Why `user` can't confirm `payment`; empty if they can. If the side that paid recorded it, somebody who speaks for
+    """Why `user` can't confirm `payment`; empty if they can. If the side that paid recorded it, someone who speaks for
     the other side has to."""
     if payment.undone_at:
         return f"This payment was undone on {dates.day(payment.undone_at)}: {payment.undo_reason}"
     if payment.recorded_by_id == user.pk:
-        return "You recorded this payment, so somebody else must confirm it."
+        return "You recorded this payment, so someone else must confirm it."
     if not payment.recorded_by_payer or speaks_for_payee(payment.recharge, user):
         return ""
     payer, payee = payment.payer, payment.payee
     if is_member(payee):
         return f"{payee}’s leader or business manager must confirm this payment."
     other = f", and doesn’t work at {payer}," if is_member(payer) else ""
-    return f"Somebody who manages the group’s money{other} must confirm this payment."
+    return f"Someone who manages the group’s money{other} must confirm this payment."
 
 
 def asked_to_confirm(user):

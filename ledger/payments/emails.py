@@ -10,7 +10,7 @@ from outbox import actions as outbox
 
 def recorded(payments, sides, *, by):
     """Ask for the `payments` to be confirmed: in the daily summary, because 20 schools may pay on one day, and by email
-    where somebody wants no summary. `sides` says for each payment whose people are asked; if nobody is left, those who
+    where someone wants no summary. `sides` says for each payment whose people are asked; if nobody is left, those who
     manage the group's money are."""
     leaders, asked = dict(members.budget_holders_by_school({side for side in sides if is_member(side)})), {}
     for payment, side in zip(payments, sides, strict=True):

@@ -31,7 +31,7 @@ class Match:
     """The school, partner or fund on the other side."""
     pence: int
     doubt: str
-    """Why somebody should look before they tick it; empty if it's certain."""
+    """Why someone should look before they tick it; empty if it's certain."""
 
     @property
     def signed(self):
@@ -41,7 +41,7 @@ class Match:
 
 
 def recorded_of(lines, recharges):
-    """Counter of {(day, reference): pence} that somebody recorded before of any of `recharges` for `lines`."""
+    """Counter of {(day, reference): pence} that someone recorded before of any of `recharges` for `lines`."""
     payments = Payment.objects.not_undone().filter(
         recharge__in=recharges, reference__in={line.reference for line in lines}
     )

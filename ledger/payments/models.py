@@ -27,7 +27,7 @@ class PaymentQuerySet(ScopedQuerySet):
         return self.not_undone().filter(confirmed_at__isnull=False)
 
     def to_confirm(self):
-        """Those that somebody else has to confirm."""
+        """Those that someone else has to confirm."""
         return self.not_undone().filter(confirmed_at__isnull=True)
 
     def between(self, schools, *, groups):
@@ -46,7 +46,7 @@ class PaymentQuerySet(ScopedQuerySet):
 
 
 class Payment(models.Model):
-    """Somebody recorded that a recharge, or part of it, was paid. It counts once somebody else confirms it. A trigger
+    """Someone recorded that a recharge, or part of it, was paid. It counts once someone else confirms it. A trigger
     lets it be confirmed and undone once each, and otherwise never changed."""
 
     SCOPE = Scope(
@@ -96,7 +96,7 @@ class Payment(models.Model):
                 condition=Q(confirmed_at__isnull=True, confirmed_by__isnull=True)
                 | Q(confirmed_at__isnull=False, confirmed_by__isnull=False) & ~Q(confirmed_by=F("recorded_by")),
                 name="payment_confirmed_by_somebody_else",
-                violation_error_message="You recorded this payment, so somebody else must confirm it.",
+                violation_error_message="You recorded this payment, so someone else must confirm it.",
             ),
             models.CheckConstraint(
                 condition=Q(undone_at__isnull=True, undone_by__isnull=True, undo_reason="")

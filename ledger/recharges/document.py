@@ -1,4 +1,4 @@
-"""A recharge on paper: a journal sheet within one authority, for everybody else an invoice, a credit note or, where a
+"""A recharge on paper: a journal sheet within one authority, for everyone else an invoice, a credit note or, where a
 fund pays, a remittance advice."""
 
 from common import dates, pdf

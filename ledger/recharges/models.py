@@ -186,7 +186,7 @@ class Recharge(models.Model):
     )
     left_pence = models.BigIntegerField("left to pay", default=0, help_text="Negative if the creditor gives money back")
     to_confirm_pence = models.BigIntegerField(
-        "paid but not confirmed", default=0, help_text="The part of what is left that somebody recorded as paid"
+        "paid but not confirmed", default=0, help_text="The part of what is left that someone recorded as paid"
     )
     cancelled_at = models.DateTimeField(null=True, blank=True, help_text="When what was left was cancelled")
     included_in = models.ForeignKey(
@@ -279,7 +279,7 @@ class Recharge(models.Model):
 
     def sides(self, school):
         """(what `school` pays, what it gets) in pence, None on the other side. Neither if it was cancelled before
-        anybody paid, or is the credit that did so. Needs `included_in`."""
+        anyone paid, or is the credit that did so. Needs `included_in`."""
         if self.cancelled_at or (self.included_in and self.included_in.cancelled_at):
             return None, None
         is_ours, pence = self.debtor == school, self.payable_pence
@@ -299,7 +299,7 @@ class Recharge(models.Model):
 
     @property
     def left(self):
-        """ "£214.29": what somebody still has to pay, without its sign."""
+        """ "£214.29": what someone still has to pay, without its sign."""
         return pounds(self.unrecorded_pence)
 
     @property

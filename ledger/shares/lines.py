@@ -18,7 +18,7 @@ def new_shares(invoice, parts):
 
 def paid_lines(invoice, payers):
     """The PaidLines of `invoice` for `payers`, not saved. Raises ValidationError if they don't add up to it, and if
-    somebody paid a supplier for a fee."""
+    someone paid a supplier for a fee."""
     if invoice.is_fee and payers:
         raise ValidationError("Nobody has paid a supplier for a fee that goes into a fund. Leave the payers empty.")
     if invoice.is_fee:

@@ -186,7 +186,7 @@ def with_silence(shares):
     """`shares` as a list, each with `silence_counts`: whether no answer counts as agreement once the last day to answer
     is over.
 
-    It does if, when the schools were asked, the school had itself accepted its place in the group, and had somebody who
+    It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
     can answer; and if the share and all that the school left unanswered in the last 12 months are within its limit. A
     change of shares always needs an answer.
     """
@@ -213,7 +213,7 @@ def with_silence(shares):
 
 
 class Agreement(models.Model):
-    """A school agrees its share, or asks a question about it, which somebody who manages the invoice answers. Once the
+    """A school agrees its share, or asks a question about it, which someone who manages the invoice answers. Once the
     recharges are issued all that stays."""
 
     share = models.OneToOneField(Share, on_delete=models.CASCADE, related_name="agreement")
@@ -252,5 +252,5 @@ class Agreement(models.Model):
 
     @property
     def is_question(self):
-        """Whether somebody still has to answer it."""
+        """Whether someone still has to answer it."""
         return self.queried_at is not None and self.replied_at is None

@@ -91,7 +91,7 @@ def put_off(item, *, by):
 def change(item, *, place=None, paper=None, seen, by):
     """Save what `item` says now, as number `place` of the agenda, with a checked upload as one more `paper`.
 
-    Raises common.editing.Overtaken if somebody changed it after version `seen`, and ValidationError once the meeting
+    Raises common.editing.Overtaken if someone changed it after version `seen`, and ValidationError once the meeting
     has begun.
     """
     meeting = _locked(item.meeting)

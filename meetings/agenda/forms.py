@@ -44,7 +44,7 @@ class ChangeItemForm(SharedForm, ItemForm):
 
 
 class ViewsForm(forms.Form):
-    """What `school` thinks of each of `items`. What a colleague wrote while the page was open stays, unless somebody
+    """What `school` thinks of each of `items`. What a colleague wrote while the page was open stays, unless someone
     changed the same text here."""
 
     marks_optional = False

@@ -22,7 +22,7 @@ def undecided(question):
 
 
 def suggested(question, starts_at):
-    """Tell them that somebody would rather meet at another time."""
+    """Tell them that someone would rather meet at another time."""
     line = f"{question.school.short_name} suggests {dates.moment(starts_at)} instead"
     _tell(line, question.meeting, by=question.person)
 

@@ -16,7 +16,7 @@ class SubstituteForm(SharedForm, forms.ModelForm):
 
 
 class AwayForm(forms.Form):
-    """From when to when somebody is away."""
+    """From when to when someone is away."""
 
     first = DateField(label="First day")
     last = DateField(label="Last day")

@@ -39,7 +39,7 @@ class Answer(models.Model):
     is_online = models.BooleanField("joining online", default=False)
     substitute = models.CharField("who are you sending?", max_length=120, blank=True)
     is_first = models.BooleanField(default=False, db_default=False, editable=False)
-    """Whether somebody pressed it as the school's first answer to this time and place. Only that can be undone."""
+    """Whether someone pressed it as the school's first answer to this time and place. Only that can be undone."""
     given_by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.PROTECT, related_name="meeting_answers")
     given_at = models.DateTimeField(default=timezone.now, editable=False)
 

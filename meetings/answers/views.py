@@ -77,7 +77,7 @@ def away(request):
         AwayForm(request.POST or None),
         act,
         title="When are you away?",
-        lead="We’ll show you which meetings you’d miss before anybody is told.",
+        lead="We’ll show you which meetings you’d miss before anyone is told.",
         check=check,
         done="Your answers are saved.",
         back="meetings:list",

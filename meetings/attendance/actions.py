@@ -4,13 +4,15 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from meetings.decisions.emails import what_you_missed
 from meetings.minutes.drafts import lock_minutes
 from meetings.schools import rows_of
 
 
 @transaction.atomic
 def record(meeting, school, *, is_here, name="", by):
-    """Keep whether `school` came, and the `name` of who came for it, by default whoever it said would come.
+    """Keep whether `school` came, and the `name` of who came for it, by default whoever it said would come. If it
+    didn't and the minutes have gone out, it is told what it missed.
 
     Raises ValidationError before the meeting begins, if it was cancelled, and once its minutes are agreed.
     """
@@ -21,3 +23,5 @@ def record(meeting, school, *, is_here, name="", by):
     state, person, name = row.came_if(is_here, name)
     given = {"state": state, "person": person, "name": name, "recorded_by": by, "recorded_at": timezone.now()}
     meeting.attendances.update_or_create(school=school, defaults=given)
+    if meeting.minutes.sent_at and not is_here:
+        what_you_missed(meeting, list(meeting.decisions.open_for_replies()), [school], by=by)

@@ -12,8 +12,8 @@ class AttendanceQuerySet(models.QuerySet):
 
 
 class Attendance(models.Model):
-    """Whether a school came, as somebody who ran the meeting recorded; its answer stays as it was. `person` is who came
-    for it, where that is known, or `name` if it was somebody without an account."""
+    """Whether a school came, as someone who ran the meeting recorded; its answer stays as it was. `person` is who came
+    for it, where that is known, or `name` if it was someone without an account."""
 
     class State(models.TextChoices):
         PRESENT = "present", "Present"

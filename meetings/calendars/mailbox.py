@@ -25,7 +25,7 @@ def for_each_new(action, *, largest):
         for number in _search(server, "UNSEEN"):
             _, found = server.uid("FETCH", number, "(BODY.PEEK[])")
             if found[0] is None:
-                continue  # somebody deleted it meanwhile
+                continue  # someone deleted it meanwhile
             try:
                 action(found[0][1])
             except Exception:  # one that can't be kept now must not hold up the others

@@ -80,7 +80,7 @@ class Month:
 
 def page(meetings, asked, *, near, schools=(), authorities=()):
     """The month that an address asks for ("2027-01"), or that of the moment `near`, with those of `meetings` that take
-    place in it and the days on which `schools` are closed or, for somebody without one, the schools of `authorities`.
+    place in it and the days on which `schools` are closed or, for someone without one, the schools of `authorities`.
     Three queries at most."""
     first = first_of(asked) or in_london(near).date().replace(day=1)
     start, end = midnight(first - timedelta(days=7)), midnight(first + timedelta(days=40))
@@ -89,7 +89,7 @@ def page(meetings, asked, *, near, schools=(), authorities=()):
 
 
 def ahead(meetings, *, schools, authorities=()):
-    """The next weeks, as a Month that begins today, with the holidays of `schools` or, for somebody without one, of
+    """The next weeks, as a Month that begins today, with the holidays of `schools` or, for someone without one, of
     `authorities`. Two queries at most."""
     today, last = timezone.localdate(), timezone.localdate() + AHEAD
     closed = closures.around(schools, today, last, authorities=authorities)

@@ -20,12 +20,12 @@ logger = logging.getLogger(__name__)
 
 CHOICES = {"ACCEPTED": Answer.Choice.COMING, "DECLINED": Answer.Choice.CANT_COME}
 LARGEST = 2_000_000
-"""Bytes of an email. A reply has a few thousand, and perhaps the picture in somebody's signature."""
+"""Bytes of an email. A reply has a few thousand, and perhaps the picture in someone's signature."""
 
 
 @dataclass(frozen=True)
 class Reply:
-    """A button that somebody pressed."""
+    """A button that someone pressed."""
 
     uid: str
     sequence: int
@@ -70,7 +70,7 @@ def read(content):
             made_at=min(event["DTSTAMP"].dt, timezone.now()),
             sent_to=" ".join(map(str, sent_to)),
         )
-    except Exception as error:  # anybody can write to the address, and whatever they write must not stop the others
+    except Exception as error:  # anyone can write to the address, and whatever they write must not stop the others
         logger.info("An email to the address for replies can't be read: %s", type(error).__name__)
         return None
 

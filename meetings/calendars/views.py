@@ -23,7 +23,7 @@ from meetings.calendars.models import CalendarAddress, OwnCalendar
 from meetings.models import Meeting
 
 TEXT_CALENDAR = "text/calendar; charset=utf-8"
-# Where the two let somebody subscribe to an address.
+# Where the two let someone subscribe to an address.
 OUTLOOK = "https://outlook.office.com/calendar/0/addfromweb"
 GOOGLE = "https://calendar.google.com/calendar/r"
 

@@ -1,5 +1,5 @@
-"""Record what a meeting decides. It can be changed until the minutes go out; then the schools that weren't there may
-reply."""
+"""Record what a meeting decides. Once the minutes have gone out, the schools that weren't there may reply. Its words
+can be corrected until the minutes are agreed."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -10,7 +10,7 @@ from meetings.agenda import actions as agenda
 from meetings.attendance.register import schools_away
 from meetings.decisions import emails
 from meetings.decisions.models import Decision, Reply
-from meetings.minutes.drafts import lock_draft
+from meetings.minutes.drafts import lock_draft, lock_minutes
 from meetings.models import AgendaItem, Meeting
 from meetings.terms import closures
 
@@ -32,11 +32,20 @@ def record(meeting, *, text, item=None, by):
 
 @transaction.atomic
 def change(decision, *, text, by):
-    """Put a decision into other words. Raises ValidationError once the minutes have gone out."""
-    lock_draft(decision.meeting, by=by)
-    decision.text = text
+    """Put a decision into other words. If the minutes have gone out, everyone is told and the schools that weren't
+    there are asked again; their objections stay. Raises ValidationError once the minutes are agreed."""
+    meeting = lock_minutes(decision.meeting, by=by)
+    decision = meeting.decisions.get(pk=decision.pk)
+    before, decision.text = decision.text, text
+    if before == text:
+        return  # a second press
     decision.full_clean()
-    decision.save(update_fields=["text"])
+    if meeting.minutes.sent_at:
+        decision.object_by = _last_day_to_reply(meeting)
+        decision.replies.filter(choice=Reply.Choice.AGREE).delete()
+        history.record(f"corrected “{before}” to “{text}”", by=by, group=meeting.group, about=meeting)
+        emails.corrected(decision, before, schools_away(meeting), by=by)
+    decision.save()
 
 
 @transaction.atomic
@@ -67,12 +76,16 @@ def open_for_replies(meeting, *, by):
     May be called again, after decisions were added: only schools that have something new to reply to are told.
     """
     meeting = Meeting.objects.locked(meeting)
-    object_by = closures.school_day_after(timezone.localdate(), DAYS_TO_REPLY, authority=meeting.group.authority)
+    object_by = _last_day_to_reply(meeting)
     decisions = list(meeting.decisions.filter(object_by=None))
     for decision in decisions:
         decision.object_by = object_by
     Decision.objects.bulk_update(decisions, ["object_by"])
     return emails.what_you_missed(meeting, decisions, schools_away(meeting), by=by)
+
+
+def _last_day_to_reply(meeting):
+    return closures.school_day_after(timezone.localdate(), DAYS_TO_REPLY, authority=meeting.group.authority)
 
 
 def reply_of(school, *, to):

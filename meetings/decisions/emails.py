@@ -16,11 +16,8 @@ def what_you_missed(meeting, decisions, schools, *, by):
     invited, asked = invited_to(meeting), {}
     for followup in meeting.followups.open():
         asked.setdefault(followup.owner_id, []).append(followup)
-    missed = {
-        person: [school for school in schools if school in invited.schools_of.get(person.pk, [])]
-        for person in invited.people
-    }
-    told = [person for person, theirs in missed.items() if theirs and (decisions or person.pk in asked)]
+    missed = _schools_by_person(invited, schools)
+    told = [person for person in missed if decisions or person.pk in asked]
 
     def each(person):
         theirs = missed[person]
@@ -49,6 +46,33 @@ def what_you_missed(meeting, decisions, schools, *, by):
         object_by=decisions[0].object_by if decisions else None,
     )
     return told
+
+
+def corrected(decision, before, schools, *, by):
+    """Ask the people of `schools`, which weren't there, about the new words. The others read of it in their summary."""
+    meeting, invited = decision.meeting, invited_to(decision.meeting)
+    asked = _schools_by_person(invited, schools)
+    outbox.send(
+        "meetings/emails/corrected",
+        to=asked,
+        about=decision,
+        by=by,
+        each=lambda person: {"links": [(school, reply_link(decision, school, person)) for school in asked[person]]},
+        meeting=meeting,
+        decision=decision,
+        before=before,
+    )
+    others = [person for person in invited.people if person not in asked]
+    outbox.tell(f"{by} corrected this decision. It said: {before}", to=others, about=decision, by=by)
+
+
+def _schools_by_person(invited, schools):
+    """{person: those of `schools` for which they answer}, of the people who answer for any."""
+    found = {
+        person: [school for school in schools if school in invited.schools_of.get(person.pk, [])]
+        for person in invited.people
+    }
+    return {person: theirs for person, theirs in found.items() if theirs}
 
 
 def objected(reply, *, by):

@@ -71,6 +71,7 @@ def _reply(request, decision, school, person, *, back, after=None):
             "Everyone who can see the meeting sees your reply",
             "The people who run the meetings are told if you object",
         ],
+        shows=(decision.text, "The decision has just been corrected. Please read it again."),
         refusal=decision.why_closed
         or ("" if school else "Schools that were at the meeting have already had their say."),
         button="Send",

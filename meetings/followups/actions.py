@@ -1,5 +1,5 @@
-"""Record who does what after a meeting. It can be changed until the minutes go out; then its owner accepts it or passes
-it on, and does it or drops it."""
+"""Record who does what after a meeting. Once the minutes have gone out its owner accepts it or passes it on, and does
+it or drops it. What the minutes say of it can be corrected until they are agreed."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -9,7 +9,7 @@ from clusters import history
 from clusters.permissions.table import Permission
 from common import dates
 from meetings.followups.models import Followup
-from meetings.minutes.drafts import lock_draft
+from meetings.minutes.drafts import lock_draft, lock_minutes
 from meetings.models import Meeting
 from outbox import actions as outbox
 
@@ -17,7 +17,7 @@ from outbox import actions as outbox
 @transaction.atomic
 def record(meeting, *, text, owner=None, due_on=None, item=None, by):
     """Add to the draft of the minutes that `owner` does something by a day; who and when can follow later. Raises
-    ValidationError once they have gone out, for somebody who can't see the meeting, and for a day before it."""
+    ValidationError once they have gone out, for someone who can't see the meeting, and for a day before it."""
     meeting = lock_draft(meeting, by=by)
     if same := meeting.followups.filter(item=item, text=text, owner=owner, due_on=due_on).first():
         return same  # a second press
@@ -27,9 +27,24 @@ def record(meeting, *, text, owner=None, due_on=None, item=None, by):
 
 @transaction.atomic
 def change(followup, *, text, owner=None, due_on=None, by):
-    """Change what is to be done, who does it or by when. Raises ValidationError as `record` does."""
-    followup.meeting = lock_draft(followup.meeting, by=by)
-    return _save(followup, text=text, owner=owner, due_on=due_on, by=by)
+    """Change what is to be done, who does it or by when. Once the minutes have gone out, those it concerns are told.
+
+    Raises ValidationError as `record` does, but only once the minutes are agreed.
+    """
+    meeting = lock_minutes(followup.meeting, by=by)
+    followup = _locked(followup)
+    if (followup.text, followup.owner, followup.due_on) == (text, owner, due_on):
+        return followup  # a second press
+    if meeting.minutes.sent_at and not (owner and due_on):
+        raise ValidationError("The minutes have gone out, so an action needs a person and a day.")
+    former = followup.owner
+    if owner != former:
+        followup.first_owner = followup.passed_on_by = None
+    _save(followup, text=text, owner=owner, due_on=due_on, by=by)
+    if meeting.minutes.sent_at:
+        _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)
+        outbox.tell(f"{by} corrected it: {followup.in_minutes}", to={former, owner}, about=followup, by=by)
+    return followup
 
 
 @transaction.atomic
@@ -41,7 +56,7 @@ def remove(followup, *, by):
 
 def _save(followup, *, text, owner, due_on, by):
     if owner and not owner.has_perm(Permission.MEETING_VIEW, followup.meeting):
-        raise ValidationError({"owner": f"{owner} can’t see this meeting. Choose somebody else."})
+        raise ValidationError({"owner": f"{owner} can’t see this meeting. Choose someone else."})
     if due_on and due_on < dates.in_london(followup.meeting.starts_at).date():
         raise ValidationError({"due_on": "Choose a day after the meeting."})
     followup.text, followup.owner, followup.due_on = text, owner, due_on
@@ -53,7 +68,7 @@ def _save(followup, *, text, owner, due_on, by):
 
 @transaction.atomic
 def accept(followup, *, by):
-    """Say that one will do it. Raises ValidationError for somebody else's action."""
+    """Say that one will do it. Raises ValidationError for someone else's action."""
     followup = _open(followup)
     if followup.owner != by:
         raise ValidationError({"owner": f"Only {followup.owner} can accept this. Choose who does it instead."})
@@ -64,11 +79,11 @@ def accept(followup, *, by):
 @transaction.atomic
 def pass_on(followup, *, owner, by):
     """Ask `owner`, who is told in the daily summary, to do it instead. Raises ValidationError if it's done or dropped,
-    and for somebody who can't see the meeting."""
+    and for someone who can't see the meeting."""
     followup = _open(followup)
     if followup.owner == owner:
         return  # a second press
-    followup.passed_on_by = by
+    followup.passed_on_by, followup.first_owner = by, followup.first_owner or followup.owner
     _save(followup, text=followup.text, owner=owner, due_on=followup.due_on, by=by)
     _record(f"passed “{followup}” on to {owner}", followup, by=by)
     outbox.tell(f"{by} asks you: {followup}", to=[owner], about=followup, by=by)

@@ -80,6 +80,15 @@ class Followup(models.Model):
     passed_on_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="+"
     )
+    first_owner = models.ForeignKey(
+        settings.AUTH_USER_MODEL,
+        on_delete=models.PROTECT,
+        null=True,
+        blank=True,
+        editable=False,
+        related_name="+",
+        help_text="Who the minutes name, once it has been passed on",
+    )
     done_at = models.DateTimeField(null=True, blank=True, editable=False)
     dropped_at = models.DateTimeField(null=True, blank=True, editable=False)
     why_dropped = models.CharField(max_length=300, blank=True, editable=False)
@@ -126,7 +135,7 @@ class Followup(models.Model):
         """ "Ask for quotes: Priya Nair, by Thursday 28 January", or "Ask for quotes: Priya Nair, still needs a day"."""
         by = self.due_on and f"by {dates.near_day(self.due_on)}"
         missing = self.missing and f"still needs {self.missing}"
-        return f"{self}: {', '.join(str(each) for each in (self.owner, by, missing) if each)}"
+        return f"{self}: {', '.join(str(each) for each in (self.first_owner or self.owner, by, missing) if each)}"
 
     @property
     def is_open(self):

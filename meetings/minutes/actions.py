@@ -40,14 +40,14 @@ def begin(meeting, *, by):
 @transaction.atomic
 def name_note_taker(meeting, person, *, by):
     """Let `person` write the minutes of `meeting` in place of whoever else did; None leaves them to those who run it.
-    Raises ValidationError if it was cancelled, and for somebody who isn't invited."""
+    Raises ValidationError if it was cancelled, and for someone who isn't invited."""
     meeting = Meeting.objects.locked(meeting)
     if person == meeting.note_taker:
         return  # a second press
     if meeting.cancelled_at:
         raise ValidationError(meeting.why_closed)
     if person and person not in invited_to(meeting).people:
-        raise ValidationError({"person": f"{person} isn’t invited to this meeting. Choose somebody else."})
+        raise ValidationError({"person": f"{person} isn’t invited to this meeting. Choose someone else."})
     meeting.note_taker = person
     meeting.save(update_fields=["note_taker"])
     history.record(
@@ -142,7 +142,7 @@ def add_item(meeting, text, *, by):
 
 @transaction.atomic
 def add_guest(meeting, name, *, by):
-    """Write down that somebody was there who comes from none of the group's schools."""
+    """Write down that someone was there who comes from none of the group's schools."""
     minutes = lock_minutes(meeting, by=by).minutes
     minutes.guests = "\n".join(dict.fromkeys([*minutes.guests.splitlines(), name]))
     minutes.full_clean()
@@ -214,7 +214,7 @@ def _answer(correction, how, reply, *, by):
     if getattr(correction, how):
         return  # a second press
     if correction.accepted_at or correction.declined_at:
-        raise ValidationError("Somebody else has answered this correction.")
+        raise ValidationError("Someone else has answered this correction.")
     setattr(correction, how, timezone.now())
     correction.reply = reply
     correction.full_clean()
@@ -235,7 +235,7 @@ def agree(minutes, *, at, by):
     if not minutes.sent_at:
         raise ValidationError("Send the minutes out before they are agreed.")
     if minutes.corrections.open().exists():
-        raise ValidationError("Somebody has suggested a correction. Answer that first.")
+        raise ValidationError("Someone has suggested a correction. Answer that first.")
     if not at.has_begun or at.group_id != minutes.meeting.group_id or at.starts_at <= minutes.meeting.starts_at:
         raise ValidationError("Minutes are agreed at a later meeting of the same group.")
     minutes.agreed_at, minutes.agreed_by, minutes.agreed_in = timezone.now(), by, at

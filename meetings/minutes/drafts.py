@@ -37,7 +37,7 @@ def _keep_answers(meeting, *, by):
 
 
 def lock_draft(meeting, *, by):
-    """The same for what can't be changed once the minutes have gone out, either: decisions and actions."""
+    """The same for adding or removing decisions and actions, which ends when the minutes go out."""
     meeting = lock_minutes(meeting, by=by)
     if meeting.minutes.sent_at:
         raise ValidationError("The minutes have gone out, so this can’t be changed any more. Add a correction.")

@@ -143,11 +143,10 @@ class FoundForm(forms.Form):
             del self.fields["owner"], self.fields["due_on"]
 
     def clean(self):
-        """What is wanted must be complete."""
+        """What is wanted needs its words. Who and when can follow until the minutes are sent out."""
         cleaned = super().clean()
-        for name in {"text", "owner", "due_on"} & self.fields.keys() - self.errors.keys():
-            if cleaned.get("is_wanted") and not cleaned[name]:
-                self.add_error(name, ValidationError("This field is required."))
+        if cleaned.get("is_wanted") and cleaned.get("text") == "":
+            self.add_error("text", "Enter what it says, or untick “Add this”")
         return cleaned
 
     @property

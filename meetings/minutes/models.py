@@ -2,7 +2,7 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -75,9 +75,13 @@ class CorrectionQuerySet(ScopedQuerySet):
         """Those that nobody has answered."""
         return self.filter(accepted_at__isnull=True, declined_at__isnull=True)
 
+    def after_agreeing(self, meeting):
+        """Those that were accepted once the minutes of `meeting` could no longer be changed."""
+        return self.filter(minutes__meeting=meeting, accepted_at__gte=F("minutes__agreed_at"))
+
 
 class Correction(models.Model):
-    """What somebody finds wrong in the minutes. Once it is accepted it stands below them with its date."""
+    """What someone finds wrong in the minutes. Once it is accepted it stands below them with its date."""
 
     SCOPE = Scope(
         author="minutes__meeting__booked_by_id",

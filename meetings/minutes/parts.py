@@ -32,7 +32,7 @@ def parts_of(meeting):
     rows = [
         View.objects.filter(item__meeting=meeting).select_related("school", "given_by"),
         meeting.decisions.all(),
-        meeting.followups.select_related("owner"),
+        meeting.followups.select_related("owner", "first_owner"),
     ]
     found = [defaultdict(list) for _ in rows]
     for by_item, those in zip(found, rows, strict=True):

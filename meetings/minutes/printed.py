@@ -23,7 +23,7 @@ def _state(minutes):
 
 
 def _facts(meeting, minutes, came, missed):
-    there = [f"{each.who or 'Somebody'} ({each.school.short_name})" for each in came]
+    there = [f"{each.who or 'Someone'} ({each.school.short_name})" for each in came]
     facts = {
         "When": meeting.when,
         "Where": meeting.where or "Online",

@@ -76,7 +76,7 @@ def write(request, meeting):
 
 @requires(Permission.MEETING_MOVE, on=Meeting)
 def note_taker(request, meeting):
-    """Ask somebody who is invited to take the notes."""
+    """Ask someone who is invited to take the notes."""
     people = members.who_is_told(meeting.group)
     return form_page(
         request,
@@ -101,7 +101,7 @@ def send(request, meeting):
         happens=[
             f"People can send corrections until {dates.near_day(last_day)}",
             "Schools that weren’t there can object to the decisions",
-            "Decisions and actions stay as they are now. You can still change the notes",
+            "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
         ],
         told=[person for person in invited_to(meeting).people if person != request.user],
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],
@@ -215,11 +215,11 @@ def answer_correction(request, correction):
         act,
         title="Is this correction right?",
         rows=[(str(correction.made_by), correction.text)],
-        refusal="Somebody has already answered it." if correction.accepted_at or correction.declined_at else "",
+        refusal="Someone has already answered it." if correction.accepted_at or correction.declined_at else "",
         button="Answer",
         done=lambda page: (
             f"{correction.made_by} gets your answer."
-            + ("" if page == minutes else f" Now correct the notes: “{correction}”")
+            + ("" if page == minutes else f" Now correct the minutes: “{correction}”")
         ),
         back=minutes,
     )
@@ -233,7 +233,7 @@ def agree(request, meeting):
     def act(form):
         at = form.cleaned_data["at"]
         actions.agree(minutes, at=at, by=request.user)
-        return minutes if at.is_over else redirect("meetings:write_minutes", at.pk)  # which somebody is writing
+        return minutes if at.is_over else redirect("meetings:write_minutes", at.pk)  # which someone is writing
 
     return form_page(
         request,

@@ -102,7 +102,7 @@ def notes_in(sent):
 def follow_button(meeting, sent, *, by):
     """Do what the pressed button says; the address that comes next. Raises ValidationError if it can't be done.
 
-    The name of somebody else and something else to talk about are added whatever was pressed: the Enter key, for
+    The name of someone else and something else to talk about are added whatever was pressed: the Enter key, for
     example, presses "Save".
     """
     page = address = reverse("meetings:write_minutes", args=[meeting.pk])

@@ -148,7 +148,7 @@ def cancel(poll, *, by):
 
 @transaction.atomic
 def choose(date, *, reason="", by):
-    """Book the meeting for `date`, as somebody does on the booking page, and return it. What the schools answered
+    """Book the meeting for `date`, as someone does on the booking page, and return it. What the schools answered
     counts for it, but "if need be": those are asked again.
 
     A `reason`, which everyone reads, is needed for a date that a school ruled out. Raises ValidationError without it,

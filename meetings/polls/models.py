@@ -25,7 +25,7 @@ class PollQuerySet(ScopedQuerySet):
 
     def locked(self, poll):
         """`poll` as it is now, locked until the transaction ends. Its meeting is fetched later: joined to a row that
-        somebody else held, it would be that of before."""
+        someone else held, it would be that of before."""
         return self.select_related("group").select_for_update(no_key=True, of=["self"]).get(pk=poll.pk)
 
     def undecided(self):

@@ -38,7 +38,7 @@ class Question:
 
     @property
     def people(self):
-        """(school, who answers for it, how many dates are left) of each school at which somebody has signed up; nobody
+        """(school, who answers for it, how many dates are left) of each school at which someone has signed up; nobody
         where they are too many to read."""
         if self.grid.is_large:
             return []

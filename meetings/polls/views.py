@@ -1,5 +1,6 @@
 """Answer a poll, on the portal or from an email without signing in, and choose its date."""
 
+from django.forms import Form
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
@@ -12,6 +13,7 @@ from clusters.schools.models import in_number
 from common.guards import public
 from common.pages import form_page, press
 from common.wording import listed
+from meetings import clashes
 from meetings.calendars import busy
 from meetings.invited import invited_to
 from meetings.links import read_link
@@ -102,13 +104,18 @@ def choose_date(request, date):
         return redirect(poll.meeting)  # a second press
     column = next((each for each in Grid(poll).columns if each.date == date), None)
     no = [school.short_name for school in column.no] if column else []
-    invited = invited_to(Meeting(group=poll.group, booked_by=request.user))
+    meeting = Meeting(group=poll.group, starts_at=date.starts_at, ends_at=date.ends_at, booked_by=request.user)
+    invited = invited_to(meeting)
+    warnings = [] if poll.meeting else clashes.warnings(meeting, invited, by=request.user)
+    # The button on the poll's page chooses at once, unless there is something to read first.
+    typed = request.POST if "form_key" in request.POST else None
     return form_page(
         request,
-        ReasonForm(request.POST if "form_key" in request.POST else None) if no else None,
+        ReasonForm(typed) if no else Form(typed) if warnings else None,
         lambda form: actions.choose(date, reason=form.cleaned_data.get("reason", ""), by=request.user),
         title=f"Choose {date.day}?",
         lead=f"{listed(no)} can’t come then." if no else "",
+        warnings=warnings,
         happens=["The meeting is booked, and the other dates are dropped"],
         told=invited.people,
         refusal="" if column and not poll.meeting and not poll.cancelled_at else poll.why_closed,

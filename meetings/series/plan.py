@@ -1,4 +1,4 @@
-"""The meetings that a series would be, before anybody is told."""
+"""The meetings that a series would be, before anyone is told."""
 
 from datetime import datetime
 
@@ -7,6 +7,7 @@ from django.utils import timezone
 from common import dates
 from common.facts import simple_fields
 from common.school_days import ONE_DAY
+from meetings import clashes
 from meetings.models import Meeting
 from meetings.series.forms import TURNS
 from meetings.terms import closures
@@ -29,6 +30,7 @@ class Plan:
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
         self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed)]
+        self.notes += clashes.of_series(self.meetings, schools)
 
     def _host_on(self, day, schools):
         """Whose turn it is: of the schools that are open, the one that hosted longest ago or never."""
@@ -36,7 +38,7 @@ class Plan:
             return schools.get(self.typed["host"])
         is_open = [school for school in schools.values() if day not in self.closed[school.pk]]
         host = min(is_open, key=lambda school: self.hosted.get(school.pk, 0))
-        self.hosted[host.pk] = dates.midnight(day).timestamp()
+        self.hosted[host.pk] = max(self.hosted.values(), default=0) + 1  # last in line
         return host
 
     def _meeting(self, day, host):

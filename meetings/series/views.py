@@ -43,7 +43,7 @@ def book_series(request, group):
             by=request.user,
         ),
         title="Book a series of meetings",
-        lead=f"For {group}. You’ll see every date before anybody is told.",
+        lead=f"For {group}. You’ll see every date before anyone is told.",
         refusal=group.why_closed,
         button="Show the dates",
         check=lambda form: _dates(form, Plan(form, group, terms=terms), by=request.user),

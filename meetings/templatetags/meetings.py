@@ -1,5 +1,5 @@
 """Meetings on any page: `{% next_meeting group %}` and `{% meetings_of group %}`, empty for who may not see them;
-`{% question each %}`, which asks whether a school is coming; `{% closed_days school %}`, which everybody sees; and
+`{% question each %}`, which asks whether a school is coming; `{% closed_days school %}`, which everyone sees; and
 `{% busy_at starts_at ends_at %}`, which `meetings/calendars/busy.py` explains."""
 
 from urllib.parse import urlencode

@@ -1,7 +1,7 @@
 """Save the terms of an authority, and the days on which a school is closed.
 
 Terms are pasted a school year at a time. Closed days are text to change: `before` is what it said when the page was
-opened, and what somebody else has saved since stays.
+opened, and what someone else has saved since stays.
 """
 
 from django.db import transaction

@@ -1,6 +1,6 @@
 """On which weekdays schools are closed, and why: bank holidays, the holidays between terms, and each school's own days.
 
-Ask `warnings` wherever somebody picks a day.
+Ask `warnings` wherever someone picks a day.
 """
 
 from dataclasses import dataclass

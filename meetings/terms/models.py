@@ -65,7 +65,8 @@ class Term(models.Model):
     @property
     def when(self):
         """ "Tuesday 1 September to Friday 23 October 2026"."""
-        return f"{dates.near_day(self.first_day)} to {dates.day(self.last_day)}"
+        first = dates.day(self.first_day).removesuffix(f" {self.last_day.year}")
+        return f"{first} to {dates.day(self.last_day)}"
 
 
 class ClosedDayQuerySet(models.QuerySet):

@@ -7,6 +7,7 @@ from the weekday and from the days around it.
 import re
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from difflib import get_close_matches
 from itertools import pairwise
 
 from icalendar import Calendar
@@ -17,7 +18,7 @@ from common.school_days import in_a_row, weekdays
 from meetings.terms.models import ClosedDay, Term
 
 ONE_DAY, THREE_WEEKS, ELEVEN_WEEKS = timedelta(days=1), timedelta(days=20), timedelta(days=77)
-FIVE_MONTHS, HALF_A_YEAR = timedelta(days=150), timedelta(days=183)
+FIVE_MONTHS, HALF_A_YEAR, A_YEAR = timedelta(days=150), timedelta(days=183), timedelta(days=364)
 LONGEST_REASON = ClosedDay._meta.get_field("reason").max_length
 
 WEEKDAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
@@ -41,8 +42,9 @@ WITHOUT_MONTH = re.compile(
 )
 # What is left of a line where a day was misspelt: "Monday 12 Febuary".
 MISSPELT = re.compile(rf"\b{WEEKDAY} +{NUMBER}\b(?: +[a-z]+)?", re.IGNORECASE)
-# What stands between the first and the last day of a range; between the cells of a table nothing does.
-TO = {"", "-", "to", "until", "till"}
+NUMBER_AND_WORD = re.compile(rf"\b{NUMBER} +([a-z]+)", re.IGNORECASE)
+# What stands between the first and the last day of a range.
+TO = {"-", "to", "until", "till"}
 # Why a school is closed if nobody says more.
 INSET = re.compile(r"(?:inset(?: days?)?)?", re.IGNORECASE)
 
@@ -56,14 +58,15 @@ class Days:
     words: str
 
 
-def days_in(line, *, near):
-    """The Days in a `line`, and what it says after the last. Years that are left out are those `near` a day.
+def days_in(line, *, near, to=TO):
+    """The Days in a `line`, and what it says after the last. Years that are left out are those `near` a day. Two days
+    with one of the words `to` between them are a range.
 
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
     line = WITHOUT_MONTH.sub(r"\1 \2", re.sub("[–—−]", "-", line.replace("\xa0", " ")))
     matches = list(DAY.finditer(line))
-    if misspelt := MISSPELT.search(DAY.sub("|", line)):
+    if misspelt := _misspelt_in(DAY.sub("|", line)):
         raise ValueError(f"We can’t read “{misspelt[0]}”")
     for match in matches:
         if match["year"] or match["figures"]:
@@ -73,12 +76,19 @@ def days_in(line, *, near):
     for match in matches:
         near, words = _date(match, near), line[end : match.start()]
         before = found[-1] if found else None
-        if before and before.first == before.last < near and words.strip(" \t|*").lower() in TO:
+        if before and before.first == before.last < near and words.strip(" \t|*").lower() in to:
             found[-1] = Days(before.first, near, before.words)
         else:
             found.append(Days(near, near, words))
         end = match.end()
     return found, line[end:]
+
+
+def _misspelt_in(rest):
+    """The match of what was meant as a day in the `rest` of a line, if any."""
+    numbered = NUMBER_AND_WORD.finditer(rest)
+    like_months = (match for match in numbered if get_close_matches(match[1].lower(), MONTHS, cutoff=0.75))
+    return MISSPELT.search(rest) or next(like_months, None)
 
 
 def _date(match, near):
@@ -180,7 +190,7 @@ class TermDates:
         self.terms = self._worked_out()
 
     def _read(self, line):
-        found, rest = days_in(line, near=self._near)
+        found, rest = days_in(line, near=self._near, to=TO | {""})  # nothing stands between the cells of a table
         if not found:
             self._read_heading(line)
         for days in found:
@@ -200,6 +210,8 @@ class TermDates:
             self._near = date(int(year[0]), 7, 1)
 
     def _add(self, first, last, meaning=None):
+        if last - first > A_YEAR:
+            raise ValueError("That’s more than a year. Check the years")
         is_summer = first <= date(last.year, 8, 1) <= last and last - first < ELEVEN_WEEKS
         if meaning == "term" or (last - first >= THREE_WEEKS and not is_summer):
             self._terms = [term for term in self._terms if term[1] < first or last < term[0]] + [(first, last)]

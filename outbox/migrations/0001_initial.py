@@ -64,7 +64,7 @@ class Migration(migrations.Migration):
                 ("subject", models.CharField(max_length=250)),
                 (
                     "body",
-                    models.TextField(help_text="In Markdown. Links that let somebody in are removed once it is sent"),
+                    models.TextField(help_text="In Markdown. Links that let someone in are removed once it is sent"),
                 ),
                 ("is_secret", models.BooleanField(default=False, help_text="The text is not kept once it is sent")),
                 ("day", models.DateField(help_text="Shown as a calendar leaf beside the first heading", null=True)),

@@ -76,7 +76,7 @@ def mobile_of(token):
 
 
 def confirm(mobile):
-    """Somebody has pressed the link that was texted to `mobile`."""
+    """Someone has pressed the link that was texted to `mobile`."""
     Mobile.objects.filter(pk=mobile.pk, number=mobile.number).update(confirmed_at=timezone.now())
 
 

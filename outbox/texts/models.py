@@ -13,7 +13,7 @@ PERSON = settings.AUTH_USER_MODEL
 
 
 class Mobile(models.Model):
-    """Where somebody wants texts. It counts once they have pressed the link that was texted there."""
+    """Where someone wants texts. It counts once they have pressed the link that was texted there."""
 
     user = models.OneToOneField(PERSON, on_delete=models.CASCADE, primary_key=True, related_name="mobile")
     number = models.CharField(max_length=13, help_text="Such as +447700900123")

@@ -39,7 +39,7 @@ class NeedsAuditQuerySet(ScopedQuerySet):
         return self.alias(given=given).filter(given__lt=len(schools))
 
     def closed(self):
-        """Audits that take no more answers, so that everybody in the group may see the result."""
+        """Audits that take no more answers, so that everyone in the group may see the result."""
         return self.exclude(closed_at=None, closes_on__gte=timezone.localdate())
 
     def run_out(self):

@@ -16,7 +16,7 @@ class Migration(migrations.Migration):
             model_name="story",
             name="reach",
             field=models.CharField(
-                choices=[("members", "Members only"), ("public", "Everybody, on the internet too")],
+                choices=[("members", "Members only"), ("public", "Everyone, on the internet too")],
                 db_default="members",
                 default="members",
                 max_length=10,

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
             model_name="story",
             name="reach",
             field=models.CharField(
-                choices=[("members", "Members only"), ("public", "Anybody, including the public")],
+                choices=[("members", "Members only"), ("public", "Anyone, including the public")],
                 db_default="members",
                 default="members",
                 max_length=10,

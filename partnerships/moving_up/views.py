@@ -51,7 +51,7 @@ def add_move(request, group):
 
 @requires(Permission.MOVE_TICK, on=Move)
 def move(request, move):
-    """Tick what one's own school has done; for somebody who leads both, what both have."""
+    """Tick what one's own school has done; for someone who leads both, what both have."""
     led = roles_of(request.user).places_with("school", BUDGET_HOLDERS)
     schools = {"school": move.school, "next": move.next_school}
     own = [side for side, school in schools.items() if school.pk in led]

@@ -24,7 +24,7 @@ def post(notice, groups, *, by):
 
 @transaction.atomic
 def withdraw(notice, *, by):
-    """Hide `notice` from everybody but the authority's officers."""
+    """Hide `notice` from everyone but the authority's officers."""
     if Notice.objects.not_withdrawn().filter(pk=notice.pk).update(withdrawn_at=timezone.now()):
         outbox.withdraw(about=notice)
         _record("withdrew", notice, by=by)

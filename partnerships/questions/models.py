@@ -14,7 +14,7 @@ class QuestionQuerySet(ScopedQuerySet):
 
 
 class Question(models.Model):
-    """A question and its answer, for everybody to read on the partnership's public page."""
+    """A question and its answer, for everyone to read on the partnership's public page."""
 
     SCOPE = Scope(group="group_id", authority="group__authority_id")
     MAY_SEE = Permission.PARTNERSHIP_VIEW

@@ -40,7 +40,7 @@ def change(story, *, seen, by):
 
 @transaction.atomic
 def withdraw(story, *, by):
-    """Hide `story` from everybody but whoever shared it and those who lead the group."""
+    """Hide `story` from everyone but whoever shared it and those who lead the group."""
     if Story.objects.not_withdrawn().filter(pk=story.pk).update(withdrawn_at=timezone.now()):
         _forget_picture(story)
         outbox.withdraw(about=story)
@@ -65,7 +65,7 @@ def try_too(story, school, *, has_tried, by):
 def add_picture(story, picture, *, shows, by):
     """Show `picture`, a documents.pictures.Picture, in `story` in place of any other. By calling this, `by` confirms
     that every child who can be recognised in it may be shown. Raises ValidationError once the story is withdrawn, and
-    if only somebody else can know that."""
+    if only someone else can know that."""
     if refusal := Story.objects.select_for_update().get(pk=story.pk).why_no_picture(by):
         raise ValidationError(refusal)
     _forget_picture(story)

@@ -35,7 +35,7 @@ class PictureForm(forms.ModelForm):
 
     picture = PictureField()
     has_consent = forms.BooleanField(
-        label="Nobody can be recognised in it, or we have consent for everybody who can",
+        label="Nobody can be recognised in it, or we have consent for everyone who can",
         help_text="For a child, from their parent or carer",
         error_messages={"required": "Confirm that you have consent, or choose another picture"},
     )
@@ -47,7 +47,7 @@ class PictureForm(forms.ModelForm):
 
 
 class NewStoryForm(StoryForm):
-    """A story to share, with a picture if somebody chooses one. Then what PictureForm asks is needed too."""
+    """A story to share, with a picture if someone chooses one. Then what PictureForm asks is needed too."""
 
     helper = FormLayout("kind", "title", "text", "school", "reach", Details("Add a picture", *PictureForm.field_order))
 

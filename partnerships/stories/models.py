@@ -32,7 +32,7 @@ class StoryQuerySet(ScopedQuerySet):
         return self.not_withdrawn().exclude(kind=Story.Kind.PROBLEM)
 
     def public(self):
-        """What everybody may read, the newest first."""
+        """What everyone may read, the newest first."""
         return self.not_withdrawn().filter(reach=Story.Reach.PUBLIC).order_by("-pk")
 
 
@@ -49,7 +49,7 @@ class Story(models.Model):
 
     class Reach(models.TextChoices):
         MEMBERS = "members", "Members only"
-        PUBLIC = "public", "Anybody, including the public"
+        PUBLIC = "public", "Anyone, including the public"
 
     group = models.ForeignKey("clusters.Group", on_delete=models.CASCADE, related_name="stories")
     kind = models.CharField("what is it?", max_length=15, choices=Kind, default=Kind.GOOD_PRACTICE)

@@ -193,7 +193,7 @@ class HelpDayQuerySet(models.QuerySet):
 
 
 class HelpDay(models.Model):
-    """A visit, and how much of somebody's time the helping school gave."""
+    """A visit, and how much of someone's time the helping school gave."""
 
     offer = models.ForeignKey(HelpOffer, on_delete=models.CASCADE, related_name="visits")
     on = models.DateField("date")

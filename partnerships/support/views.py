@@ -199,12 +199,12 @@ def write_what_changed(request, offer):
         title="What changed?",
         lead=f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}.",
         happens=[
-            f"If you change nothing, everybody in {group} can read it"
+            f"If you change nothing, everyone in {group} can read it"
             if is_asked
             else f"{other.short_name} is asked whether it is right",
             f"If you change something, {other.short_name} is asked again"
             if is_asked
-            else f"Once you both agree, everybody in {group} can read it",
+            else f"Once you both agree, everyone in {group} can read it",
         ],
         button="Agree" if is_asked else "Send it",
         refusal="This has already been shared with the group." if offer.story else "",

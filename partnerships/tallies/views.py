@@ -62,7 +62,7 @@ def enter_numbers(request, group):
         NumbersForm(request.POST or None, tallies=tallies, known=known),
         lambda form: actions.enter(group, school, form.numbers, year=year, by=request.user),
         title=f"Numbers of {school.short_name} for {years.label(year)}",
-        lead=f"Everybody in {group} sees them. Others see only the total of all schools, rounded.",
+        lead=f"Everyone in {group} sees them. Others see only the total of all schools, rounded.",
         refusal="" if tallies else "Your group doesn’t count anything yet. Its organiser chooses what.",
         back=f"{reverse('partnerships:numbers', args=[group.slug])}?year={year}",
         back_name="Numbers",

@@ -17,7 +17,7 @@ State = Booking.State
 @transaction.atomic
 def book(booking, *, until=None, by):
     """Take the time of `booking` for its school, or ask the owner for it, and tell both schools. With the day `until`
-    also every week up to then, where that can be had. Raises ValidationError with the code TAKEN if somebody else has
+    also every week up to then, where that can be had. Raises ValidationError with the code TAKEN if someone else has
     the time of the first, and if the resource can't be used then."""
     booking.resource, booking.booked_by = Resource.objects.locked(booking.resource), by
     check(booking)

@@ -73,14 +73,14 @@ def open_after_all(booking, *, by):
 
 
 def _elsewhere(booking):
-    """Where somebody finds what else of its kind is free at that time."""
+    """Where someone finds what else of its kind is free at that time."""
     day = dates.in_london(booking.starts_at).date()
     part = next((part for part in times.Part if part.on(day).contains(booking)), times.Part.ALL_DAY)
     return f"{reverse('resources:list')}?{urlencode({'day': day, 'part': part, 'kind': booking.resource.kind})}"
 
 
 def event_for_all(booking):
-    """What everybody who can see a resource may know of its bookings: which school has it, and when."""
+    """What everyone who can see a resource may know of its bookings: which school has it, and when."""
     resource = booking.resource
     return calendars.event(
         booking,

@@ -26,7 +26,7 @@ class SlotForm(TimeForm):
 
     @property
     def nearest(self):
-        """If somebody else has the time, the nearest that are free; else None."""
+        """If someone else has the time, the nearest that are free; else None."""
         return times.nearest(self.instance) if self.has_error(NON_FIELD_ERRORS, code=TAKEN) else None
 
 
@@ -97,7 +97,7 @@ class BookingForm(SlotForm):
 
 
 class MoveForm(SharedForm, SlotForm):
-    """Another time for a booking, with what somebody else changed meanwhile."""
+    """Another time for a booking, with what someone else changed meanwhile."""
 
     def __init__(self, *args, instance, initial, **kwargs):
         starts, ends = dates.in_london(instance.starts_at), dates.in_london(instance.ends_at)

@@ -23,7 +23,7 @@ from resources.uses.models import Used, UsedQuerySet
 
 DAY = timedelta(days=1)
 TAKEN = "taken"
-"""The code of the error that somebody else has the time."""
+"""The code of the error that someone else has the time."""
 
 
 class MomentRange(Func):

@@ -114,13 +114,13 @@ class LeaveForm(forms.Form):
 
 
 class TrainedUserForm(forms.ModelForm):
-    """Somebody with a post at one of `schools`."""
+    """Someone with a post at one of `schools`."""
 
     post = StaffField(
         Post.objects.none(),
         label="Who knows it well?",
         empty_label="Choose a person",
-        help_text="You, or somebody else with a role at your school",
+        help_text="You, or someone else with a role at your school",
         error_messages={"required": "Choose a person"},
     )
 

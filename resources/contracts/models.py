@@ -62,7 +62,7 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         )
 
     def not_over(self):
-        """The first that needs somebody to act first."""
+        """The first that needs someone to act first."""
         return self.not_ended().order_by(Coalesce("notice_on", "renews_on", "ends_on"), "pk")
 
     def over(self):
@@ -287,7 +287,7 @@ class TrainedUserQuerySet(ScopedQuerySet):
 
 
 class TrainedUser(models.Model):
-    """Somebody who knows what a contract is for, such as its software, and whom neighbours may ask for help. Others see
+    """Someone who knows what a contract is for, such as its software, and whom neighbours may ask for help. Others see
     them once they agree."""
 
     SCOPE = Scope(person="person_id", school="school_id")

@@ -191,7 +191,7 @@ def add_trained_user(request, contract):
         lambda form: actions.ask_trained_user(form.instance, by=request.user) and None,
         title=f"Who can help others with {contract.title}?",
         lead=f"The schools of {contract.group} see their name, school and email address.",
-        happens=["Somebody else gets an email, and is listed once they agree", "They can stop at any time"],
+        happens=["Someone else gets an email, and is listed once they agree", "They can stop at any time"],
         button="Add them",
         done=lambda _: "Thank you. The person you asked will be listed once they agree.",
         back=contract,

@@ -18,7 +18,7 @@ from resources.staff.timetable import is_at_work
 
 @transaction.atomic
 def ask(cover, *, by):
-    """Ask the other schools of the group for somebody who covers. Raises what `schools_to_ask` does."""
+    """Ask the other schools of the group for someone who covers. Raises what `schools_to_ask` does."""
     cover.group, cover.asked_by = Group.objects.lock_open(cover.group), by
     refuse_outsiders(cover.group, [cover.school])
     schools = schools_to_ask(cover)
@@ -29,7 +29,7 @@ def ask(cover, *, by):
 
 
 def schools_to_ask(cover):
-    """The schools that could send somebody. Raises ValidationError if there is none, or the time is past."""
+    """The schools that could send someone. Raises ValidationError if there is none, or the time is past."""
     refuse_unlikely(cover.starts_at)
     schools = asked(cover)
     if not schools and cover.qualification:
@@ -54,9 +54,9 @@ def widen(cover, *, by=None):
 
 @transaction.atomic
 def accept(cover, *, school, person=None, name="", by):
-    """Promise that `school` sends the user `person`, or somebody without an account called `name`. The first school
-    that accepts has it. Raises ValidationError for the others, for somebody who lacks the needed qualification, and
-    for somebody who covers elsewhere at that time."""
+    """Promise that `school` sends the user `person`, or someone without an account called `name`. The first school
+    that accepts has it. Raises ValidationError for the others, for someone who lacks the needed qualification, and
+    for someone who covers elsewhere at that time."""
     cover = CoverRequest.objects.locked(cover)
     if cover.why_closed:
         raise ValidationError(cover.why_closed)
@@ -64,9 +64,9 @@ def accept(cover, *, school, person=None, name="", by):
     if cover.qualification:
         able = [(each.user, "" if each.user else each.name) for each in candidates(cover, [school])]
         if (person, name) not in able:
-            raise ValidationError(f"Choose somebody at {school} who holds “{cover.qualification}”.")
+            raise ValidationError(f"Choose someone at {school} who holds “{cover.qualification}”.")
     if person and is_at_work(person, cover.starts_at, cover.ends_at):
-        raise ValidationError(f"{person} works at another school then. Choose somebody else.")
+        raise ValidationError(f"{person} works at another school then. Choose someone else.")
     cover.lender, cover.person, cover.person_name = school, person, name
     cover.accepted_by, cover.accepted_at = by, timezone.now()
     _save(cover)
@@ -94,7 +94,7 @@ def withdraw(cover, *, reason, by):
 
 @transaction.atomic
 def cancel(cover, *, reason, by):
-    """Cancel a request, and tell those who were asked, or the school that sends somebody, why."""
+    """Cancel a request, and tell those who were asked, or the school that sends someone, why."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.can_be_cancelled:
         raise ValidationError("This cover has begun, is over or was cancelled.")

@@ -15,7 +15,7 @@ AT_FIRST = 12
 
 @dataclass(frozen=True)
 class Candidate:
-    """Somebody of `school` who holds the qualification: a user, or a name without an account."""
+    """Someone of `school` who holds the qualification: a user, or a name without an account."""
 
     school: School
     user: User | None
@@ -39,7 +39,7 @@ def candidates(cover, schools):
 
 
 def able(cover, schools):
-    """Those of `schools` that could send somebody to `cover`: all others, or those with a Candidate."""
+    """Those of `schools` that could send someone to `cover`: all others, or those with a Candidate."""
     others = [school for school in schools if school.pk != cover.school_id]
     if not cover.qualification:
         return others
@@ -48,7 +48,7 @@ def able(cover, schools):
 
 
 def could_help(cover):
-    """The schools of the group that could send somebody to `cover`, by name. Partners have no staff for a classroom."""
+    """The schools of the group that could send someone to `cover`, by name. Partners have no staff for a classroom."""
     return able(cover, members.member_schools(cover.group).schools())
 
 

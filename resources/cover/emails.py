@@ -30,10 +30,10 @@ def who_is_told(cover):
 
 
 def asked(cover, schools, *, reason="", by):
-    """Ask `schools` for somebody. `reason` is why the school that had accepted can't send anyone after all."""
+    """Ask `schools` for someone. `reason` is why the school that had accepted can't send anyone after all."""
     people, link = members.budget_holders(schools), partial(answer_link, cover)
     _send("asked", cover, to=people, by=by, reason=reason, each=lambda reader: {"answer_url": link(reader)})
-    _text(f"{cover.school.short_name} needs cover: {cover}. Can you send somebody?", cover, to=people, link=link)
+    _text(f"{cover.school.short_name} needs cover: {cover}. Can you send someone?", cover, to=people, link=link)
 
 
 def accepted(cover, *, by):
@@ -43,8 +43,8 @@ def accepted(cover, *, by):
     _send("accepted", cover, to=told, by=by)
     _send("taken", cover, to=Email.objects.about(cover).readers().exclude(**others), by=by)
     asker = [person for person in told if person == cover.asked_by]  # unless they have left the school
-    _text(f"{cover.lender.short_name} is sending somebody: {cover}.", cover, to=asker, link=_page(cover))
-    thanks = f"{cover.school.short_name} has found somebody, so nobody else is needed. Thank you. It was for {cover}."
+    _text(f"{cover.lender.short_name} is sending someone: {cover}.", cover, to=asker, link=_page(cover))
+    thanks = f"{cover.school.short_name} has found someone, so nobody else is needed. Thank you. It was for {cover}."
     _text(thanks, cover, to=Text.objects.about(cover).readers().exclude(**others))
 
 
@@ -52,7 +52,7 @@ def withdrawn(cover, *, reason, by):
     """Say that nobody comes after all."""
     told = who_is_told(cover)
     _send("withdrawn", cover, to=told, by=by, reason=reason)
-    body = f"{cover.lender.short_name} can’t send anybody after all: {cover}. We’re asking the other schools again."
+    body = f"{cover.lender.short_name} can’t send anyone after all: {cover}. We’re asking the other schools again."
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
 
 

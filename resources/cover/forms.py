@@ -32,7 +32,7 @@ class AskForm(TimeForm):
     qualification = forms.ChoiceField(
         label="Qualification that the person must hold",
         required=False,
-        help_text="Only schools with somebody who holds it are asked",
+        help_text="Only schools with someone who holds it are asked",
         error_messages={"invalid_choice": "Choose a qualification from the list"},
     )
     rate_pence = RateField(label="What you offer for each hour")

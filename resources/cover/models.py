@@ -1,4 +1,4 @@
-"""A school asks the others of a group for somebody to cover; the first that accepts sends a person."""
+"""A school asks the others of a group for someone to cover; the first that accepts sends a person."""
 
 from collections import Counter
 from datetime import timedelta
@@ -23,7 +23,7 @@ from resources.prices import Unit
 from resources.uses.models import Used, UsedQuerySet
 
 PERSON = settings.AUTH_USER_MODEL
-BUSY = "This person is covering at another school at that time. Choose somebody else."
+BUSY = "This person is covering at another school at that time. Choose someone else."
 PERIOD = (MomentRange("starts_at", "ends_at", RangeBoundary()), RangeOperators.OVERLAPS)
 QUARTER = Decimal("0.25")
 AN_HOUR = timedelta(hours=1)
@@ -96,7 +96,7 @@ class CoverRequestQuerySet(UsedQuerySet):
         return self.filter(Q(ends_at__lte=timezone.now()) | Q(cancelled_at__isnull=False)).order_by("-starts_at", "-pk")
 
     def took_place(self):
-        """Those that are over and to which a school sent somebody, the earliest first."""
+        """Those that are over and to which a school sent someone, the earliest first."""
         over = self.not_cancelled().filter(lender__isnull=False, ends_at__lte=timezone.now())
         return over.order_by("starts_at", "pk")
 
@@ -127,7 +127,7 @@ class CoverRequestQuerySet(UsedQuerySet):
 
 
 class CoverRequest(Used):
-    """A school needs somebody for a time. The price is by the hour, or nothing."""
+    """A school needs someone for a time. The price is by the hour, or nothing."""
 
     FACTS = ["work", "school", "when", "location", "qualification", "note", "payment", "worked"]
 
@@ -164,7 +164,7 @@ class CoverRequest(Used):
     )
     lender = models.ForeignKey(School, on_delete=models.PROTECT, null=True, blank=True, related_name="cover_given")
     person = models.ForeignKey(PERSON, on_delete=models.PROTECT, null=True, blank=True, related_name="cover_given")
-    person_name = models.CharField("name of somebody without an account", max_length=120, blank=True)
+    person_name = models.CharField("name of someone without an account", max_length=120, blank=True)
     accepted_by = models.ForeignKey(
         PERSON, on_delete=models.PROTECT, null=True, blank=True, related_name="cover_accepted"
     )
@@ -315,7 +315,7 @@ class CoverRequest(Used):
 
     @property
     def can_be_cancelled(self):
-        """Whether the school that asked may still cancel it: until somebody works, or it's over."""
+        """Whether the school that asked may still cancel it: until someone works, or it's over."""
         return self.can_be_withdrawn or not self.why_closed
 
     @property

@@ -72,7 +72,7 @@ def ask_cover(request, group):
         form,
         lambda form: actions.ask(form.instance, by=request.user),
         title="Ask for cover",
-        lead=f"Schools of {group} that could help are asked, the nearest first. The first to accept sends somebody.",
+        lead=f"Schools of {group} that could help are asked, the nearest first. The first to accept sends someone.",
         template="resources/cover/ask.html",
         people=SupplyPerson.objects.of_group(group).agreed().on(form.initial["date"]),
         day=form.initial["date"],
@@ -158,7 +158,7 @@ def _offer(request, cover, person, *, then):
     people = candidates(cover, schools) if schools and cover.qualification else []
     refusal = cover.why_closed
     if cover.lender in own and not cover.cancelled_at:
-        refusal = f"{cover.lender} is sending somebody. Thank you."
+        refusal = f"{cover.lender} is sending someone. Thank you."
     elif not (schools or refusal):
         refusal = "Your school asked for this itself, or nobody there could come."
     form = AcceptForm(request.POST or None, schools=schools, candidates=people)
@@ -170,7 +170,7 @@ def _offer(request, cover, person, *, then):
         title=f"Cover at {cover.school}",
         rows=_rows(cover),
         happens=[
-            "The first school that accepts sends somebody, and continues to pay them",
+            "The first school that accepts sends someone, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",
             "Both schools get an email. Until it starts you can still say that nobody can come after all",
         ],
@@ -186,7 +186,7 @@ def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
     return form_page(
         request,
-        ReasonForm(request.POST or None, question="Why can’t anybody come?"),
+        ReasonForm(request.POST or None, question="Why can’t anyone come?"),
         lambda form: actions.withdraw(cover, **form.cleaned_data, by=request.user),
         title="Nobody can come after all",
         rows=_rows(cover),

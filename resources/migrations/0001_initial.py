@@ -271,7 +271,7 @@ class Migration(migrations.Migration):
                 ("asked_at", models.DateTimeField(default=django.utils.timezone.now, editable=False)),
                 (
                     "person_name",
-                    models.CharField(blank=True, max_length=120, verbose_name="name of somebody without an account"),
+                    models.CharField(blank=True, max_length=120, verbose_name="name of someone without an account"),
                 ),
                 ("accepted_at", models.DateTimeField(blank=True, editable=False, null=True)),
                 (
@@ -455,7 +455,7 @@ class Migration(migrations.Migration):
                             _connector="OR",
                         ),
                         name="coverrequest_use_is_agreed_by_two",
-                        violation_error_message="Somebody at the other school has to confirm this.",
+                        violation_error_message="Someone at the other school has to confirm this.",
                     ),
                     models.CheckConstraint(
                         condition=models.Q(("rate_unit__in", ["", "hour"])),
@@ -937,7 +937,7 @@ class Migration(migrations.Migration):
                             _connector="OR",
                         ),
                         name="booking_use_is_agreed_by_two",
-                        violation_error_message="Somebody at the other school has to confirm this.",
+                        violation_error_message="Someone at the other school has to confirm this.",
                     ),
                     models.CheckConstraint(
                         condition=models.Q(("ends_at__gt", models.F("starts_at"))),
@@ -1001,7 +1001,7 @@ class Migration(migrations.Migration):
                     ),
                 ],
                 name="cover_one_person_at_one_place",
-                violation_error_message="This person covers for another school at that time. Choose somebody else.",
+                violation_error_message="This person covers for another school at that time. Choose someone else.",
             ),
         ),
         migrations.AddConstraint(
@@ -1019,7 +1019,7 @@ class Migration(migrations.Migration):
                     ),
                 ],
                 name="cover_one_name_at_one_place",
-                violation_error_message="This person covers for another school at that time. Choose somebody else.",
+                violation_error_message="This person covers for another school at that time. Choose someone else.",
             ),
         ),
         migrations.AddConstraint(

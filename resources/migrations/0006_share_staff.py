@@ -51,7 +51,7 @@ class Migration(migrations.Migration):
                 ),
                 (
                     "person_name",
-                    models.CharField(blank=True, max_length=120, verbose_name="name of somebody without an account"),
+                    models.CharField(blank=True, max_length=120, verbose_name="name of someone without an account"),
                 ),
                 (
                     "job_title",
@@ -319,7 +319,7 @@ class Migration(migrations.Migration):
                 ("times", models.ManyToManyField(related_name="schools", to="resources.weeklytime")),
             ],
             options={
-                "verbose_name": "school that shares somebody",
+                "verbose_name": "school that shares someone",
                 "constraints": [
                     models.UniqueConstraint(
                         condition=models.Q(("agreed_at", None)),

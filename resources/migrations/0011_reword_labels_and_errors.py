@@ -88,7 +88,7 @@ class Migration(migrations.Migration):
                     ),
                 ],
                 name="cover_one_person_at_one_place",
-                violation_error_message="This person is covering at another school at that time. Choose somebody else.",
+                violation_error_message="This person is covering at another school at that time. Choose someone else.",
             ),
         ),
         migrations.AlterConstraint(
@@ -107,7 +107,7 @@ class Migration(migrations.Migration):
                     ),
                 ],
                 name="cover_one_name_at_one_place",
-                violation_error_message="This person is covering at another school at that time. Choose somebody else.",
+                violation_error_message="This person is covering at another school at that time. Choose someone else.",
             ),
         ),
         migrations.AlterConstraint(

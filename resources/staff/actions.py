@@ -1,4 +1,4 @@
-"""Share somebody with other schools: build the timetable, ask the schools, agree and leave, be away, charge for it."""
+"""Share someone with other schools: build the timetable, ask the schools, agree and leave, be away, charge for it."""
 
 import copy
 from datetime import timedelta
@@ -25,12 +25,12 @@ LONGEST_ABSENCE = timedelta(days=14)
 
 @transaction.atomic
 def share(shared, *, by):
-    """Begin the timetable of somebody who works at a school. Nobody is asked before it has times."""
+    """Begin the timetable of someone who works at a school. Nobody is asked before it has times."""
     shared.group = Group.objects.lock_open(shared.group)
     refuse_outsiders(shared.group, [shared.employer])
     shared.shared_by, shared.charged_until = by, shared.starts_on
     constraints.save(shared)
-    _record("shares somebody", shared, shared.employer, by=by)
+    _record("shares someone", shared, shared.employer, by=by)
     return shared
 
 
@@ -94,10 +94,10 @@ def agree(sharing, *, asked_at, by):
     if not sharing.asked_at or sharing.asked_at.isoformat() != asked_at:
         raise ValidationError(f"{shared.employer} has changed the timetable. Check it, then agree again.")
     if by == sharing.asked_by and not shared.is_free:
-        raise ValidationError(f"You asked {sharing.school} yourself. Somebody else there has to agree.")
+        raise ValidationError(f"You asked {sharing.school} yourself. Someone else there has to agree.")
     sharing.agreed_at, sharing.agreed_by, sharing.declined_at = timezone.now(), by, None
     constraints.save(sharing)
-    _record("agreed to share somebody", shared, sharing.school, by=by)
+    _record("agreed to share someone", shared, sharing.school, by=by)
     emails.answered(sharing, "agreed", by=by)
     return sharing
 
@@ -126,7 +126,7 @@ def leave(sharing, *, by):
         raise ValidationError(f"{sharing} is already leaving.")
     sharing.ends_on = min(day_after_notice(), shared.ends_on)
     constraints.save(sharing)
-    _record(f"stops sharing somebody after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
+    _record(f"stops sharing someone after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
     emails.answered(sharing, f"is leaving on {dates.day(sharing.last_day)}", by=by)
 
 
@@ -156,9 +156,9 @@ def end(shared, times, *, last_day, by):
 
 @transaction.atomic
 def stop(shared, *, last_day, by):
-    """Stop sharing somebody after `last_day`. Nothing is left of them if they never came."""
+    """Stop sharing someone after `last_day`. Nothing is left of them if they never came."""
     shared = end(shared, list(shared.times), last_day=last_day, by=by)
-    _record("stops sharing somebody", shared, shared.employer, by=by)
+    _record("stops sharing someone", shared, shared.employer, by=by)
     if WeeklyTime.objects.filter(shared=shared).exists():
         shared.ends_on = min(shared.ends_on, last_day + DAY)
         shared.save()
@@ -263,5 +263,5 @@ def _locked(sharing):
 
 
 def _record(text, shared, school, *, by):
-    """History keeps no name, and neither group nor school reads where somebody is on which day."""
+    """History keeps no name, and neither group nor school reads where someone is on which day."""
     history.record(f"{text}: {shared.job_title}", by=by, group=shared.group, school=school, about=shared)

@@ -28,7 +28,7 @@ def ended(shared, times, last_day, *, by):
 
 
 def away(absence, *, by, is_back=False):
-    """Each school that the person doesn't come to learns who covers, or where to ask for somebody. What a school itself
+    """Each school that the person doesn't come to learns who covers, or where to ask for someone. What a school itself
     says, its leaders and the employer read in their summary."""
     shared = absence.shared
     if absence.school_id != shared.employer_id:

@@ -32,11 +32,9 @@ class PeriodForm(forms.ModelForm):
 
 
 class ShareForm(PeriodForm):
-    """Somebody who works at one of `schools`."""
+    """Someone who works at one of `schools`."""
 
-    post = StaffField(
-        Post.objects.none(), label="Who is it?", required=False, empty_label="Somebody without an account"
-    )
+    post = StaffField(Post.objects.none(), label="Who is it?", required=False, empty_label="Someone without an account")
     rate_pence = RateField(label="Price per hour")
     helper = FormLayout(
         IfAsked("employer"),
@@ -143,7 +141,7 @@ class AgreeForm(forms.Form):
 
 
 class AwayForm(PeriodForm):
-    """Days on which somebody doesn't come, as one of `schools` says. Only the employer says who covers."""
+    """Days on which someone doesn't come, as one of `schools` says. Only the employer says who covers."""
 
     field_order = ["school", "starts_on", "last_day", "covered_by"]
     last_day = DateField(
@@ -157,7 +155,7 @@ class AwayForm(PeriodForm):
         model = Absence
         fields = ["school", "starts_on", "covered_by"]
         labels = {"school": "At which school?", "covered_by": "Who covers?"}
-        help_texts = {"covered_by": "If you leave this empty, schools can ask the others for somebody"}
+        help_texts = {"covered_by": "If you leave this empty, schools can ask the others for someone"}
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)

@@ -25,7 +25,7 @@ from resources.prices import Priced
 PERSON = settings.AUTH_USER_MODEL
 DAY, WEEK = timedelta(days=1), timedelta(weeks=1)
 TIME_TO_CORRECT = WEEK
-"""How long after a month both schools can still say that somebody wasn't there, before it's charged."""
+"""How long after a month both schools can still say that someone wasn't there, before it's charged."""
 TWICE = "This person is already shared on some of these days. Add the times there, or choose other days."
 BUSY = "This person is somewhere else at that time. Choose another time."
 
@@ -55,7 +55,7 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
 
 
 class SharedPerson(Dated, Priced):
-    """Somebody whom `employer` shares with schools of a group. The price is by the hour, or nothing; it stays as it is,
+    """Someone whom `employer` shares with schools of a group. The price is by the hour, or nothing; it stays as it is,
     because the schools agreed to it."""
 
     SCOPE = Scope(person="person_id", lender="employer_id", shared_by="schools")
@@ -66,7 +66,7 @@ class SharedPerson(Dated, Priced):
         School, on_delete=models.PROTECT, related_name="shared_staff", verbose_name="school that employs them"
     )
     person = models.ForeignKey(PERSON, on_delete=models.PROTECT, null=True, blank=True, related_name="shared_as")
-    person_name = models.CharField("name of somebody without an account", max_length=120, blank=True)
+    person_name = models.CharField("name of someone without an account", max_length=120, blank=True)
     job_title = models.CharField(
         "what they do", max_length=100, help_text="For example, Speech therapist. Leave out the name"
     )
@@ -262,7 +262,7 @@ class SharingSchool(models.Model):
     objects = SharingSchoolQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "school that shares somebody"
+        verbose_name = "school that shares someone"
         constraints = [
             models.UniqueConstraint(
                 fields=["shared", "school"], condition=Q(agreed_at=None), name="sharing_school_asked_once_at_a_time"

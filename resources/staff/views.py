@@ -38,7 +38,7 @@ def shared_staff(request, group):
 
 @requires(Permission.STAFF_SHARE, on=Group)
 def share_person(request, group):
-    """Share somebody of one's own school."""
+    """Share someone of one's own school."""
     return form_page(
         request,
         ShareForm(request.POST or None, instance=SharedPerson(group=group), schools=own_schools(request.user, group)),
@@ -193,7 +193,7 @@ def _last_day_of_notice():
 
 @requires(Permission.STAFF_ANSWER, on=SharingSchool)
 def leave_shared_person(request, sharing):
-    """Stop sharing somebody, with notice."""
+    """Stop sharing someone, with notice."""
     shared = sharing.shared
     return form_page(
         request,
@@ -265,7 +265,7 @@ def be_away(request, shared):
 
 @requires(Permission.STAFF_ANSWER, on=Absence)
 def remove_absence(request, absence):
-    """Take back that somebody is away."""
+    """Take back that someone is away."""
     from_today = actions.is_from_today(absence, by=request.user)
     count_again = "The days from today on count again" if from_today else "These days count again"
     return form_page(
@@ -274,7 +274,7 @@ def remove_absence(request, absence):
         lambda _: actions.come_after_all(absence, by=request.user),
         title=f"{absence.shared.name} is coming after all?",
         rows=[("Days", dates.near_days(absence.starts_on, absence.last_day))],
-        happens=[count_again, "We’ll tell everybody who was told before"],
+        happens=[count_again, "We’ll tell everyone who was told before"],
         button="Yes, coming after all",
         done="Saved.",
         back=absence.shared,

@@ -1,4 +1,4 @@
-"""Ask somebody to be on a group's list of supply staff; agree to it, and leave it."""
+"""Ask someone to be on a group's list of supply staff; agree to it, and leave it."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -22,7 +22,7 @@ def ask(entry, *, by):
         raise ValidationError({"checked_on": "The day must be today or earlier"})
     entry.asked_by = by
     constraints.save(entry)
-    _record("asked somebody to be on the list of supply staff", entry, by=by)
+    _record("asked someone to be on the list of supply staff", entry, by=by)
     outbox.send("resources/supply/emails/asked", to=[entry.person], about=entry, by=by, entry=entry, include_by=True)
     return entry
 
@@ -43,7 +43,7 @@ def remove(entry, *, by):
     """Delete `entry`, with all that it says about the person."""
     if SupplyPerson.objects.filter(pk=entry.pk).delete()[0]:
         outbox.withdraw(about=entry)
-        _record("took somebody off the list of supply staff", entry, by=by)
+        _record("took someone off the list of supply staff", entry, by=by)
 
 
 def _record(text, entry, *, by):

@@ -22,7 +22,7 @@ def staff_of(schools):
 
 
 class DaysForm(forms.ModelForm):
-    """What somebody can do, and on which days."""
+    """What someone can do, and on which days."""
 
     days = forms.TypedMultipleChoiceField(
         label="On which days?",
@@ -38,13 +38,13 @@ class DaysForm(forms.ModelForm):
 
 
 class AskForm(DaysForm):
-    """Somebody with a post at one of `schools`."""
+    """Someone with a post at one of `schools`."""
 
     post = StaffField(
         Post.objects.none(),
         label="Who is it?",
         empty_label="Choose a person",
-        help_text="Somebody with a role at your school. Invite them to one first if they have none",
+        help_text="Someone with a role at your school. Invite them to one first if they have none",
         error_messages={"required": "Choose a person"},
     )
     checked_on = DateField(

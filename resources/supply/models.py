@@ -54,7 +54,7 @@ class SupplyPersonQuerySet(ScopedQuerySet):
 
 
 class SupplyPerson(models.Model):
-    """Somebody of one school whom the other schools of a group may ask for. They are on the list once they agree."""
+    """Someone of one school whom the other schools of a group may ask for. They are on the list once they agree."""
 
     SCOPE = Scope(person="person_id", school="school_id")
     MAY_SEE = Permission.SUPPLY_REMOVE

@@ -17,11 +17,11 @@ from resources.supply.forms import AskForm, DaysForm
 
 @requires(Permission.COVER_ASK, on=Group)
 def supply(request, group):
-    """Whom the schools of a group can ask, for those who look for somebody; `?work=` narrows it to one kind of work."""
+    """Whom the schools of a group can ask, for those who look for someone; `?work=` narrows it to one kind of work."""
     people, work = SupplyPerson.objects.of_group(group), request.GET.get("work")
     context = {
         "group": group,
-        "picks": [("Everybody", "?", work not in Work.values)]
+        "picks": [("Everyone", "?", work not in Work.values)]
         + [(each.label, f"?work={each}", work == each) for each in Work],
         "page": page_of(people.agreed().who_do(work), request),
         "asked": people.asked_by_schools(own_schools(request.user, group)),
@@ -31,12 +31,12 @@ def supply(request, group):
 
 @requires(Permission.COVER_OFFER, on=Group)
 def ask_supply_person(request, group):
-    """Ask somebody of one's own school to be on the list."""
+    """Ask someone of one's own school to be on the list."""
     return form_page(
         request,
         AskForm(request.POST or None, instance=SupplyPerson(group=group), schools=own_schools(request.user, group)),
         lambda form: actions.ask(form.instance, by=request.user) and None,
-        title="Add somebody to the list",
+        title="Add someone to the list",
         lead=f"Head teachers and business managers in {group} can then ask for them.",
         happens=["The person gets an email, and is on the list once they agree", "They can leave it at any time"],
         button="Ask them",
@@ -76,7 +76,7 @@ def supply_person(request, entry):
 
 @requires(Permission.SUPPLY_REMOVE, on=SupplyPerson)
 def remove_supply_person(request, entry):
-    """Take somebody of one's school off the list."""
+    """Take someone of one's school off the list."""
     return form_page(
         request,
         None,

@@ -74,7 +74,7 @@ class Used(Priced):
                 | Q(agreed_at__isnull=False, agreed_by__isnull=False, used_quantity__isnull=False)
                 & (Q(rate_pence__isnull=True) | ~Q(agreed_by=F("stated_by"))),
                 name="%(class)s_use_is_agreed_by_two",
-                violation_error_message="Somebody at the other school has to confirm this.",
+                violation_error_message="Someone at the other school has to confirm this.",
             ),
         ]
 

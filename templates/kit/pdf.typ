@@ -43,7 +43,7 @@
 // Who brought or said it, small.
 #let small(words) = text(9.5pt, soft, words)
 
-// What somebody wrote, in their own words.
+// What someone wrote, in their own words.
 #let said(words, by: "") = block(width: 100%, fill: away-tint, radius: 4pt, inset: 9pt)[“#words” \ #small(by)]
 
 // A numbered part with a thin line above, such as an item of the agenda, and on its right `aside`.

@@ -1,4 +1,4 @@
-"""What the tests of accounts share: somebody with a password, and emails that go out at once."""
+"""What the tests of accounts share: someone with a password, and emails that go out at once."""
 
 import pytest
 

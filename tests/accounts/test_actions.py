@@ -45,14 +45,14 @@ def test_invite_keeps_only_the_hash_of_the_token(inviter):
     assert invitation.expires_at == invitation.sent_at + timedelta(days=14)
 
 
-def test_invite_gives_no_token_to_somebody_who_joined(inviter):
+def test_invite_gives_no_token_to_someone_who_joined(inviter):
     member = factories.person("head@mossbank.example")
 
     assert actions.invite("HEAD@mossbank.example", "Another name", purpose=HEAD, by=inviter) == (member, None)
     assert not Invitation.objects.exists()
 
 
-def test_invite_refuses_somebody_whose_account_was_closed(inviter):
+def test_invite_refuses_someone_whose_account_was_closed(inviter):
     factories.person("gone@mossbank.example", is_active=False)
 
     with pytest.raises(ValidationError, match="account was closed"):
@@ -182,7 +182,7 @@ def test_correct_address_moves_the_sign_in_to_the_new_address(inviter, head):
     assert [(each.email, each.verified) for each in EmailAddress.objects.all()] == [("new@mossbank.example", True)]
 
 
-def test_correct_address_verifies_nothing_of_somebody_who_has_not_joined(inviter):
+def test_correct_address_verifies_nothing_of_someone_who_has_not_joined(inviter):
     user, _ = actions.invite("wrong@moss.example", "Head teacher", purpose=HEAD, by=inviter)
 
     actions.correct_address(user, "right@moss.example")

@@ -54,7 +54,7 @@ def test_closing_an_account_signs_the_person_out(sign_in, superuser, head, clien
     assert not User.objects.get(pk=head.pk).is_active
 
 
-def test_somebody_who_lost_a_computer_is_signed_out_and_may_sign_in_again(sign_in, superuser, head, client):
+def test_someone_who_lost_a_computer_is_signed_out_and_may_sign_in_again(sign_in, superuser, head, client):
     client.post("/account/login/", {"login": head.email, "password": PASSWORD})
 
     sign_in(superuser).post("/admin/accounts/user/", {"action": "sign_out_everywhere", "_selected_action": [head.pk]})

@@ -56,7 +56,7 @@ OPENS, HIDES = {200, 302}, {401, 404}
 
 @pytest.fixture
 def browsers(head):
-    """Nobody; somebody signed in; somebody signed in with an app and recovery codes set up."""
+    """Nobody; someone signed in; someone signed in with an app and recovery codes set up."""
     member, careful = Client(), Client()
     for browser in (member, careful):
         browser.post("/account/login/", {"login": head.email, "password": PASSWORD})

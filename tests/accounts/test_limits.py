@@ -109,7 +109,7 @@ def test_the_counts_are_in_the_cache_that_all_processes_share(head, settings):
     assert cache._cache.get_client().keys("*password*")
 
 
-def test_without_the_cache_pages_still_open_for_somebody_signed_in(client, head, no_cache):
+def test_without_the_cache_pages_still_open_for_someone_signed_in(client, head, no_cache):
     with pytest.raises(CacheAway):
         cache.get("anything")
     client.force_login(head)

@@ -50,13 +50,13 @@ def press(client, page="/account/login/"):
 
 @pytest.fixture
 def invited(cast):
-    """Somebody whom the cast's officer invited to be a head teacher."""
+    """Someone whom the cast's officer invited to be a head teacher."""
     return people.offer(
         cast.brook_lane, job=Job.HEAD, email="new@brooklane.example", name="New head teacher", by=cast.officer
     ).user
 
 
-def test_somebody_who_was_invited_joins_with_the_first_press(client, provider, invited):
+def test_someone_who_was_invited_joins_with_the_first_press(client, provider, invited):
     provider(email="New@BrookLane.example", **VOUCHED_FOR)
 
     page = text(press(client))
@@ -67,7 +67,7 @@ def test_somebody_who_was_invited_joins_with_the_first_press(client, provider, i
     assert "Are you head teacher at Brook Lane Primary School?" in page
 
 
-def test_somebody_whom_two_people_call_differently_has_the_name_that_their_organisation_knows(
+def test_someone_whom_two_people_call_differently_has_the_name_that_their_organisation_knows(
     client, cast, provider, invited
 ):
     people.offer(cast.moss_bank, job=Job.TEACHER, email=invited.email, name="Another name", by=cast.officer)
@@ -161,7 +161,7 @@ def test_a_closed_account_stays_closed(client, head, provider):
     assert "Your account is closed" in text(press(client))
 
 
-def test_somebody_without_a_password_can_still_change_their_account(client, provider, invited, settings):
+def test_someone_without_a_password_can_still_change_their_account(client, provider, invited, settings):
     settings.ACCOUNT_REAUTHENTICATION_TIMEOUT = 0
     provider(email=invited.email, **VOUCHED_FOR)
     press(client)

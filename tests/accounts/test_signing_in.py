@@ -249,7 +249,7 @@ def test_changing_the_address_asks_again_who_it_is_after_a_while(client, head):
     assert response.url.startswith("/account/reauthenticate/")
 
 
-def test_nobody_takes_an_address_that_somebody_has_or_was_invited_by(client, head):
+def test_nobody_takes_an_address_that_someone_has_or_was_invited_by(client, head):
     actions.invite("taken@moss.example", "Clerk", purpose="clerk", by=head)
     sign_in_by_password(client)
     client.post("/account/email/", {"email": "taken@moss.example", "action_add": ""})
@@ -258,7 +258,7 @@ def test_nobody_takes_an_address_that_somebody_has_or_was_invited_by(client, hea
 
     head.refresh_from_db()
     assert head.email == "head@mossbank.example"
-    assert "Somebody else uses this email address. Enter another one" in page.content.decode()
+    assert "Someone else uses this email address. Enter another one" in page.content.decode()
 
 
 @pytest.mark.parametrize("address", ["/account/signup/", "/account/3rdparty/signup/"])

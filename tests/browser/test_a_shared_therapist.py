@@ -68,7 +68,7 @@ def share_her(page):
     follow(page, "Cover", exact=True)
     follow(page, "Shared staff")
     look(page)
-    press(page, "Share somebody")
+    press(page, "Share someone")
     page.get_by_label("Who is it?").select_option(
         label="Bronwen Hughes, other member of staff at Highfell Primary School"
     )
@@ -104,7 +104,7 @@ def say_when_she_is_where(page):
 
 def agree_on_the_phone(page):
     page.goto("/")
-    follow(page, "Will Greenbank share somebody?")
+    follow(page, "Will Greenbank share someone?")
     expect(page.get_by_role("main")).to_contain_text("3 hours at £37.35 an hour: £112.05")
     look(page)
     press(page, "Agree", exact=True)

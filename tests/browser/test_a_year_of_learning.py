@@ -118,7 +118,7 @@ def tell_a_story(page, home):
     press(page, "Share a story")
     page.get_by_label("Title").fill("Breakfast before every exam")
     page.get_by_label("Your story").fill("Our catering students cook it. Last summer they made 3,100.")
-    page.get_by_label("Anybody, including the public").check()
+    page.get_by_label("Anyone, including the public").check()
     stay_and_click(page.get_by_text("Add a picture"))
     look(page)
     page.get_by_label("Picture").set_input_files({"name": "b.jpg", "mimeType": "image/jpeg", "buffer": photo()})

@@ -31,7 +31,7 @@ def phone(open_page, sign_in_page, time_machine):
 
 @pytest.fixture
 def meetings(cast, time_machine):
-    """Two of the cluster, one term apart, to which everybody is invited."""
+    """Two of the cluster, one term apart, to which everyone is invited."""
     time_machine.move_to("2027-01-04T08:00Z")
     for title, month, day in [("Spring meeting", 1, 14), ("Summer meeting", 5, 13)]:
         starts_at = datetime(2027, month, day, 13, 30, tzinfo=UTC)
@@ -120,7 +120,7 @@ def agree_the_minutes(page):
     follow(page, "Last meeting")
     follow(page, "Read the minutes")
     expect(page.get_by_text("Agreed on Thursday 13 May")).to_be_visible()
-    expect(page.get_by_role("link", name="Change the notes")).to_be_hidden()
+    expect(page.get_by_role("link", name="Correct them")).to_be_hidden()
 
 
 def find_the_decision(page):

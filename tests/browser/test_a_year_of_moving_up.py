@@ -60,7 +60,7 @@ def turn_on_what_they_need(page):
 def share_the_therapist(primary, therapist, high):
     open_from_the_group(primary, "Cover")
     follow(primary, "Supply and specialist staff")
-    press(primary, "Add somebody")
+    press(primary, "Add someone")
     primary.get_by_label("Who is it?").select_option(
         label="Bronwen Hughes, other member of staff at Low Fold Primary School"
     )

@@ -57,7 +57,7 @@ def person():
     return user
 
 
-def test_pages_for_everybody(page):
+def test_pages_for_everyone(page):
     for path in SIGNED_OUT:
         page.goto(path)
         look(page)

@@ -54,7 +54,7 @@ def plan(page, group):
         "Who is speaking?": "Kasia Nowak, Whinfield Academy",
     }.items():
         page.get_by_role("textbox", name=label).fill(text)
-    page.get_by_role("checkbox", name="Anybody else can book too").check()
+    page.get_by_role("checkbox", name="Anyone else can book too").check()
     press(page, "See the page")
     expect(page.get_by_role("main")).to_contain_text("Nobody has been told yet")
     look(page)

@@ -35,7 +35,7 @@ def test_a_neighbours_caretaker_opens_the_school(open_page, sign_in_page, mail, 
         page.get_by_label("Who will come?").fill(name)
     accept(quick)
     come_too_late(late)
-    everybody_is_told(mail, texts, cast)
+    everyone_is_told(mail, texts, cast)
 
     the_day_passes()
     say_the_hours(host)
@@ -74,7 +74,7 @@ def accept(page):
     page.get_by_label("We have made the safeguarding checks").check()
     press(page, "Accept")
 
-    expect(page.get_by_role("main")).to_contain_text("Brook Lane Primary School is sending somebody. Thank you.")
+    expect(page.get_by_role("main")).to_contain_text("Brook Lane Primary School is sending someone. Thank you.")
     look(page)
 
 
@@ -86,9 +86,9 @@ def come_too_late(page):
     expect(page.get_by_role("main")).not_to_contain_text("Caretaker of Brook Lane")
 
 
-def everybody_is_told(mail, texts, cast):
+def everyone_is_told(mail, texts, cast):
     mail.wait_for(cast.member.email, "Brook Lane Primary School is covering at Moss Bank")
-    mail.wait_for(cast.third.email, "Moss Bank Primary School has found somebody")
+    mail.wait_for(cast.third.email, "Moss Bank Primary School has found someone")
     assert link_texted_to("+447700900120", texts).endswith(CoverRequest.objects.get().get_absolute_url())
 
 

@@ -1,4 +1,4 @@
-"""Every page of the role matrix as somebody who may open it: at each width, with large text, and by keyboard."""
+"""Every page of the role matrix as someone who may open it: at each width, with large text, and by keyboard."""
 
 import os
 from operator import attrgetter

@@ -86,7 +86,7 @@ def name_two_people(page, course, first):
     page.goto(course.get_absolute_url())
     look(page)
     choose(page, "Place 1", "Ray Tomlinson, site manager", first)
-    choose(page, "Place 2", "Somebody else", first)
+    choose(page, "Place 2", "Someone else", first)
     page.get_by_label("Name and job for place 2").fill("Joan Field, deputy head")
     press(page, "Save both places")
 
@@ -154,7 +154,7 @@ def record_who_came(page, course, first):
     look(page)
     press(page, "Everyone attended")
 
-    expect(page.get_by_text("2 people attended. If somebody didn’t, correct it here.")).to_be_visible()
+    expect(page.get_by_text("2 people attended. If someone didn’t, correct it here.")).to_be_visible()
 
 
 def enter_results(page, course):

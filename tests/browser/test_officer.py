@@ -1,4 +1,4 @@
-"""An officer makes a cluster, adds schools, and changes a group that somebody else changed: in a real browser."""
+"""An officer makes a cluster, adds schools, and changes a group that someone else changed: in a real browser."""
 
 import pytest
 from django.urls import reverse
@@ -75,7 +75,7 @@ def test_the_later_of_two_sees_what_the_other_changed(area, open_page, sign_in_p
     press(page, "Save")
 
     look(page)
-    changed = page.get_by_role("region", name="Somebody else changed this while you had it open")
+    changed = page.get_by_role("region", name="Someone else changed this while you had it open")
     expect(changed).to_contain_text("Theirs")
     expect(page.get_by_label("Purpose")).to_have_value("Mine")
     press(page, "Save")

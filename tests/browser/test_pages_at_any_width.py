@@ -57,7 +57,7 @@ PAGES = {  # who opens it: {address: (heading, (role and name of what it is ther
         "/area/successions/{succession.pk}/": ("Which school follows {old}?", ("button", "Confirm")),
         "/groups/{closed.slug}/reopen/": ("Reopen Closed cluster", ("button", "Reopen the group")),
         "/groups/{cluster.slug}/close/": ("Close North cluster", ("button", "Close the group")),
-        "/groups/{cluster.slug}/people/new/": ("Invite somebody to North cluster", ("button", "Continue")),
+        "/groups/{cluster.slug}/people/new/": ("Invite someone to North cluster", ("button", "Continue")),
         "/area/801/governor-groups/new/": ("Set up a governor group", ("button", "Set up the governor group")),
         "/area/801/without-a-head/": ("Schools with no head teacher on record", ("link", "Invite a head")),
         "/area/801/without-a-cluster/": ("Schools in no cluster", ("link", "Horwich")),
@@ -139,7 +139,7 @@ def test_a_search_for_nothing_leads_back_to_its_box(page):
     assert_summary_links_focus(page)
 
 
-def test_anybody_writes_to_a_group_by_keyboard_alone(there, cast, open_page):
+def test_anyone_writes_to_a_group_by_keyboard_alone(there, cast, open_page):
     page = open_page(NARROWEST)
     page.goto(reverse("clusters:contact", args=[cast.cluster.slug]))
     skip_to_the_content(page)

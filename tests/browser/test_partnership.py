@@ -100,7 +100,7 @@ def add_members(page, cast):
 
 
 def add_documents(page):
-    add_document(page, "Constitution", "Everybody", {"name": "rules.pdf", "mimeType": "application/pdf", "buffer": EXE})
+    add_document(page, "Constitution", "Everyone", {"name": "rules.pdf", "mimeType": "application/pdf", "buffer": EXE})
     expect(page.get_by_role("main")).to_contain_text("it is not a PDF file")
     refuses(page)
     look(page)
@@ -116,7 +116,7 @@ def add_documents(page):
 def add_document(page, title, reach, file):
     page.goto("/groups/town-partnership/documents/new/")
     page.get_by_label("Title").fill(title)
-    page.get_by_label("Constitution" if reach == "Everybody" else "Minutes", exact=True).check()
+    page.get_by_label("Constitution" if reach == "Everyone" else "Minutes", exact=True).check()
     page.get_by_label(reach).check()
     page.get_by_label("File", exact=True).set_input_files(file)
     press(page, "Add it")
@@ -142,7 +142,7 @@ def read_as_a_member(page):
 
     main = page.get_by_role("main")
     expect(main).to_contain_text("Minutes of May")
-    # What everybody reads follows by itself.
+    # What everyone reads follows by itself.
     expect(main).to_contain_text("Each year they pay £150 for each school and £300 for each organisation")
     look(page)
 

@@ -70,12 +70,12 @@ def test_an_invitation_is_usable_without_scripts(open_page, link):
     expect(page.get_by_text("Signed in as Head teacher")).to_be_visible()
 
 
-def test_an_invitation_for_somebody_else_says_so_on_a_sound_page(page, link, head, sign_in_page):
+def test_an_invitation_for_someone_else_says_so_on_a_sound_page(page, link, head, sign_in_page):
     sign_in_page(page, head)
 
     page.goto(link)
 
-    expect(page.get_by_role("heading", name="This invitation is for somebody else")).to_be_visible()
+    expect(page.get_by_role("heading", name="This invitation is for someone else")).to_be_visible()
     look(page)
 
 

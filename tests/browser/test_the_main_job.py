@@ -82,7 +82,7 @@ def make_the_cluster(page):
 
 def invite_the_head_teacher(page):
     page.goto(School.objects.get(urn=900101).get_absolute_url())
-    follow(page, "Invite somebody")
+    follow(page, "Invite someone")
     look(page)
     page.get_by_label("Full name").fill("Head teacher, Moss Bank")
     page.get_by_label("Email address").fill("head@mossbank.example")

@@ -50,7 +50,7 @@ def test_a_shared_course(open_page, sign_in_page, cast, site_manager):
     reserve(moss_bank, cast.sbm)
     wait(brook_lane)
     cancel_the_place(moss_bank, cast.lender)
-    name_somebody(brook_lane)
+    name_someone(brook_lane)
     confirm(organiser, cast.lender, site_manager)
     record_who_came(organiser)
     see_staff_qualifications(brook_lane, cast)
@@ -141,7 +141,7 @@ def cancel_the_place(page, next_in_line):
     assert f"You have a place now: {CALLED}" in subjects_to(next_in_line)
 
 
-def name_somebody(page):
+def name_someone(page):
     page.reload()
     expect(page.get_by_text("From the waiting list. You can cancel for free until")).to_be_visible()
     page.get_by_label("Place 1", exact=True).select_option(label="Site manager, Brook Lane, site manager")

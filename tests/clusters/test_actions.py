@@ -115,7 +115,7 @@ def closed(cast):
     return actions.close(cast.cluster, reason="The schools have joined West cluster", by=cast.officer)
 
 
-def test_closing_tells_everybody_in_the_group_why_and_once(cast, closed, told):
+def test_closing_tells_everyone_in_the_group_why_and_once(cast, closed, told):
     line = ["Governance officer, Ashworth closed this group: The schools have joined West cluster"]
     assert told() == {"head@brooklane.example": line, "head@mossbank.example": line}
     last = HistoryLine.objects.latest("pk")

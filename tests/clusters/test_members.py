@@ -42,7 +42,7 @@ def test_seats_and_who_is_told_are_the_same_when_asked_together(cast):
         assert members.seated_and_told(group) == (members.seated_posts(group), list(members.who_is_told(group)))
 
 
-def test_somebody_who_has_not_joined_is_shown_and_not_told(cast):
+def test_someone_who_has_not_joined_is_shown_and_not_told(cast):
     invited = factories.person(joined_at=None, is_active=False)
     factories.post(invited, cast.moss_bank)
 

@@ -99,7 +99,7 @@ def test_the_later_of_two_is_shown_what_changed_and_keeps_what_they_typed(cast, 
     response = officer.post(page, mine)
 
     form = response.context["form"]
-    assert "Somebody else changed this while you had it open" in text(response)
+    assert "Someone else changed this while you had it open" in text(response)
     assert "Theirs" in text(response)
     assert (form["purpose"].value(), form["area"].value()) == ("Mine", "Their area")
 

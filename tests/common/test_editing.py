@@ -76,5 +76,5 @@ def test_whoever_saves_at_the_same_moment_is_refused(cast, cluster):
     assert form.is_valid()
     save(cast, first)
 
-    with pytest.raises(editing.Overtaken, match="Somebody else saved this at the same moment"):
+    with pytest.raises(editing.Overtaken, match="Someone else saved this at the same moment"):
         groups.change(form.instance, seen=form.seen, by=cast.officer)

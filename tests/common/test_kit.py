@@ -58,7 +58,7 @@ def test_a_person_looks_the_same_everywhere():
     assert draw("{% face who school=school %}", who=RUTH, school=SCHOOLS[4]) == draw("{% face who %}", who=RUTH)
 
 
-def test_somebody_of_whom_only_the_name_is_known_wears_the_colour_of_their_school():
+def test_someone_of_whom_only_the_name_is_known_wears_the_colour_of_their_school():
     hue = draw("{% mark school %}", school=SCHOOLS[4]).split("hue-")[1].split('"')[0]
 
     assert f'hue-{hue}" aria-hidden="true">KN</span>' in draw(

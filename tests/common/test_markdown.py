@@ -1,4 +1,4 @@
-"""Text in Markdown becomes the portal's own markup, whatever somebody puts into it."""
+"""Text in Markdown becomes the portal's own markup, whatever someone puts into it."""
 
 import pytest
 from django.template import engines

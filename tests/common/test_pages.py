@@ -20,7 +20,7 @@ def nothing_is_added_yet():
 
 
 def hidden(response):
-    """What a browser sends of a page without anybody typing it."""
+    """What a browser sends of a page without anyone typing it."""
     return dict(HIDDEN.findall(response.content.decode()))
 
 

@@ -1,4 +1,4 @@
-"""What `reconcile` finds where somebody got round the database's own rules, and how /readyz names it."""
+"""What `reconcile` finds where someone got round the database's own rules, and how /readyz names it."""
 
 import os
 

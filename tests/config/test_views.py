@@ -10,14 +10,14 @@ from tests import factories
     ("name", "queries"),
     [("accessibility", 0), ("privacy", 0), ("cookies", 0), ("robots", 0), ("healthz", 0), ("readyz", 7)],
 )
-def test_pages_for_anybody_take_few_queries(client, db, django_assert_num_queries, name, queries):
+def test_pages_for_anyone_take_few_queries(client, db, django_assert_num_queries, name, queries):
     with django_assert_num_queries(queries):
         assert client.get(reverse(name)).status_code == 200
 
 
 @pytest.mark.parametrize("schools", [1, 5])
 @pytest.mark.parametrize("name", ["accessibility", "privacy", "cookies"])
-def test_the_footers_pages_take_two_queries_for_somebody_who_is_signed_in(
+def test_the_footers_pages_take_two_queries_for_someone_who_is_signed_in(
     cast, sign_in, django_assert_num_queries, name, schools
 ):
     for _ in range(schools):

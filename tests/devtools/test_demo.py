@@ -188,7 +188,7 @@ def test_it_says_how_to_sign_in(loaded):
     assert PASS_PHRASE in loaded
 
 
-def test_everybody_it_names_can_sign_in(loaded, client):
+def test_everyone_it_names_can_sign_in(loaded, client):
     for email, _ in demo.PEOPLE:
         client.logout()
 

@@ -124,6 +124,6 @@ def test_test_sessions_share_nothing():
 
 
 def test_services_named_by_the_environment_are_used():
-    session = begin_session(DATABASE_URL="postgres://somebody@//elsewhere/theirs", REDIS_URL="unix:///x")
+    session = begin_session(DATABASE_URL="postgres://someone@//elsewhere/theirs", REDIS_URL="unix:///x")
 
-    assert session.communicate(timeout=120)[0] == "postgres://somebody@//elsewhere/theirs unix:///x\n"
+    assert session.communicate(timeout=120)[0] == "postgres://someone@//elsewhere/theirs unix:///x\n"

@@ -19,5 +19,5 @@ UNKNOWN = {"name": "redis", "skip_reason": "Dependency not found on PyPI"}
     ],
     ids=["sound", "vulnerable", "one unknown", "all unknown"],
 )
-def test_a_verdict_is_given_only_where_somebody_knows(packages, code, said):
+def test_a_verdict_is_given_only_where_someone_knows(packages, code, said):
     assert judge(packages) == (code, [said] if said else [])

@@ -1,5 +1,5 @@
 """A file is taken if its name, its first bytes and what it holds agree, and if nothing in it runs or is fetched from
-elsewhere when somebody opens it."""
+elsewhere when someone opens it."""
 
 import io
 import zipfile
@@ -38,7 +38,7 @@ ATTACKS = {
     "macros under another name": ("minutes.docx", docx(parts={"word/theme/colours.xml": OLE})),
     "a macro-enabled content type": ("minutes.docx", docx(kind=WORD.replace("document.main", "macroEnabled.main"))),
     "old Excel macros": ("sums.xlsx", package({"[Content_Types].xml": MACRO_SHEET, "xl/workbook.xml": "<x/>"})),
-    "more parts than anybody can read": (
+    "more parts than anyone can read": (
         "minutes.docx",
         docx(parts={f"word/{number}.txt": "" for number in range(uploads.MOST_PARTS)}),
     ),

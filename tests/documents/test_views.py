@@ -33,7 +33,7 @@ def add(client, documents, file, **typed):
     return text(send(client, f"{documents}new/", file=file, **typed))
 
 
-def test_a_document_is_added_and_anybody_saves_it(cast, organiser, documents, client, told):
+def test_a_document_is_added_and_anyone_saves_it(cast, organiser, documents, client, told):
     assert "1 person gets an email" in text(organiser.get(f"{documents}new/"))
 
     assert "Constitution (PDF" in add(organiser, documents, upload())
@@ -48,7 +48,7 @@ def test_a_document_is_added_and_anybody_saves_it(cast, organiser, documents, cl
     assert told().keys() == {cast.member.email}
 
 
-def test_it_can_be_added_without_telling_anybody(organiser, documents, told):
+def test_it_can_be_added_without_telling_anyone(organiser, documents, told):
     add(organiser, documents, upload(), is_quiet="on")
 
     assert Document.objects.exists()
@@ -130,7 +130,7 @@ def test_who_had_not_seen_the_newest_version_replaces_nothing(cast, organiser):
 
     response = organiser.post(page("replace", document), {"file": upload(), "seen": 1})
 
-    assert "Somebody added a newer version while you had this page open." in text(response)
+    assert "Someone added a newer version while you had this page open." in text(response)
 
 
 def test_title_kind_and_readers_can_be_changed(cast, organiser):

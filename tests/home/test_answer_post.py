@@ -1,4 +1,4 @@
-"""Where somebody accepts or declines a post, with what they need if they take it over."""
+"""Where someone accepts or declines a post, with what they need if they take it over."""
 
 import pytest
 from django.urls import reverse

@@ -32,7 +32,7 @@ def followed(cast, decision):
 
 
 @pytest.mark.parametrize(("who", "seen"), [("member", [True, True]), ("deputy", [True, False])])
-def test_everybody_finds_what_they_may_see(cast, sign_in, decision, followed, who, seen):
+def test_everyone_finds_what_they_may_see(cast, sign_in, decision, followed, who, seen):
     page = text(sign_in(getattr(cast, who)).get(decision.get_absolute_url()))
 
     assert [f'href="{each.get_absolute_url()}"' in page for each in followed] == seen

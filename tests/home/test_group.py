@@ -22,7 +22,7 @@ def busy(cast):
     """The cluster with a purpose, a meeting, a line of history, and an organiser whose name says nothing of the job."""
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank)
     history.record("put Moss Bank in", by=cast.officer, group=cast.cluster)
-    cast.organiser.name = "Somebody in person"
+    cast.organiser.name = "Someone in person"
     cast.organiser.save()
     cast.cluster.purpose = "Sharing what works."
     cast.cluster.save()
@@ -30,7 +30,7 @@ def busy(cast):
 
 
 @pytest.mark.parametrize("who", ["", "outsider", "governor"])
-def test_everybody_reads_facts_and_roles_but_no_names(cast, client, sign_in, busy, who):
+def test_everyone_reads_facts_and_roles_but_no_names(cast, client, sign_in, busy, who):
     shown = page_of(sign_in(getattr(cast, who)) if who else client, busy)
 
     assert "Sharing what works." in shown
@@ -38,7 +38,7 @@ def test_everybody_reads_facts_and_roles_but_no_names(cast, client, sign_in, bus
     assert "Head teacher, Brook Lane Primary School" in shown
     assert cast.moss_bank.get_absolute_url() in shown
     assert reverse("clusters:contact", args=[busy.slug]) in shown
-    for private in ("Somebody in person", "Head teacher, Moss Bank", "Spring meeting", "put Moss Bank in"):
+    for private in ("Someone in person", "Head teacher, Moss Bank", "Spring meeting", "put Moss Bank in"):
         assert private not in shown
 
 
@@ -49,7 +49,7 @@ def test_a_member_sees_people_by_post_the_next_meeting_and_history(cast, sign_in
 
     for seen in ("Head teacher, Moss Bank, ", "Spring meeting", "Book a meeting", ">History<"):
         assert seen in shown
-    assert "Somebody in person<small>Organiser, Brook Lane</small>" in shown
+    assert "Someone in person<small>Organiser, Brook Lane</small>" in shown
     assert "Site manager" not in shown
 
 

@@ -32,7 +32,7 @@ def test_the_first_head_teacher_of_a_school_takes_over_from_nobody(cast, sign_in
     assert "You’re new at" not in text(sign_in(cast.member).get("/"))
 
 
-def test_minutes_that_somebody_was_to_write_go_to_those_who_run_the_group(cast, sign_in):
+def test_minutes_that_someone_was_to_write_go_to_those_who_run_the_group(cast, sign_in):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2099-01-14")
     type(meeting).objects.update(note_taker=cast.member)
 

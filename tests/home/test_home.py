@@ -1,4 +1,4 @@
-"""The home page: what waits for a person, and the area for everybody else."""
+"""The home page: what waits for a person, and the area for everyone else."""
 
 import re
 from datetime import timedelta
@@ -63,7 +63,7 @@ def test_governors_also_find_what_their_cluster_decided_if_it_lets_them_read(cas
     assert "We share a caretaker" in text(sign_in(User.objects.get(pk=cast.governor.pk)).get("/"))
 
 
-def test_somebody_with_two_schools_answers_for_each(cast, sign_in):
+def test_someone_with_two_schools_answers_for_each(cast, sign_in):
     a_meeting(cast, 14)
     factories.post(cast.member, cast.brook_lane)
 
@@ -97,7 +97,7 @@ def test_the_home_page_leads_to_the_persons_groups_and_schools(cast, sign_in):
     assert f'href="{cast.moss_bank.get_absolute_url()}"' in page
 
 
-def test_somebody_with_many_groups_finds_twelve_and_a_link_to_all(cast, sign_in):
+def test_someone_with_many_groups_finds_twelve_and_a_link_to_all(cast, sign_in):
     for _ in range(12):
         factories.cluster(None, cast.moss_bank)
 
@@ -188,14 +188,14 @@ def test_people_who_are_not_signed_in_see_the_front_page(cast, client):
 
 
 def offer_an_office(cast):
-    """Somebody offers the head teacher of Moss Bank the office of organiser of one more group."""
+    """Someone offers the head teacher of Moss Bank the office of organiser of one more group."""
     group = factories.cluster(None, cast.moss_bank)
     office = factories.post(factories.person(), group)
     return posts.hand_over(office, cast.member, by=office.user)
 
 
 def ask_for_a_governor_group(cast):
-    """Somebody waits for the officers' decision."""
+    """Someone waits for the officers' decision."""
     group = factories.cluster(None, cast.moss_bank)
     asked = GroupRequest(cluster=group, name="A governor", email="governor@home.example", role="Governor", why="Why")
     return requests.ask(asked)
@@ -203,7 +203,7 @@ def ask_for_a_governor_group(cast):
 
 @pytest.mark.parametrize("rows", [1, 5])
 def test_the_home_page_takes_the_same_queries_for_few_rows_and_many(cast, sign_in, django_assert_num_queries, rows):
-    """Somebody of whom everything that the page can show is true at once: most people need far fewer."""
+    """Someone of whom everything that the page can show is true at once: most people need far fewer."""
     factories.partnership(None, cast.moss_bank)
     factories.post(cast.member, cast.ashworth)
     for number in range(rows):

@@ -1,4 +1,4 @@
-"""The page of a partnership: what everybody reads, and what its members find first."""
+"""The page of a partnership: what everyone reads, and what its members find first."""
 
 from datetime import timedelta
 
@@ -46,7 +46,7 @@ def hold(partnership, by, title, **fields):
     return Event.objects.create(course=course, session=session, kind="Conference", **fields)
 
 
-def test_everybody_reads_what_it_is_for_and_what_it_achieves_but_no_names(cast, client, partnership):
+def test_everyone_reads_what_it_is_for_and_what_it_achieves_but_no_names(cast, client, partnership):
     measured(partnership, title="Attendance", unit="%", is_public=True)
     measured(partnership, title="Exclusions")
     share(partnership, cast.member, "Ten minutes a day", "public")

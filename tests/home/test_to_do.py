@@ -80,7 +80,7 @@ def words(user):
     return [(thing.text, thing.detail) for thing in to_do_of(user)]
 
 
-def test_nothing_waits_for_somebody_new(cast):
+def test_nothing_waits_for_someone_new(cast):
     assert to_do_of(cast.site_manager) == []
 
 
@@ -102,7 +102,7 @@ def test_what_waits_in_all_apps_stands_together_what_is_due_first_on_top(cast):
 
 
 @pytest.mark.usefixtures("something_of_each_app")
-def test_a_superuser_is_shown_what_waits_for_anybody():
+def test_a_superuser_is_shown_what_waits_for_anyone():
     root = factories.person("root@portal.example", is_superuser=True)
 
     assert [text for text, _ in words(root)] == [

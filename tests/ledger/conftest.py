@@ -72,7 +72,7 @@ class Seven:
         return actions.issue(invoice, by=self.organiser)
 
     def pay(self, recharge, reference="J1", confirmed_by=None):
-        """Record that `recharge` was paid, and have somebody else confirm it."""
+        """Record that `recharge` was paid, and have someone else confirm it."""
         payment = payments.record(recharge, reference=reference, by=self.organiser)
         return payments.confirm(payment, by=confirmed_by or self.heads[0])
 

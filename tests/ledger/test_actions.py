@@ -126,7 +126,7 @@ def test_only_schools_that_would_pay_more_are_asked_again(seven, emails_to):
     assert "It was £178.57 plus £35.72 VAT before" in emails_to(seven.heads[2])[-1].text
 
 
-def test_a_school_that_agreed_is_asked_again_when_it_would_pay_more_or_somebody_else(seven):
+def test_a_school_that_agreed_is_asked_again_when_it_would_pay_more_or_someone_else(seven):
     """Its share stays as it is, but what it paid the supplier itself no longer counts, or another school is paid."""
     first, second, third = seven.schools[:3]
     invoice = seven.agreed(payers={first: (NET - 10_000, VAT), second: (10_000, 0)})
@@ -161,7 +161,7 @@ def test_a_school_that_pays_without_sharing_keeps_its_answer_too(seven):
     assert share_of(invoice, seven.schools[2]).answer.is_question
 
 
-def test_whoever_changes_it_learns_that_somebody_else_did_meanwhile(seven):
+def test_whoever_changes_it_learns_that_someone_else_did_meanwhile(seven):
     invoice = seven.drafted()
     actions.redraft(invoice, parts=seven.parts, payers=seven.payers, by=seven.organiser, seen=1)
 

@@ -121,11 +121,11 @@ class Run:
     def __init__(self, seven, fund):
         self.seven, self.fund, self.plain = seven, fund, PlainLedger()
         self.index = {school.pk: number for number, school in enumerate(seven.schools)}
-        self.everybodys = factories.person(joined_at=None)
+        self.everyones = factories.person(joined_at=None)
         """Business manager of the group and of every school, who may cancel and confirm all that schools owe."""
         for school in seven.schools:
-            Post.objects.create(user=self.everybodys, school=school, job=Job.SBM, accepted_at=timezone.now())
-        Post.objects.create(user=self.everybodys, group=seven.cluster, job=Job.CLUSTER_SBM, accepted_at=timezone.now())
+            Post.objects.create(user=self.everyones, school=school, job=Job.SBM, accepted_at=timezone.now())
+        Post.objects.create(user=self.everyones, group=seven.cluster, job=Job.CLUSTER_SBM, accepted_at=timezone.now())
         self.steward = factories.person(joined_at=None)
         """Business manager of the group and of no school, who may confirm what is paid into its fund."""
         Post.objects.create(user=self.steward, group=seven.cluster, job=Job.CLUSTER_SBM, accepted_at=timezone.now())
@@ -182,9 +182,9 @@ class Run:
         )
         if is_corrected or (entry.is_fee and self.plain.fund < sum(entry.total)):
             with pytest.raises(ValidationError), transaction.atomic():
-                actions.cancel(invoice, reason="Wrong", by=self.everybodys)
+                actions.cancel(invoice, reason="Wrong", by=self.everyones)
             return
-        actions.cancel(invoice, reason="Wrong", by=self.everybodys)
+        actions.cancel(invoice, reason="Wrong", by=self.everyones)
         self.plain.count += 1
         entry.is_undone = True
         back = [{school: (-net, -vat) for school, (net, vat) in lines.items()} for lines in (entry.shares, entry.paid)]
@@ -198,7 +198,7 @@ class Run:
             recharge = owed[index % len(owed)]
             pence = max(recharge.unrecorded_pence * percent // 100, 1)
             payment = payments.record(recharge, pence=pence, reference="J1", by=self.seven.organiser)
-            payments.confirm(payment, by=self.everybodys if is_member(payment.payee) else self.steward)
+            payments.confirm(payment, by=self.everyones if is_member(payment.payee) else self.steward)
             self._move(payment, -1)
 
     def undo(self, index):
@@ -207,9 +207,9 @@ class Run:
             payment = paid[index % len(paid)]
             if SharedInvoice.objects.filter(cancels=payment.recharge.invoice).exists():
                 with pytest.raises(ValidationError, match="must be refunded"):
-                    payments.undo(payment, reason="Returned", by=self.everybodys)
+                    payments.undo(payment, reason="Returned", by=self.everyones)
                 return
-            payments.undo(payment, reason="Returned", by=self.everybodys)
+            payments.undo(payment, reason="Returned", by=self.everyones)
             self._move(payment, 1)
 
     def _move(self, payment, sign):
@@ -225,12 +225,12 @@ class Run:
         invoice = actions.ask(actions.draft(invoice, parts=parts, payers=payers, by=self.steward), by=self.steward)
         asked = list(invoice.shares.needing_agreement().by_member())
         if asked:
-            shares.query(asked[0], reason="Why?", by=self.everybodys)
+            shares.query(asked[0], reason="Why?", by=self.everyones)
             with pytest.raises(ValidationError, match="asked a question"):
                 actions.issue(invoice, by=self.steward)
             shares.reply(asked[0], text="You came", by=self.steward)
         for share in asked:
-            shares.agree(share, by=self.everybodys)
+            shares.agree(share, by=self.everyones)
         actions.issue(invoice, by=self.steward)
         self.plain.count += 1
         of_schools = split(total, weights, self.plain.count)

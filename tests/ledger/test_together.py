@@ -65,7 +65,7 @@ def test_costs_that_a_school_lets_pass_count_towards_one_limit_though_issued_at_
     assert len(constraints(outcomes)) == 3
 
 
-def test_a_school_asks_a_question_while_somebody_issues_the_recharges(seven):
+def test_a_school_asks_a_question_while_someone_issues_the_recharges(seven):
     invoice = seven.agreed()
     share = invoice.shares.get(school=seven.schools[3])
 
@@ -79,7 +79,7 @@ def test_a_school_asks_a_question_while_somebody_issues_the_recharges(seven):
     assert SharedInvoice.objects.get().is_issued is share.answer.is_agreed
 
 
-def test_a_draft_is_changed_while_somebody_issues_the_recharges(seven):
+def test_a_draft_is_changed_while_someone_issues_the_recharges(seven):
     invoice = seven.agreed()
     other = SharedInvoice.objects.get()
     other.net_pence, two = 10_000, dict.fromkeys(seven.schools[:2], 1)

@@ -258,7 +258,7 @@ def test_what_is_owed_is_never_rewritten_and_nothing_of_it_gets_lost(invoice):
         assert refused_by("recharges_less_payments_are_left", f"UPDATE ledger_recharge SET left_pence = {left}")
 
 
-def test_a_payment_is_confirmed_by_somebody_else_and_undone_once_each(seven, invoice):
+def test_a_payment_is_confirmed_by_someone_else_and_undone_once_each(seven, invoice):
     payment = payments.record(invoice.recharges.all()[0], reference="J1", by=seven.heads[1])
     confirming = "UPDATE ledger_payment SET confirmed_at = now(), confirmed_by_id = {}"
 

@@ -38,7 +38,7 @@ def look_of(response):
     return words(response).partition("Who pays what")[2]
 
 
-def test_each_share_is_shown_to_the_penny_before_anybody_is_told(seven, sign_in, typed):
+def test_each_share_is_shown_to_the_penny_before_anyone_is_told(seven, sign_in, typed):
     client = sign_in(seven.organiser)
     seven.heads[3].posts.update(ends_on="2026-01-01")
 
@@ -214,18 +214,18 @@ def test_a_fee_is_changed_without_naming_who_paid_a_supplier(seven, sign_in, typ
     assert (fee.net_pence, fee.paid_lines.count()) == (70_000, 0)
 
 
-def test_what_somebody_else_changed_meanwhile_is_shown(seven, sign_in, typed):
+def test_what_someone_else_changed_meanwhile_is_shown(seven, sign_in, typed):
     invoice, client = seven.drafted(), sign_in(seven.organiser)
     opened, theirs = client.get(page("change", invoice)), SharedInvoice.objects.get()
-    theirs.supplier = "Somebody else Ltd"
+    theirs.supplier = "Someone else Ltd"
     actions.redraft(theirs, parts=seven.parts, payers=seven.payers, by=seven.heads[0])
 
     said = words(
         client.post(page("change", invoice), hidden(opened) | typed | {"supplier": "Ours Ltd", "step": "save"})
     )
 
-    assert "Somebody else changed this while you had it open" in said
-    assert "Somebody else Ltd" in said
+    assert "Someone else changed this while you had it open" in said
+    assert "Someone else Ltd" in said
 
 
 # --- one shared invoice -------------------------------------------------------------------------------

@@ -1,4 +1,4 @@
-"""Pages that anybody may open, and pages of a signed-in person's own."""
+"""Pages that anyone may open, and pages of a signed-in person's own."""
 
 from meetings.answers.links import answer_link
 from meetings.links import reply_link

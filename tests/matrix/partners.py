@@ -55,7 +55,7 @@ def stage(cast):
         expires_on="2099-01-01",
         invited_by=cast.outsider,
     )
-    assert cast.principal, "somebody must agree for the college"
+    assert cast.principal, "someone must agree for the college"
     paid = {"net_pence": 100, "vat_pence": 0, "split": "equal", "invoiced_on": "2026-09-01"}
     invoice = ledger.add(
         SharedInvoice(group=cast.cluster, title="Training", **paid),

@@ -1,4 +1,4 @@
-"""Change a meeting as somebody does who has its form open."""
+"""Change a meeting as someone does who has its form open."""
 
 from datetime import timedelta
 

@@ -111,7 +111,7 @@ def test_a_large_meeting_lists_those_who_have_not_answered_and_counts_by_area(
     assert len(emails_to(cast.member)) == 1
 
 
-def test_a_school_that_sends_somebody_unnamed_says_so(cast, sign_in, meeting):
+def test_a_school_that_sends_someone_unnamed_says_so(cast, sign_in, meeting):
     answer(meeting, cast.moss_bank, choice=Answer.Choice.SENDING, by=cast.member)
 
     shown = text(sign_in(cast.officer).get(meeting.get_absolute_url()))

@@ -8,7 +8,7 @@ from tests import mail_server as mail_server_module
 
 @pytest.fixture
 def reader(db):
-    """Somebody who gets emails."""
+    """Someone who gets emails."""
     return factories.person("reader@schools.example", "Head teacher, Moss Bank")
 
 

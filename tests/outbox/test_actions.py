@@ -72,10 +72,10 @@ def test_each_reader_gets_links_and_files_of_their_own(template, reader, cast):
         assert f"answer\\/{user.pk}" in email.body
 
 
-def test_somebody_without_an_account_is_written_to_by_address(template, cast):
-    outbox.send(template("Hello\n\nBody"), to="somebody@council.example", about=cast.cluster)
+def test_someone_without_an_account_is_written_to_by_address(template, cast):
+    outbox.send(template("Hello\n\nBody"), to="someone@council.example", about=cast.cluster)
 
-    assert to_whom() == ["somebody@council.example"]
+    assert to_whom() == ["someone@council.example"]
 
 
 @pytest.mark.django_db(transaction=True)

@@ -67,7 +67,7 @@ def test_an_email_that_is_only_late_still_counts_as_sent(sent):
 
 @pytest.mark.parametrize("head", ["Content-Type: multipart/report", 'Content-Type: multipart/report; boundary="part"'])
 def test_a_report_that_is_none_changes_nothing_and_stops_nothing(sent, head):
-    """Anybody can write to the address. What fails would be tried again each minute, for ever."""
+    """Anyone can write to the address. What fails would be tried again each minute, for ever."""
     replies.take(f"{head}\n\ndelivery-status {sent.message_id}\n".encode())
 
     sent.refresh_from_db()

@@ -142,7 +142,7 @@ def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_la
     caches["notices"].delete(AWAY)
 
 
-def test_a_mail_server_that_refuses_everybody_is_in_trouble(send, mail_server):
+def test_a_mail_server_that_refuses_everyone_is_in_trouble(send, mail_server):
     send("taken@schools.example")
     for number in range(4):
         send(f"data-554@{number}.schools.example")

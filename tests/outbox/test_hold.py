@@ -1,4 +1,4 @@
-"""After a restore nobody gets an email, until somebody releases them and says what the original has sent."""
+"""After a restore nobody gets an email, until someone releases them and says what the original has sent."""
 
 from datetime import timedelta
 

@@ -80,7 +80,7 @@ def test_links_in_headings_lists_and_small_print_are_no_buttons(template):
     assert "inline-block" not in rendering.html_of(body)
 
 
-def test_links_that_let_somebody_in_are_removed_and_others_stay(template):
+def test_links_that_let_someone_in_are_removed_and_others_stay(template):
     name = template("Subject\n\n[{{ label }}]({{ link }}) or [the meeting](/meetings/17/)")
 
     _, body = rendering.subject_and_body(name, {"label": "Answer [now]", "link": "https://a.example/answer/1:x-Y_z/"})

@@ -17,7 +17,7 @@ def email(template, reader, cast):
     return Email.objects.get()
 
 
-def test_somebody_reads_their_own_emails_and_nobody_elses(email, reader, sign_in):
+def test_someone_reads_their_own_emails_and_nobody_elses(email, reader, sign_in):
     page = reverse("outbox:detail", args=[email.pk])
 
     assert "Spring meeting" in sign_in(reader).get(reverse("outbox:list")).text

@@ -22,7 +22,7 @@ def officer(cast, sign_in):
 # --- what it is -------------------------------------------------------------------------------------
 
 
-def test_its_rules_are_for_everybody_and_nothing_is_folded_away(cast, client, partnership, page):
+def test_its_rules_are_for_everyone_and_nothing_is_folded_away(cast, client, partnership, page):
     partnership.constitution = "# Members\n\nEach school has <b>one</b> vote."
     partnership.save()
     Group.objects.filter(pk=cast.cluster.pk).update(managed_by=partnership)
@@ -101,7 +101,7 @@ def test_who_was_overtaken_sees_what_changed_and_keeps_their_words(lead, page):
 
     shown = text(lead.post(page("describe"), {**stale, "summary": "", "purpose": "Mine", "values": ""}))
 
-    assert "Somebody else changed this while you had it open" in shown
+    assert "Someone else changed this while you had it open" in shown
     assert "Mine</textarea>" in shown
     assert "Trust</textarea>" in shown
 

@@ -23,7 +23,7 @@ def boxes(name, text):
 
 
 def certify(person=None, **fields):
-    """A qualification of the user `person`, or with `name` and `school` of somebody without an account."""
+    """A qualification of the user `person`, or with `name` and `school` of someone without an account."""
     certificate = {"title": "IOSH Managing Safely", "awarded_on": "2024-07-01"}
     return Qualification.objects.create(user=person, **certificate | fields)
 

@@ -87,7 +87,7 @@ def test_one_person_covers_at_one_school(cast, need, site_manager, third):
 
     busy = constraints(*[lambda each=each: cover.accept(each, **brook_lane) for each in requests])
 
-    assert busy == ["This person is covering at another school at that time. Choose somebody else."]
+    assert busy == ["This person is covering at another school at that time. Choose someone else."]
     assert CoverRequest.objects.filter(lender__isnull=False).count() == 1
 
 

@@ -46,7 +46,7 @@ def test_what_was_free_or_the_owners_own_needs_no_confirmation(cast, share, draf
     assert waiting(cast.lender) == []
 
 
-def test_a_request_for_cover_waits_for_schools_that_could_send_somebody(cast, need, third, site_manager, now):
+def test_a_request_for_cover_waits_for_schools_that_could_send_someone(cast, need, third, site_manager, now):
     request = cover.ask(need(), by=cast.sbm)
     url = reverse("resources:offer_cover", args=[request.pk])
 

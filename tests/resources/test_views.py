@@ -183,7 +183,7 @@ def test_of_two_who_change_it_at_once_both_are_heard(cast, minibus, sign_in, typ
 
     response = client.post(page("change", minibus), opened | typed | {"place": "Car park"})
 
-    assert "Somebody else changed this while you had it open" in text(response)
+    assert "Someone else changed this while you had it open" in text(response)
     assert "Garage" in text(response)
 
 

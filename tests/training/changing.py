@@ -1,4 +1,4 @@
-"""Change a row as somebody does who has its form open: `change(course, by=cast.organiser, maximum=4)`."""
+"""Change a row as someone does who has its form open: `change(course, by=cast.organiser, maximum=4)`."""
 
 from functools import partial
 

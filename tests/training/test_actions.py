@@ -112,7 +112,7 @@ def test_a_course_keeps_the_places_that_schools_have(cast, course, reserve):
         change(course, by=cast.organiser, places_per_school=1)
 
 
-def test_whoever_saves_after_somebody_else_is_shown_that_first(cast, course, session, reserve):
+def test_whoever_saves_after_someone_else_is_shown_that_first(cast, course, session, reserve):
     seen = course.version
     reserve(cast.moss_bank)
     actions.confirm(course, by=cast.organiser)
@@ -152,7 +152,7 @@ def test_a_course_is_confirmed_once_it_has_a_session_and_a_place(cast, course, o
         actions.confirm(opened(), by=cast.organiser)
 
 
-def test_cancelling_tells_everybody_why_and_withdraws_what_has_not_gone_out(cast, course, reserve, told, emails_to):
+def test_cancelling_tells_everyone_why_and_withdraws_what_has_not_gone_out(cast, course, reserve, told, emails_to):
     (place,) = reserve(cast.moss_bank)
     name(place, person=cast.site_manager, by=cast.sbm)
     actions.confirm(course, by=cast.organiser)

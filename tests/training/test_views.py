@@ -91,7 +91,7 @@ def test_the_list_shows_what_is_to_come_and_on_another_page_what_was(cast, cours
     assert "Commission a course" in text(client.get(of_group))
 
 
-def test_the_list_shows_somebody_their_own_places_and_qualifications(cast, reserve, sign_in):
+def test_the_list_shows_someone_their_own_places_and_qualifications(cast, reserve, sign_in):
     (place,) = reserve(cast.moss_bank)
     name(place, person=cast.site_manager, by=cast.sbm)
     awarded = {"awarded_on": "2024-01-14", "renew_by": "2027-01-02"}
@@ -308,7 +308,7 @@ def test_a_course_that_a_colleague_confirmed_meanwhile_is_not_cancelled_unseen(c
 
     shown = text(client.post(page("cancel", course), {**opened, "reason": "Too few"}))
 
-    assert "Somebody confirmed this course while you had this page open" in shown
+    assert "Someone confirmed this course while you had this page open" in shown
     assert Course.objects.get().cancelled_at is None
 
 

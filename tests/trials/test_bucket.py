@@ -1,4 +1,4 @@
-"""Documents in a bucket of a real S3 server: private, the same for everybody, and refused in words while it is away."""
+"""Documents in a bucket of a real S3 server: private, the same for everyone, and refused in words while it is away."""
 
 import pytest
 from django.core.exceptions import ValidationError

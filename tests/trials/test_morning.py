@@ -70,7 +70,7 @@ def sign_in(address, number):
 
 
 def work(address, browser, until):
-    """How long each page took somebody who opens one every second."""
+    """How long each page took someone who opens one every second."""
     times = []
     while not until.wait(1):
         began = time.monotonic()

@@ -20,7 +20,7 @@ def there(db):
 
 @pytest.fixture
 def change_address(sign_in):
-    """Has support, which believes whoever telephoned, give somebody another email address."""
+    """Has support, which believes whoever telephoned, give someone another email address."""
 
     def change(person):
         support = factories.person("support@portal.example", "Support", is_staff=True, is_superuser=True)

@@ -24,7 +24,7 @@ def counts_begin_at_nothing(emails_go_out_at_once):
 
 @pytest.fixture
 def meeting(here):
-    """One of the cluster, in a fortnight, to which everybody was invited by email."""
+    """One of the cluster, in a fortnight, to which everyone was invited by email."""
     starts_at = (timezone.now() + timedelta(days=14)).replace(hour=13, minute=30, second=0, microsecond=0)
     meeting = Meeting(group=here.cluster, title="Spring meeting", starts_at=starts_at, host_school=here.school)
     meeting.ends_at = starts_at + timedelta(hours=2)

@@ -1,4 +1,4 @@
-"""Nobody can keep somebody else from signing in by typing wrong passwords, or by asking for codes, in their name."""
+"""Nobody can keep someone else from signing in by typing wrong passwords, or by asking for codes, in their name."""
 
 import pytest
 from django.core import mail
@@ -10,7 +10,7 @@ from tests.factories import PASSWORD
 
 ELSEWHERE = "203.0.113.9"
 AT_SCHOOL = "198.51.100.7"
-"""The one address of everybody at the school, pupils included."""
+"""The one address of everyone at the school, pupils included."""
 
 
 @pytest.fixture(autouse=True)
@@ -99,7 +99,7 @@ def test_whoever_guesses_is_stopped(victim):
     assert not sign_in(Client(REMOTE_ADDR=ELSEWHERE))
 
 
-def test_a_browser_of_ones_own_gives_no_more_guesses_at_somebody_else(victim):
+def test_a_browser_of_ones_own_gives_no_more_guesses_at_someone_else(victim):
     User.objects.create_user("pupil@mossbank.example", PASSWORD, name="Pupil")
     browser = Client(REMOTE_ADDR=AT_SCHOOL)
     for _ in range(12):

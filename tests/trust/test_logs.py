@@ -1,4 +1,4 @@
-"""Whoever reads the portal's log finds no address that would let them in, answer or unsubscribe as somebody else."""
+"""Whoever reads the portal's log finds no address that would let them in, answer or unsubscribe as someone else."""
 
 import io
 import logging

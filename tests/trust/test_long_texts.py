@@ -1,4 +1,4 @@
-"""A short text makes no page of several megabytes, which is slow for everybody who opens it."""
+"""A short text makes no page of several megabytes, which is slow for everyone who opens it."""
 
 import pytest
 from django.test import Client

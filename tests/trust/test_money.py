@@ -1,4 +1,4 @@
-"""Nobody owes, pays back or is paid by somebody else's word alone."""
+"""Nobody owes, pays back or is paid by someone else's word alone."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""Names: nobody puts words into an email to a stranger by them, and what somebody calls a person whom they invite is
+"""Names: nobody puts words into an email to a stranger by them, and what someone calls a person whom they invite is
 read by nobody else and gives way to the person's own name."""
 
 import pytest
@@ -41,7 +41,7 @@ def test_whoever_has_joined_goes_by_their_own_name(here, there, sign_in):
 
 
 def test_an_address_that_may_read_a_groups_papers_does_not_tell_whose_it_is(here, there, sign_in):
-    """Nor whether anybody at that address has joined: the organiser may have guessed it."""
+    """Nor whether anyone at that address has joined: the organiser may have guessed it."""
     organiser, owner = sign_in(here.organiser), there.heads[1]
     page = reverse("clusters:grants", kwargs={"slug": here.cluster.slug})
     for email in (owner.email, "nobody@elsewhere.example"):

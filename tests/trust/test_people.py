@@ -1,4 +1,4 @@
-"""Nobody gives a post to somebody who has not accepted it, to themselves, or over who oversees them."""
+"""Nobody gives a post to someone who has not accepted it, to themselves, or over who oversees them."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -18,7 +18,7 @@ at = pages_in("clusters")
 def invite(browser, place, person, job, **typed):
     """Press every button on the way to an invitation."""
     name = "invite_to_school" if hasattr(place, "urn") else "invite_to_group"
-    said = {"name": "Anybody", "email": person.email, "job": job, **today_in("starts_on"), **typed}
+    said = {"name": "Anyone", "email": person.email, "job": job, **today_in("starts_on"), **typed}
     return browser.post(at(name, place), {**said, "step": "save"})
 
 
@@ -73,7 +73,7 @@ def test_nobody_gives_themselves_a_post(here, sign_in, who, place, job):
     assert not Post.objects.filter(user=person, job=job).exists()
 
 
-def test_an_officer_does_not_hand_somebody_elses_role_to_themselves(here, sign_in):
+def test_an_officer_does_not_hand_someone_elses_role_to_themselves(here, sign_in):
     organising = Post.objects.get(group=here.cluster, user=here.organiser)
     factories.post(here.officer, here.cluster, "clerk")
 

@@ -66,7 +66,7 @@ def test_no_email_carries_a_strangers_words_to_the_address_they_typed(here, sign
     assert not [email for email in emails_to(VICTIM) if BAIT in email]
 
 
-def test_nobody_speaks_in_the_name_of_somebody_who_signs_in_later(here, sign_in, ask):
+def test_nobody_speaks_in_the_name_of_someone_who_signs_in_later(here, sign_in, ask):
     """A stranger asks under a head teacher's address. The head teacher then asks, signed in."""
     head, role = here.heads[1], "Head teacher"
     ask(email=head.email)
@@ -79,7 +79,7 @@ def test_nobody_speaks_in_the_name_of_somebody_who_signs_in_later(here, sign_in,
 
 
 @pytest.mark.parametrize("page", ["request_group", "contact"])
-def test_nobody_uses_up_what_somebody_else_may_write(here, page):
+def test_nobody_uses_up_what_someone_else_may_write(here, page):
     """A stranger writes in the victim's name as often as they may. The victim then writes from elsewhere."""
     page = reverse(f"clusters:{page}", kwargs={"slug": here.cluster.slug})
     typed = {**TYPED, "message": "Hello", "email": VICTIM}

@@ -42,7 +42,7 @@ def test_an_officer_cancels_no_meeting_that_they_booked(here, sign_in, two_step)
 
 @pytest.mark.parametrize("job", ["officer", "adviser"])
 def test_another_office_is_no_way_round_it(here, sign_in, two_step, job):
-    """Somebody works for the council and organises a cluster, which would be enough to cancel its meetings."""
+    """Someone works for the council and organises a cluster, which would be enough to cancel its meetings."""
     person = factories.person()
     factories.post(person, here.authority, job)
     factories.post(person, here.cluster)
@@ -60,11 +60,11 @@ def test_an_officer_changes_nothing_of_their_own(here, sign_in, two_step):
     browser = sign_in(here.officer)
 
     browser.post("/meetings/calendar/")
-    browser.post("/account/settings/name/", {"name": "Somebody else"})
+    browser.post("/account/settings/name/", {"name": "Someone else"})
 
     here.officer.refresh_from_db()
     assert not CalendarAddress.objects.exists()
-    assert here.officer.name != "Somebody else"
+    assert here.officer.name != "Someone else"
 
 
 def test_an_officer_sees_nothing_on_any_page(here, sign_in, two_step):

@@ -68,7 +68,7 @@ def invite(event, groups, *, by):
 @transaction.atomic
 def change(event, items, *, seen, by):
     """Save what `event`, its course and its session carry, with the `items` of its programme. Whoever has a ticket is
-    told of another time or place, and of what they chose and is no more. Return whether anybody was.
+    told of another time or place, and of what they chose and is no more. Return whether anyone was.
 
     Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError once it has begun or for
     fewer places than people have.
@@ -103,7 +103,7 @@ def change(event, items, *, seen, by):
 
 @transaction.atomic
 def cancel(event, *, reason, by):
-    """Cancel `event`, and tell everybody who has a ticket why. Raises ValidationError once it has begun."""
+    """Cancel `event`, and tell everyone who has a ticket why. Raises ValidationError once it has begun."""
     course = Course.objects.locked(event.course)
     if event.session.has_begun:
         raise ValidationError("This event has begun, so it can no longer be cancelled.")

@@ -7,7 +7,7 @@ from common.links import absolute
 
 
 def entry_of(event, *, ticket=None, why=""):
-    """`event` for anybody's calendar, or for the person with `ticket`; with `why`, to remove it.
+    """`event` for anyone's calendar, or for the person with `ticket`; with `why`, to remove it.
 
     Programs follow the file with the highest sequence, and whoever cancels may book again. So the sequence is the
     minute in which the file was written."""

@@ -61,10 +61,10 @@ class EventForm(forms.ModelForm):
         label="Who is it for?",
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text="Leave these unticked if it’s for everybody at your schools",
+        help_text="Leave these unticked if it’s for everyone at your schools",
     )
     is_public = forms.BooleanField(
-        label="Anybody else can book too, even without an account",
+        label="Anyone else can book too, even without an account",
         required=False,
         help_text="The page will be public, for example for parents",
     )
@@ -149,4 +149,4 @@ class EventForm(forms.ModelForm):
 
 
 class ChangeEventForm(SharedForm, EventForm):
-    """The same for an event that is there, with what somebody else changed meanwhile."""
+    """The same for an event that is there, with what someone else changed meanwhile."""

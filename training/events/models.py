@@ -94,9 +94,9 @@ class Event(models.Model):
         models.CharField(max_length=60),
         default=list,
         blank=True,
-        help_text="Who it’s for. Leave this empty if it’s for everybody",
+        help_text="Who it’s for. Leave this empty if it’s for everyone",
     )
-    is_public = models.BooleanField("anybody can come, even without an account", default=False)
+    is_public = models.BooleanField("anyone can come, even without an account", default=False)
     price = models.CharField(
         "what does it cost?",
         max_length=150,
@@ -125,7 +125,7 @@ class Event(models.Model):
     @property
     def for_whom(self):
         """ "Head teacher and site manager in North cluster"."""
-        people = capfirst(listed([lower_first(job_name(job)) for job in self.jobs])) if self.jobs else "Everybody"
+        people = capfirst(listed([lower_first(job_name(job)) for job in self.jobs])) if self.jobs else "Everyone"
         return f"{people} in {self.course.for_whom}"
 
     @property
@@ -212,7 +212,7 @@ class ProgrammeItem(models.Model):
     title = models.CharField(max_length=150)
     detail = models.CharField(max_length=200, blank=True, help_text="Who speaks, and in which room")
     capacity = models.PositiveSmallIntegerField(
-        null=True, blank=True, help_text="Leave this empty if there’s room for everybody"
+        null=True, blank=True, help_text="Leave this empty if there’s room for everyone"
     )
 
     objects = ProgrammeItemQuerySet.as_manager()

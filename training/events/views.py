@@ -1,4 +1,4 @@
-"""Pages of events: what anybody or those invited see, and what organisers do."""
+"""Pages of events: what anyone or those invited see, and what organisers do."""
 
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -27,7 +27,7 @@ CONFIRM = "You have a place once you’ve confirmed it by email."
 
 
 def _open_to(user, pk):
-    """The event, for anybody if it is public, and otherwise for those whom it invites and the people of its group; None
+    """The event, for anyone if it is public, and otherwise for those whom it invites and the people of its group; None
     for others."""
     event = Event.objects.find(pk)
     if event and event.is_published and (event.is_public or event.school_of(user)):
@@ -114,7 +114,7 @@ def programme(request, pk):
 
 @public
 def events(request):
-    """Events to come that anybody can go to."""
+    """Events to come that anyone can go to."""
     return render(request, "training/events/list.html", {"events": Event.objects.to_come().public().for_listing()[:50]})
 
 
@@ -151,7 +151,7 @@ def plan_event(request, group):
 @requires(Permission.COURSE_RUN, on=Event)
 def change_event(request, event):
     """Change what is said of an event."""
-    told = "We’ll tell everybody with a ticket if the time or the place changes." if event.taken else "Nobody is told."
+    told = "We’ll tell everyone with a ticket if the time or the place changes." if event.taken else "Nobody is told."
     return form_page(
         request,
         ChangeEventForm(request.POST or None, event=event),
@@ -159,7 +159,7 @@ def change_event(request, event):
         title="Change the event",
         lead=told,
         refusal=event.why_closed,
-        done=lambda told: "Saved. We’re telling everybody with a ticket." if told else "Saved.",
+        done=lambda told: "Saved. We’re telling everyone with a ticket." if told else "Saved.",
         back=event,
     )
 
@@ -174,7 +174,7 @@ def publish_event(request, event):
         lambda _: actions.publish(event, by=request.user),
         title=f"Publish “{event}”?",
         happens=[
-            "Anybody can find the page on the internet and book" if event.is_public else f"Who can book: {whom}",
+            "Anyone can find the page on the internet and book" if event.is_public else f"Who can book: {whom}",
             f"{count(event.course.maximum, 'person', 'people')} can come. Others join a waiting list",
         ],
         told=told,
@@ -205,7 +205,7 @@ def invite_groups(request, event):
 
 @requires(Permission.COURSE_RUN, on=Event)
 def cancel_event(request, event):
-    """Cancel an event, with the reason that everybody reads."""
+    """Cancel an event, with the reason that everyone reads."""
     tickets = event.tickets.confirmed().count()
     return form_page(
         request,

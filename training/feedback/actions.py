@@ -28,7 +28,7 @@ def answer(place, **said):
 
 
 def _ask(template, session):
-    """Those who are recorded as attended; where nobody is, everybody who had a place."""
+    """Those who are recorded as attended; where nobody is, everyone who had a place."""
     places = session.places.held().select_related("person", "ticket__user", "course")
     came = places.attended() or places.exclude(attendance=Place.Attendance.ABSENT)
     for place in came:

@@ -17,7 +17,7 @@ THEY_MAY = [
 
 @requires(Permission.TRAINING_LET_BOOK, on=School)
 def let_book(request, school):
-    """Ask a business manager to book the school's training; once somebody was asked, end it."""
+    """Ask a business manager to book the school's training; once someone was asked, end it."""
     memberships = school.memberships
     if membership := memberships.with_training_help().first() or memberships.asking_for_training_help().first():
         return _end(request, membership, f"The business manager of {membership.group} books your training", school)
@@ -26,7 +26,7 @@ def let_book(request, school):
         request,
         AskForm(request.POST or None, posts=posts),
         lambda form: actions.ask(memberships.current().get(group=form.cleaned_data["post"].group), by=request.user),
-        title="Let somebody book your training",
+        title="Let someone book your training",
         lead="For schools where nobody has the time: the business manager of your cluster can do it for you.",
         happens=["They get an email and agree or decline", *THEY_MAY],
         button="Ask them",

@@ -296,9 +296,9 @@ class Migration(migrations.Migration):
                     "typed_name",
                     models.CharField(
                         blank=True,
-                        help_text="For somebody who isn’t in the list",
+                        help_text="For someone who isn’t in the list",
                         max_length=120,
-                        verbose_name="somebody else’s name",
+                        verbose_name="someone else’s name",
                     ),
                 ),
                 (
@@ -349,7 +349,7 @@ class Migration(migrations.Migration):
                         on_delete=django.db.models.deletion.PROTECT,
                         related_name="training_places",
                         to=settings.AUTH_USER_MODEL,
-                        verbose_name="somebody with a post at the school",
+                        verbose_name="someone with a post at the school",
                     ),
                 ),
                 (
@@ -395,7 +395,7 @@ class Migration(migrations.Migration):
                     models.CheckConstraint(
                         condition=models.Q(("person__isnull", True), ("typed_name", ""), _connector="OR"),
                         name="place_for_one_person",
-                        violation_error_message="Choose somebody from the list or enter a name, not both.",
+                        violation_error_message="Choose someone from the list or enter a name, not both.",
                     ),
                     models.CheckConstraint(
                         condition=models.Q(
@@ -424,7 +424,7 @@ class Migration(migrations.Migration):
                 fields=("course", "person"),
                 name="place_once_on_a_course",
                 violation_error_code="person",
-                violation_error_message="This person has a place on the course already. Choose somebody else.",
+                violation_error_message="This person has a place on the course already. Choose someone else.",
             ),
         ),
         migrations.AddConstraint(
@@ -433,7 +433,7 @@ class Migration(migrations.Migration):
                 condition=models.Q(("person__isnull", False)),
                 expressions=[("person", "="), ("during", "&&")],
                 name="place_in_one_session_at_a_time",
-                violation_error_message="This person is in another session at that time. Choose somebody else or another session.",
+                violation_error_message="This person is in another session at that time. Choose someone else or another session.",
             ),
         ),
     ]

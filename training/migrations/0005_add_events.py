@@ -74,13 +74,13 @@ class Migration(migrations.Migration):
                         base_field=models.CharField(max_length=60),
                         blank=True,
                         default=list,
-                        help_text="Whom it is for; everybody if empty",
+                        help_text="Whom it is for; everyone if empty",
                         size=None,
                     ),
                 ),
                 (
                     "is_public",
-                    models.BooleanField(default=False, verbose_name="anybody can come, also without an account"),
+                    models.BooleanField(default=False, verbose_name="anyone can come, also without an account"),
                 ),
                 (
                     "price",
@@ -133,7 +133,7 @@ class Migration(migrations.Migration):
             name="Ticket",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("name", models.CharField(blank=True, help_text="Of somebody without an account", max_length=120)),
+                ("name", models.CharField(blank=True, help_text="Of someone without an account", max_length=120)),
                 ("email", models.EmailField(blank=True, help_text="The same", max_length=254)),
                 ("organisation", models.CharField(blank=True, max_length=150)),
                 (

@@ -43,7 +43,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name="event",
             name="is_public",
-            field=models.BooleanField(default=False, verbose_name="anybody can come, even without an account"),
+            field=models.BooleanField(default=False, verbose_name="anyone can come, even without an account"),
         ),
         migrations.AlterField(
             model_name="event",
@@ -52,7 +52,7 @@ class Migration(migrations.Migration):
                 base_field=models.CharField(max_length=60),
                 blank=True,
                 default=list,
-                help_text="Who it’s for. Leave this empty if it’s for everybody",
+                help_text="Who it’s for. Leave this empty if it’s for everyone",
                 size=None,
             ),
         ),
@@ -60,7 +60,7 @@ class Migration(migrations.Migration):
             model_name="programmeitem",
             name="capacity",
             field=models.PositiveSmallIntegerField(
-                blank=True, help_text="Leave this empty if there’s room for everybody", null=True
+                blank=True, help_text="Leave this empty if there’s room for everyone", null=True
             ),
         ),
         migrations.AlterConstraint(
@@ -71,7 +71,7 @@ class Migration(migrations.Migration):
                 fields=("course", "person"),
                 name="place_once_on_a_course",
                 violation_error_code="person",
-                violation_error_message="This person already has a place on the course. Choose somebody else.",
+                violation_error_message="This person already has a place on the course. Choose someone else.",
             ),
         ),
         migrations.AlterConstraint(

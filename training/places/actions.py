@@ -21,8 +21,8 @@ from training.places import emails
 from training.places.models import Place
 from training.qualifications import actions as qualifications
 
-OWN_PLACE = "You can’t record that you attended yourself. Ask somebody else who runs the course."
-WAITS = "The school is on the waiting list. You can name somebody once it has the place."
+OWN_PLACE = "You can’t record that you attended yourself. Ask someone else who runs the course."
+WAITS = "The school is on the waiting list. You can name someone once it has the place."
 
 
 @transaction.atomic
@@ -90,7 +90,7 @@ def name(*places, by):
     each other. The people of a confirmed course are told.
 
     Raises common.editing.Overtaken if a colleague changed one since it was read, and ValidationError once its session
-    has begun, for somebody from another school, for a full session, and for somebody who has a place on the course or
+    has begun, for someone from another school, for a full session, and for someone who has a place on the course or
     is in another session at that time.
     """
     course = Course.objects.locked(places[0].course)
@@ -178,11 +178,11 @@ def fill_from_waiting_list(course, *, by):
 
 @transaction.atomic
 def record_attendance(session, marks, *, by):
-    """Keep who came: `marks` is {place: (Place.Attendance, the name of somebody who came for an unnamed place)}. Other
+    """Keep who came: `marks` is {place: (Place.Attendance, the name of someone who came for an unnamed place)}. Other
     places stay as they are. Return the new qualifications.
 
     Whoever attended gets the qualification that the course awards, unless it has a pass mark; a correction takes it
-    back. Raises ValidationError before the last day of the session, for somebody who attended without a name, and where
+    back. Raises ValidationError before the last day of the session, for someone who attended without a name, and where
     `by` says that they attended.
     """
     course = Course.objects.locked(session.course)
@@ -199,7 +199,7 @@ def record_attendance(session, marks, *, by):
 
 @transaction.atomic
 def record_everyone(session, *, by):
-    """Record that everybody named for `session` attended of whom nothing is recorded yet, but not `by`. Return how many
+    """Record that everyone named for `session` attended of whom nothing is recorded yet, but not `by`. Return how many
     they are. Raises ValidationError before the session begins."""
     unmarked = [place for place in session.places.for_listing() if place.is_named and not place.attendance]
     marks = {place: (Place.Attendance.ATTENDED, "") for place in unmarked if not place.is_of(by)}
@@ -248,21 +248,21 @@ def _refuse_too_many(course, school, number):
 
 
 def _refuse_strangers(place):
-    """Refuse somebody who has no post at the school. The row of whoever has is locked, so that two courses that name
+    """Refuse someone who has no post at the school. The row of whoever has is locked, so that two courses that name
     them at the same moment ask one after the other."""
     if place.person is None:
         return
     User.objects.select_for_update(no_key=True).get(pk=place.person_id)
     if not Post.objects.current().filter(school=place.school, user=place.person).exists():
         raise ValidationError(
-            {"person": f"{place.person} doesn’t have a role at {place.school}. Choose somebody who does."}
+            {"person": f"{place.person} doesn’t have a role at {place.school}. Choose someone who does."}
         )
 
 
 def refuse_clashes(session, people):
     """Raise ValidationError if one of `people` is in another session on any day of `session`."""
     if clash := next(iter(Place.objects.clashing_with(session, people)), None):
-        problem = f"{clash.person} is in another session at that time. Choose somebody else or another session."
+        problem = f"{clash.person} is in another session at that time. Choose someone else or another session."
         raise ValidationError(problem, code="person")
 
 

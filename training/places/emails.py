@@ -44,7 +44,7 @@ def named(before, place, *, by):
     """Whoever takes the place of a confirmed course now, or takes it no longer, or at another time."""
     is_same_person = before.person == place.person
     if not is_same_person or before.session != place.session:
-        uninvite(before, why="you are in another session" if is_same_person else "somebody else takes the place", by=by)
+        uninvite(before, why="you are in another session" if is_same_person else "someone else takes the place", by=by)
         invite(place, by=by)
 
 

@@ -14,7 +14,7 @@ from training.places.models import Place
 MOST_BUTTONS = 7
 MOST_NEW = 2
 """How many more places a school can reserve by naming people."""
-SOMEBODY_ELSE = "else"
+SOMEONE_ELSE = "else"
 
 
 class SessionField(forms.ModelChoiceField):
@@ -85,10 +85,10 @@ class NamesForm(SharedForm, forms.Form):
         for number, (key, place) in enumerate(self.places.items(), start=1):
             self.fields[f"person_{key}"] = forms.ChoiceField(
                 label=f"Place {number}",
-                choices=[("", "Nobody yet"), *staff, (SOMEBODY_ELSE, "Somebody else")],
+                choices=[("", "Nobody yet"), *staff, (SOMEONE_ELSE, "Someone else")],
                 required=False,
-                initial=place.person_id or (SOMEBODY_ELSE if place.typed_name else ""),
-                error_messages={"invalid_choice": f"Choose somebody who works at {self.school}"},
+                initial=place.person_id or (SOMEONE_ELSE if place.typed_name else ""),
+                error_messages={"invalid_choice": f"Choose someone who works at {self.school}"},
             )
             self.fields[f"typed_{key}"] = forms.CharField(
                 label=f"Name and job for place {number}",
@@ -112,7 +112,7 @@ class NamesForm(SharedForm, forms.Form):
         if self.has_lost_some:
             self.add_error(None, "A place was cancelled while you had this page open. Check the others, then save.")
         for key in self.places:
-            if cleaned.get(f"person_{key}") == SOMEBODY_ELSE and not cleaned.get(f"typed_{key}"):
+            if cleaned.get(f"person_{key}") == SOMEONE_ELSE and not cleaned.get(f"typed_{key}"):
                 self.add_error(f"typed_{key}", "Enter who’s going")
         return cleaned
 
@@ -132,7 +132,7 @@ class NamesForm(SharedForm, forms.Form):
 
     def _filled(self, key, place):
         place, chosen = copy.copy(place), self.cleaned_data[f"person_{key}"]
-        name, _, job = self.cleaned_data[f"typed_{key}"].partition(",") if chosen == SOMEBODY_ELSE else ("", "", "")
+        name, _, job = self.cleaned_data[f"typed_{key}"].partition(",") if chosen == SOMEONE_ELSE else ("", "", "")
         place.person, place.typed_name, place.job = self.people.get(chosen), " ".join(name.split()), job.strip()
         if session := self.sessions.get(self.cleaned_data.get(f"session_{key}", "")):
             place.session = session

@@ -91,14 +91,14 @@ class PlaceQuerySet(ScopedQuerySet):
         return numbers.aggregate(most=Max("number"))["most"] or 0
 
     def unmarked(self):
-        """Those of which it isn't recorded whether somebody came."""
+        """Those of which it isn't recorded whether someone came."""
         return self.filter(attendance="")
 
     def attended(self):
         return self.filter(attendance=Place.Attendance.ATTENDED)
 
     def that_earned(self, qualification):
-        """The place by which somebody got `qualification`; None where a school entered it."""
+        """The place by which someone got `qualification`; None where a school entered it."""
         _, _, pk = qualification.source.partition("training.place:")
         return self.select_related("course__group").filter(pk=pk).first() if pk else None
 
@@ -124,7 +124,7 @@ class Place(models.Model):
     is a person's own, and those who come from elsewhere have neither a `school` nor an account.
 
     `during` repeats when the first day of its session is, so that the database keeps one person out of two sessions at
-    once; later days are compared when somebody is named. A trigger
+    once; later days are compared when someone is named. A trigger
     fills it in, and keeps within the numbers of the course, the session and the school.
     """
 
@@ -157,10 +157,10 @@ class Place(models.Model):
         null=True,
         blank=True,
         related_name="training_places",
-        verbose_name="somebody with a post at the school",
+        verbose_name="someone with a post at the school",
     )
     typed_name = models.CharField(
-        "somebody else’s name", max_length=120, blank=True, help_text="For somebody who isn’t in the list"
+        "someone else’s name", max_length=120, blank=True, help_text="For someone who isn’t in the list"
     )
     job = models.CharField("their job", max_length=80, blank=True, help_text="For example, caretaker")
     attendance = models.CharField(max_length=10, choices=Attendance, blank=True)
@@ -184,7 +184,7 @@ class Place(models.Model):
             models.CheckConstraint(
                 condition=Q(person__isnull=True) | Q(typed_name=""),
                 name="place_for_one_person",
-                violation_error_message="Choose somebody from the list or enter a name, not both.",
+                violation_error_message="Choose someone from the list or enter a name, not both.",
             ),
             models.CheckConstraint(
                 condition=Q(attendance="", marked_at__isnull=True)
@@ -205,14 +205,14 @@ class Place(models.Model):
                 condition=Q(person__isnull=False),
                 name="place_once_on_a_course",
                 violation_error_code="person",
-                violation_error_message="This person already has a place on the course. Choose somebody else.",
+                violation_error_message="This person already has a place on the course. Choose someone else.",
             ),
             ExclusionConstraint(
                 name="place_in_one_session_at_a_time",
                 expressions=[("person", RangeOperators.EQUAL), ("during", RangeOperators.OVERLAPS)],
                 condition=Q(person__isnull=False),
                 violation_error_message=(
-                    "This person is in another session at that time. Choose somebody else or another session."
+                    "This person is in another session at that time. Choose someone else or another session."
                 ),
             ),
         ]
@@ -229,7 +229,7 @@ class Place(models.Model):
 
     @property
     def guest_email(self):
-        """The address of somebody at an event whose place has no `person`; empty once it is deleted."""
+        """The address of someone at an event whose place has no `person`; empty once it is deleted."""
         return self.ticket.address if hasattr(self, "ticket") else ""
 
     @property

@@ -134,7 +134,7 @@ def cancel(request, place):
     elif place.is_free_to_cancel:
         follows = f"It costs nothing until {dates.day(place.free_until)}"
     else:
-        follows = f"{pays} for it until another school takes it. Somebody else can go instead"
+        follows = f"{pays} for it until another school takes it. Someone else can go instead"
     done = "You’re no longer on the waiting list." if place.is_waiting else "The place is cancelled."
     return form_page(
         request,
@@ -188,11 +188,11 @@ def attendance(request, session):
 
 @requires(Permission.COURSE_RUN, on=Session)
 def everyone(request, session):
-    """Record at one press that everybody came. Whoever didn't is corrected on the page that follows."""
+    """Record at one press that everyone came. Whoever didn't is corrected on the page that follows."""
 
     def done(number):
         left = " You can’t record yourself." if session.places.of_person(request.user).unmarked() else ""
-        return f"{count(number, 'person', 'people')} attended. If somebody didn’t, correct it here.{left}"
+        return f"{count(number, 'person', 'people')} attended. If someone didn’t, correct it here.{left}"
 
     return form_page(
         request,
@@ -200,7 +200,7 @@ def everyone(request, session):
         lambda _: actions.record_everyone(session, by=request.user),
         title="Did everyone come?",
         lead=f"{session.course}, {session}",
-        happens=["Everybody who is named attended, except you", "You can correct this afterwards"],
+        happens=["Everyone who is named attended, except you", "You can correct this afterwards"],
         button="Everyone attended",
         refusal=_why_no_attendance(session, session.taken),
         done=done,

@@ -19,7 +19,7 @@ from training.qualifications import emails
 from training.qualifications.models import EARLY, LAST, Certificate, RenewalReminder
 
 OWN = "You can’t enter your own qualification. Ask another head teacher or business manager at your school."
-OWN_RESULT = "You can’t enter your own result. Ask somebody else who runs the course."
+OWN_RESULT = "You can’t enter your own result. Ask someone else who runs the course."
 
 
 def award_or_withdraw(place, *, by):
@@ -61,7 +61,7 @@ def enter(session, entered, *, by):
     in per cent, the "number" of the certificate and its "file", a checked upload}.
 
     Whoever reaches the pass mark gets the qualification, and is told; a correction takes it back. Raises
-    ValidationError for one's own result, and for the certificate of somebody who hasn't passed.
+    ValidationError for one's own result, and for the certificate of someone who hasn't passed.
     """
     course = Course.objects.locked(session.course)
     awarded, files = {}, {}
@@ -93,7 +93,7 @@ def enter(session, entered, *, by):
 
 @transaction.atomic
 def keep(qualification, file=None, *, school, by):
-    """Save a qualification that `school` enters or corrects for somebody who works there, with a new `file` of the
+    """Save a qualification that `school` enters or corrects for someone who works there, with a new `file` of the
     certificate, a checked upload. Raises ValidationError for one's own."""
     qualification.name = " ".join(qualification.name.split())
     if qualification.user == by or qualification.name.casefold() == str(by).casefold():

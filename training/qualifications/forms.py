@@ -11,7 +11,7 @@ from documents.forms import UploadField
 
 
 class QualificationForm(forms.ModelForm):
-    """A certificate that somebody at `school` has; nobody enters their own."""
+    """A certificate that someone at `school` has; nobody enters their own."""
 
     file = UploadField(label="Certificate", required=False)
 
@@ -20,8 +20,8 @@ class QualificationForm(forms.ModelForm):
     class Meta:
         model = Qualification
         fields = ["user", "name", "job", "title", "awarded_by", "awarded_on", "renew_by", "number"]
-        labels = {"user": "Who has it?", "name": "Somebody else’s name"}
-        help_texts = {"name": "For somebody who isn’t in the list"}
+        labels = {"user": "Who has it?", "name": "Someone else’s name"}
+        help_texts = {"name": "For someone who isn’t in the list"}
         field_classes = {"awarded_on": DateField, "renew_by": DateField}
         widgets = {"title": forms.TextInput({"list": "titles"})}
 
@@ -37,7 +37,7 @@ class QualificationForm(forms.ModelForm):
         cleaned = super().clean()
         self.instance.school = self.school
         if cleaned.get("user") and cleaned.get("name"):
-            self.add_error("name", "Choose somebody from the list or enter a name, not both")
+            self.add_error("name", "Choose someone from the list or enter a name, not both")
         if not cleaned.get("user") and not cleaned.get("name"):
             self.add_error("user", "Choose who has it, or enter a name")
         return cleaned

@@ -28,7 +28,7 @@ class AtSchool:
 
 @dataclass
 class Award:
-    """One qualification: the schools where somebody holds it, and how many people must renew it soon."""
+    """One qualification: the schools where someone holds it, and how many people must renew it soon."""
 
     title: str
     schools: list[AtSchool]

@@ -40,7 +40,7 @@ def qualifications_csv(request, school):
 
 @requires(Permission.COURSE_COMMISSION, on=Group)
 def group_qualifications(request, group):
-    """Which schools of a group have somebody certified for what, and who must renew it soon. Names only of people at
+    """Which schools of a group have someone certified for what, and who must renew it soon. Names only of people at
     the schools whose qualifications the person may see."""
     awards, before = awards_in(group)
     schools = list(members.member_schools(group))
@@ -62,7 +62,7 @@ def _of_staff(school):
 
 @requires(Permission.QUALIFICATION_RECORD, on=School)
 def record_qualification(request, school):
-    """Enter a certificate that somebody at the school has already."""
+    """Enter a certificate that someone at the school has already."""
     return _entry(request, Qualification(), school, title="Add a qualification")
 
 
@@ -92,7 +92,7 @@ def _entry(request, qualification, school, **page):
         request,
         QualificationForm(request.POST or None, request.FILES or None, instance=qualification, school=school, by=user),
         lambda form: actions.keep(form.instance, form.cleaned_data["file"], school=school, by=user),
-        lead=f"For somebody who works at {school}. Those from courses booked here are added for you.",
+        lead=f"For someone who works at {school}. Those from courses booked here are added for you.",
         about="training/qualifications/_titles.html",
         happens=["You and the person are reminded 60 days and 14 days before it must be renewed"],
         refusal=actions.OWN if qualification.user == user else "",

@@ -166,7 +166,7 @@ class Session(models.Model):
             yield day
 
     def overlaps(self, other):
-        """Whether somebody can't be in both."""
+        """Whether someone can't be in both."""
         return any(start < until and since < end for start, end in self.times for since, until in other.times)
 
     @property

@@ -13,7 +13,7 @@ from training.models import Course, Place, Swap
 from training.places import actions as places
 from training.swaps import emails
 
-NOBODY_ELSE = "Every other school has all the places it can have. You can name somebody else, or cancel the place."
+NOBODY_ELSE = "Every other school has all the places it can have. You can name someone else, or cancel the place."
 SCHOOLS_WAIT = "Schools are waiting for a place. Cancel yours: the first of them gets it, and you don’t pay."
 
 

@@ -35,7 +35,7 @@ class SwapQuerySet(ScopedQuerySet):
 
 class Swap(models.Model):
     """A school offers its `place` to `to_school`, which accepts or declines: for one of that school's places in
-    `session`, or without a session for good. It counts for the place as it was then: who names somebody else or cancels
+    `session`, or without a session for good. It counts for the place as it was then: who names someone else or cancels
     it ends the offer."""
 
     SCOPE = Scope(school=("from_school_id", "to_school_id"))

@@ -12,15 +12,15 @@ from common import constraints
 from training.models import Choice, Course, Place, Ticket
 from training.tickets import emails
 
-OWN_TICKET = "You can’t check yourself in. Ask somebody else who organises the event."
+OWN_TICKET = "You can’t check yourself in. Ask someone else who organises the event."
 NOT_UNDER_WAY = "You can pass on a place once the event has begun, and until it ends."
 
 
 @transaction.atomic
 def ask(event, items, *, name, email, organisation="", needs=""):
-    """Let somebody without an account confirm by email that they want to come. Until they do, they have no place.
+    """Let someone without an account confirm by email that they want to come. Until they do, they have no place.
 
-    Whoever has a ticket already gets it again: nobody learns here whether somebody comes.
+    Whoever has a ticket already gets it again: nobody learns here whether someone comes.
     """
     _refuse_closed(event)
     if event.course.group.why_closed:
@@ -99,7 +99,7 @@ def cancel(ticket):
 
 @transaction.atomic
 def check_in(ticket, *, has_come, by):
-    """Record that somebody is there, or that they aren't after all."""
+    """Record that someone is there, or that they aren't after all."""
     if ticket.user == by:
         raise ValidationError(OWN_TICKET)
     marked = (Place.Attendance.ATTENDED, timezone.now(), by) if has_come else ("", None, None)
@@ -109,7 +109,7 @@ def check_in(ticket, *, has_come, by):
 
 @transaction.atomic
 def let_in(ticket, *, instead_of, by):
-    """On the day, give the waiting `ticket` the place of somebody who hasn't come, and check it in. The other person is
+    """On the day, give the waiting `ticket` the place of someone who hasn't come, and check it in. The other person is
     told, and goes on the waiting list: if they come late, they can be let in the same way."""
     ticket, absent = _locked(ticket), _locked(instead_of)
     event = ticket.event
@@ -118,7 +118,7 @@ def let_in(ticket, *, instead_of, by):
     if not event.is_under_way:
         raise ValidationError(NOT_UNDER_WAY)
     if not absent.place or absent.place.attendance:
-        raise ValidationError({"instead_of": f"{absent} has been checked in or has no place. Choose somebody else"})
+        raise ValidationError({"instead_of": f"{absent} has been checked in or has no place. Choose someone else"})
     place, absent.place = absent.place, None
     absent.save()
     absent.choices.update(is_waiting=True)

@@ -1,4 +1,4 @@
-"""What somebody with a ticket is told. People without an account get the same, at the address that they gave."""
+"""What someone with a ticket is told. People without an account get the same, at the address that they gave."""
 
 from common import calendars
 from outbox import actions as outbox
@@ -16,7 +16,7 @@ def ticket(ticket, *, has_moved_up=False):
 
 
 def place_passed_on(ticket):
-    """They hadn't come, and somebody who was waiting has their place."""
+    """They hadn't come, and someone who was waiting has their place."""
     _send("passed_on", ticket.event, [ticket])
 
 

@@ -11,7 +11,7 @@ from common.wording import count
 
 
 class TicketForm(forms.Form):
-    """What somebody chooses of the day, and what they need. `day` is the programme with a field for each
+    """What someone chooses of the day, and what they need. `day` is the programme with a field for each
     choice."""
 
     needs = forms.CharField(
@@ -47,7 +47,7 @@ class TicketForm(forms.Form):
 
 
 class GuestForm(TicketForm):
-    """The same for somebody without an account."""
+    """The same for someone without an account."""
 
     name = forms.CharField(label="Your name", max_length=120, validators=[refuse_links])
     email = forms.EmailField(
@@ -80,8 +80,8 @@ class LetInForm(forms.Form):
         empty_label="Choose a person",
         help_text="These people haven’t been checked in",
         error_messages={
-            "required": "Choose somebody who hasn’t come",
-            "invalid_choice": "That person has been checked in or has no place. Choose somebody else",
+            "required": "Choose someone who hasn’t come",
+            "invalid_choice": "That person has been checked in or has no place. Choose someone else",
         },
     )
 

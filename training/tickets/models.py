@@ -44,16 +44,16 @@ class TicketQuerySet(models.QuerySet):
 
 
 class Ticket(models.Model):
-    """One person's for one event. Somebody without an account confirms it by a link in an email; only then does it
+    """One person's for one event. Someone without an account confirms it by a link in an email; only then does it
     count. Without a `place` it waits for one.
 
-    It is deleted some weeks after the event (home/personal_data/retention.py). The place stays, and says that somebody
+    It is deleted some weeks after the event (home/personal_data/retention.py). The place stays, and says that someone
     came."""
 
     event = models.ForeignKey("training.Event", on_delete=models.CASCADE, related_name="tickets")
     place = models.OneToOneField("training.Place", on_delete=models.CASCADE, null=True, related_name="ticket")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.CASCADE, null=True, related_name="tickets")
-    name = models.CharField(max_length=120, blank=True, help_text="Of somebody without an account")
+    name = models.CharField(max_length=120, blank=True, help_text="Of someone without an account")
     email = models.EmailField(blank=True, help_text="The same")
     organisation = models.CharField(max_length=150, blank=True)
     needs = models.CharField(max_length=300, blank=True, help_text="What they eat, or need to take part")
@@ -108,7 +108,7 @@ class ChoiceQuerySet(models.QuerySet):
 
 
 class Choice(models.Model):
-    """A part of the day that somebody chose. While it is full, they wait."""
+    """A part of the day that someone chose. While it is full, they wait."""
 
     ticket = models.ForeignKey(Ticket, on_delete=models.CASCADE, related_name="choices")
     item = models.ForeignKey("training.ProgrammeItem", on_delete=models.CASCADE, related_name="choices")

@@ -53,7 +53,7 @@ def cancel_ticket(request, token):
         None,
         lambda _: actions.cancel(ticket),
         title="Cancel your place?" if ticket.place else "Leave the waiting list?",
-        happens=["Somebody else can have it", "We’ll delete your details"],
+        happens=["Someone else can have it", "We’ll delete your details"],
         button="Cancel my place" if ticket.place else "Leave the waiting list",
         stops=True,
         done="It’s cancelled, and we’ve deleted your details.",
@@ -86,19 +86,19 @@ def _numbered(number, tickets):
 @requires(Permission.COURSE_RUN, on=Event)
 def guests(request, event):
     """Who comes and what they need; on the day, a press checks each of them in."""
-    everybody = event.tickets.by_name()
-    ticket = _numbered(request.POST.get("come") or request.POST.get("undo"), everybody)
+    everyone = event.tickets.by_name()
+    ticket = _numbered(request.POST.get("come") or request.POST.get("undo"), everyone)
     if ticket and event.is_today_or_over:
         is_done = press(request, lambda: actions.check_in(ticket, has_come="come" in request.POST, by=request.user))
         return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
     typed = request.GET.get("q", "").strip()
-    prefetch_related_objects(everybody, Prefetch("choices", Choice.objects.for_listing()))
+    prefetch_related_objects(everyone, Prefetch("choices", Choice.objects.for_listing()))
     context = {
         "event": event,
         "typed": typed,
-        "tickets": [each for each in everybody if typed.casefold() in f"{each} {each.comes_from}".casefold()],
-        "number": len(everybody),
-        "here": sum(each.place.attendance == "attended" for each in everybody),
+        "tickets": [each for each in everyone if typed.casefold() in f"{each} {each.comes_from}".casefold()],
+        "number": len(everyone),
+        "here": sum(each.place.attendance == "attended" for each in everyone),
         "waiting": event.tickets.waiting(),
     }
     return render(request, "training/tickets/guests.html", context)
@@ -116,7 +116,7 @@ def remove_guest(request, event):
         None,
         lambda _: actions.cancel(ticket),
         title=f"Remove {ticket}?",
-        happens=["They’ll get an email saying their place is cancelled", "Somebody else can have it"],
+        happens=["They’ll get an email saying their place is cancelled", "Someone else can have it"],
         button="Remove",
         stops=True,
         refusal=event.why_closed,
@@ -127,12 +127,12 @@ def remove_guest(request, event):
 
 @requires(Permission.COURSE_RUN, on=Event)
 def let_in(request, event):
-    """At the door, give the waiting ticket that the address names the place of somebody who hasn't come."""
+    """At the door, give the waiting ticket that the address names the place of someone who hasn't come."""
     ticket = _numbered(request.GET.get("ticket"), event.tickets.waiting())
     back = reverse("training:guests", args=[event.pk])
     if ticket is None:
         return answered_before(request) or redirect(back)
-    refusal = "" if event.tickets.not_checked_in().exists() else "Everybody who has a place is here."
+    refusal = "" if event.tickets.not_checked_in().exists() else "Everyone who has a place is here."
     return form_page(
         request,
         LetInForm(request.POST or None, event=event),

@@ -20,7 +20,7 @@ from common.wording import listed
 class Command(BaseCommand):
     """The email goes out as always; its link is printed too, for an installation that can't send emails yet.
 
-    Run again for somebody who has not accepted, it prints a new link.
+    Run again for someone who has not accepted, it prints a new link.
     """
 
     help = "Appoint a governance officer of an authority and print the link of the invitation."

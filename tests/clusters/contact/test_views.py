@@ -1,4 +1,4 @@
-"""Anybody writes to the organisers of a group, and learns nobody's name or address by it."""
+"""Anyone writes to the organisers of a group, and learns nobody's name or address by it."""
 
 import pytest
 from django.urls import reverse
@@ -22,7 +22,7 @@ def typed(**fields):
 
 
 def test_each_organiser_who_joined_gets_an_email_and_the_sender_learns_nobodys_name(cast, sign_in):
-    cast.organiser.name = "Somebody in person"
+    cast.organiser.name = "Someone in person"
     cast.organiser.save()
     second = factories.person("lead@partnership.example", "Partnership lead")
     factories.post(second, cast.cluster)

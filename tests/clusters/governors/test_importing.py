@@ -94,7 +94,7 @@ def test_what_is_no_date_is_said_and_a_term_that_is_over_is_left_out(cast, sign_
 
     assert "“soon” isn’t a date like 31/8/2030" in text(refused)
     assert "Row 1 has no name" in text(nobody)
-    assert "Everything in the list is already on record" in text(over)
+    assert "ended on 31 August 2020" in text(over)
     assert cast.governor.posts.get().ends_on is None
 
 
@@ -126,7 +126,7 @@ def test_nothing_is_kept_at_a_school_of_another_council(cast, sign_in, page):
     assert not Qualification.objects.exists()
 
 
-def test_an_invitation_alone_puts_nothing_on_somebodys_own_record(cast, sign_in, page):
+def test_an_invitation_alone_puts_nothing_on_someones_own_record(cast, sign_in, page):
     factories.post(cast.outsider, cast.moss_bank, Job.GOVERNOR, accepted_at=None, name="Ann Lee")
     client = sign_in(cast.officer)
     row = f"Moss Bank,,{cast.outsider.email},,,,First aid,14/1/2026,"
@@ -135,3 +135,33 @@ def test_an_invitation_alone_puts_nothing_on_somebodys_own_record(cast, sign_in,
 
     kept = Qualification.objects.get()
     assert (kept.user, kept.holder, kept.school) == (None, "Ann Lee", cast.moss_bank)
+
+
+@pytest.mark.parametrize("heading", ["Date appointment ends", "End of appointment", "Term expires", "Until"])
+def test_the_end_of_a_term_is_known_by_its_heading(cast, sign_in, page, heading):
+    client, pasted = sign_in(cast.officer), f"Email,Date of appointment,{heading}\n{cast.governor.email},,31/8/2029"
+
+    assert "Until 31 August 2029" in text(press(client, client.get(page), text=pasted))
+
+
+@pytest.mark.parametrize(
+    ("cells", "said"),
+    [
+        (",31/8/2092,,,", "check the year 2092"),
+        (",,Clerking,1/10/2062,", "check the year 2062"),
+        (",,,,31/8/2029", "has a day to renew by, but no certificate"),
+    ],
+)
+def test_no_day_is_dropped_without_a_word(cast, sign_in, page, cells, said):
+    client = sign_in(cast.officer)
+
+    assert said in text(press(client, client.get(page), text=f"{HEADINGS}\n,,{cast.governor.email},,{cells}"))
+
+
+def test_a_mistyped_start_is_put_right_by_the_next_list(cast, sign_in, page):
+    client = sign_in(cast.officer)
+
+    for year in (2003, 2023):
+        press(client, press(client, client.get(page), text=f"{HEADINGS}\n,,{cast.governor.email},,1/9/{year},,,,"))
+
+    assert cast.governor.posts.get().starts_on == date(2023, 9, 1)

@@ -57,13 +57,13 @@ def test_the_page_is_the_same_whoever_is_behind_the_address(cast, sign_in, page,
     """The chair types an address and must not learn by it who has joined the portal, or under what name."""
     joined = {"joined": {}, "closed": {"is_active": False}, "invited": {"joined_at": None, "is_active": False}}
     if state in joined:
-        factories.person("auditor@firm.example", "Somebody in person", **joined[state])
+        factories.person("auditor@firm.example", "Someone in person", **joined[state])
 
     typed = {"reader": "person", "name": "An auditor", "email": "auditor@firm.example", "what": "accounts"}
     shown = text(send(sign_in(cast.organiser), page, **typed))
 
     assert "An auditor can now read the accounts of North cluster. We’re letting them know." in shown
-    assert "Somebody in person" not in shown
+    assert "Someone in person" not in shown
     assert HistoryLine.objects.get().text == "let one person from outside the group read the accounts of North cluster"
     emails = [(email.address, email.subject) for email in Email.objects.all()]
     invitation = ("auditor@firm.example", "Invitation: read the accounts of North cluster")

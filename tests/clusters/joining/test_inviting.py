@@ -113,12 +113,12 @@ def test_nobody_becomes_head_teacher_because_their_role_is_not_known(cast, schoo
     assert "Send 1 invitation?" in text(checked)
 
 
-def test_an_old_list_is_noticed_where_somebody_else_is_head_teacher(cast, page, sign_in):
+def test_an_old_list_is_noticed_where_someone_else_is_head_teacher(cast, page, sign_in):
     client = sign_in(cast.officer)
 
     checked = press(client, client.get(page), text=f"{cast.moss_bank.urn}\tThe last head\tlast@mossbank.example")
 
-    assert "Somebody else has this role, and keeps it until you remove them, at Moss Bank Primary School" in text(
+    assert "Someone else has this role, and keeps it until you remove them, at Moss Bank Primary School" in text(
         checked
     )
 
@@ -132,7 +132,7 @@ def test_who_has_joined_or_is_invited_gets_no_second_email(cast, schools, page, 
     press(client, checked)
     again = press(client, client.get(page), text=pasted)
 
-    assert "Everybody in the list has already joined or been invited" in text(again)
+    assert "Everyone in the list has already joined or been invited" in text(again)
     assert Email.objects.filter(address="head@abbeyroad.example").count() == 1
 
 
@@ -174,7 +174,7 @@ def test_a_closed_account_keeps_nobody_else_from_being_reminded(cast, schools, t
     assert actions.remind_all(cast.ashworth, by=cast.officer) == 1
 
 
-def test_everybody_is_reminded_at_one_press_but_not_within_a_day(cast, schools, sign_in, time_machine):
+def test_everyone_is_reminded_at_one_press_but_not_within_a_day(cast, schools, sign_in, time_machine):
     invitation = {"place": schools[0], "job": Job.HEAD, "email": "head@abbeyroad.example", "name": "A. Tate"}
     actions.invite_all([invitation], by=cast.officer)
     client, page = sign_in(cast.officer), f"/area/{cast.ashworth.code}/remind/"

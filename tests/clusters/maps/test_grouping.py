@@ -56,7 +56,7 @@ def test_each_organiser_is_named_by_the_job_that_counts_there(cast):
 
 
 def test_the_page_tells_the_public_roles_and_no_names_or_addresses(cast, client):
-    cast.organiser.name = "Somebody in person"
+    cast.organiser.name = "Someone in person"
     cast.organiser.save()
     managed = factories.cluster("South cluster", cast.far_away, managed_by=cast.cluster)
 
@@ -65,7 +65,7 @@ def test_the_page_tells_the_public_roles_and_no_names_or_addresses(cast, client)
     assert "Head teacher, Brook Lane Primary School" in page
     assert "Far Away (Elsewhere)" in page
     assert managed.get_absolute_url() in page
-    assert "Somebody in person" not in page
+    assert "Someone in person" not in page
     assert "@" not in page
 
 

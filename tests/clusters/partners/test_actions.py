@@ -70,7 +70,7 @@ def test_a_mistyped_address_is_put_right_by_inviting_again(cast, add):
 
 
 def test_nobody_lets_a_friend_speak_for_a_partner_that_others_know(cast, add):
-    """The college is in the cluster too. The one of the partnership alone has somebody whom an officer invited."""
+    """The college is in the cluster too. The one of the partnership alone has someone whom an officer invited."""
     (alone,) = add().new
     posts.offer(alone, job="head", name="Maya Patel", email="maya@college.example", by=cast.officer)
 

@@ -10,7 +10,7 @@ NEW = "new@schools.example"
 
 @pytest.fixture
 def invite(cast):
-    """Invite somebody new to be deputy at Moss Bank: `invite(job=…)`."""
+    """Invite someone new to be deputy at Moss Bank: `invite(job=…)`."""
 
     def invited(place=None, **said):
         asked = {"email": NEW, "name": "Jo Smith", "job": Job.DEPUTY, "by": cast.officer, **said}
@@ -21,7 +21,7 @@ def invite(cast):
 
 @pytest.fixture(params=["school", "group"])
 def post(request, cast, invite):
-    """The post of somebody new who has not answered: deputy at Moss Bank, or clerk of the cluster."""
+    """The post of someone new who has not answered: deputy at Moss Bank, or clerk of the cluster."""
     return invite() if request.param == "school" else invite(cast.cluster, job=Job.CLERK)
 
 

@@ -31,7 +31,7 @@ def last_line():
 # --- offering --------------------------------------------------------------------------------------
 
 
-def test_somebody_new_is_invited_and_has_the_post_once_they_accept(cast, post):
+def test_someone_new_is_invited_and_has_the_post_once_they_accept(cast, post):
     assert (post.user.email, post.user.has_joined, post.accepted_at) == (NEW, False, None)
     assert (post.starts_on, post.ends_on) == (TODAY(), None)
     invitation = post.user.invitations.get()
@@ -44,7 +44,7 @@ def test_somebody_new_is_invited_and_has_the_post_once_they_accept(cast, post):
     assert (line.school, line.group) == (post.school, post.group)
 
 
-def test_somebody_who_has_joined_is_asked_and_their_name_is_not_told(cast, invite):
+def test_someone_who_has_joined_is_asked_and_their_name_is_not_told(cast, invite):
     post = invite(email=cast.governor.email, name="Whatever was typed", job=Job.GOVERNORS_CLERK)
 
     assert (post.user, post.holder, post.accepted_at) == (cast.governor, "Whatever was typed", None)
@@ -274,7 +274,7 @@ def test_a_post_may_end_on_a_later_day_and_then_earlier_but_not_later_again(cast
     assert post.ends_on == TODAY() + timedelta(days=10)
 
 
-def test_what_somebody_offered_there_ends_with_their_own_post(cast, invite):
+def test_what_someone_offered_there_ends_with_their_own_post(cast, invite):
     post = invite(by=cast.member)
 
     actions.end(cast.member.posts.get(), by=cast.officer)

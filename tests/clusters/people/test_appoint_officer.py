@@ -33,7 +33,7 @@ def test_run_again_it_prints_a_new_link_and_makes_no_second_post(cast, client, c
     assert User.objects.get(email="first@ashworth.example").posts.count() == 1
 
 
-def test_somebody_who_has_joined_accepts_once_signed_in(cast, capsys, sign_in):
+def test_someone_who_has_joined_accepts_once_signed_in(cast, capsys, sign_in):
     out = appoint(capsys, cast.member.email, "801", "--name", "Head teacher")
     assert not cast.member.has_perm(Permission.AREA_RUN, cast.ashworth)
 

@@ -1,4 +1,4 @@
-"""What somebody does in a group passes to somebody else once they accept."""
+"""What someone does in a group passes to someone else once they accept."""
 
 from datetime import timedelta
 
@@ -21,7 +21,7 @@ def offered(cast, organising):
     return actions.hand_over(organising, cast.member, note="The hall is promised.", by=cast.organiser)
 
 
-def test_until_somebody_accepts_nothing_changes(cast, offered):
+def test_until_someone_accepts_nothing_changes(cast, offered):
     assert list(members.organisers(cast.cluster)) == [cast.organiser]
     email = Email.objects.get()
     assert (email.address, email.subject) == (cast.member.email, "Invitation: organiser of North cluster")
@@ -82,11 +82,11 @@ def test_declined_or_withdrawn_it_stays_and_the_other_hears_of_it(cast, offered,
 
 @pytest.mark.parametrize("who", ["outsider", "officer"])
 def test_nobody_from_outside_the_group_takes_over(cast, organising, who):
-    with pytest.raises(ValidationError, match="choose somebody who has joined and is in North cluster"):
+    with pytest.raises(ValidationError, match="choose someone who has joined and is in North cluster"):
         actions.hand_over(organising, getattr(cast, who), by=cast.organiser)
 
 
-def test_somebody_who_left_meanwhile_cannot_accept(cast, offered):
+def test_someone_who_left_meanwhile_cannot_accept(cast, offered):
     cast.member.posts.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
 
     with pytest.raises(ValidationError, match="can’t take over"):

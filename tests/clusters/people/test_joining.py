@@ -142,12 +142,12 @@ def test_an_unknown_link_says_what_to_do(client, db):
     assert (response.status_code, heading(response)) == (404, "This link doesn’t work")
 
 
-def test_somebody_elses_invitation_is_left_alone(link, sign_in, cast):
+def test_someone_elses_invitation_is_left_alone(link, sign_in, cast):
     browser = sign_in(cast.member)
 
     response = browser.get(link, follow=True)
 
-    assert (response.status_code, heading(response)) == (409, "This invitation is for somebody else")
+    assert (response.status_code, heading(response)) == (409, "This invitation is for someone else")
     assert browser.post(OPENED, JOINING).status_code == 409
     assert Invitation.objects.get().is_open
 

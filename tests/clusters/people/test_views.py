@@ -18,7 +18,7 @@ at = pages_in("clusters")
 
 
 def filled(**fields):
-    """What people type to invite somebody."""
+    """What people type to invite someone."""
     return {"job": Job.DEPUTY, "name": "Jo Smith", "email": NEW, **today_in("starts_on"), **fields}
 
 
@@ -104,7 +104,7 @@ def test_a_mistake_gets_a_sentence_and_nothing_is_lost(cast, sign_in, at_school,
     assert not Email.objects.exists()
 
 
-def test_in_a_group_somebody_near_it_is_chosen_by_what_they_do(cast, sign_in, in_group):
+def test_in_a_group_someone_near_it_is_chosen_by_what_they_do(cast, sign_in, in_group):
     browser = sign_in(cast.organiser)
     _, (in_the_group, heads), (_, others) = browser.get(in_group).context["form"].fields["user"].choices
     assert in_the_group == "In the group"
@@ -125,12 +125,12 @@ def test_in_a_group_somebody_near_it_is_chosen_by_what_they_do(cast, sign_in, in
 @pytest.mark.parametrize(
     ("typed", "error"),
     [
-        ({}, "Choose a person, or enter the name and email address of somebody else"),
-        ({"name": "A clerk"}, "Choose a person, or enter the name and email address of somebody else"),
+        ({}, "Choose a person, or enter the name and email address of someone else"),
+        ({"name": "A clerk"}, "Choose a person, or enter the name and email address of someone else"),
         ({"user": "outsider"}, "Choose one of the options listed"),
     ],
 )
-def test_in_a_group_somebody_must_be_named(cast, sign_in, in_group, typed, error):
+def test_in_a_group_someone_must_be_named(cast, sign_in, in_group, typed, error):
     if "user" in typed:
         typed["user"] = cast.outsider.pk
 

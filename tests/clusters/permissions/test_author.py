@@ -1,4 +1,4 @@
-"""What somebody made is theirs while they belong to where it is, and no longer once they have left."""
+"""What someone made is theirs while they belong to where it is, and no longer once they have left."""
 
 import pytest
 from django.utils import timezone

@@ -29,7 +29,7 @@ def test_both_directions_agree(staged):
     assert disagreements == []
 
 
-def test_it_takes_one_query_and_names_everybody_once(cast, django_assert_num_queries):
+def test_it_takes_one_query_and_names_everyone_once(cast, django_assert_num_queries):
     with django_assert_num_queries(1):
         assert list(people_with(MONEY_MANAGERS | {Role.MEMBER}, on=cast.cluster)) == [cast.organiser, cast.member]
 

@@ -15,7 +15,7 @@ def held(**fields):
     return Qualification(title="IOSH Managing Safely", awarded_on=AWARDED, **fields)
 
 
-def test_somebody_without_an_account_is_certified(cast):
+def test_someone_without_an_account_is_certified(cast):
     staff = held(name="Site manager, Moss Bank", school=cast.moss_bank, renew_by=RENEW_BY)
 
     qualifications.record(staff, school=cast.moss_bank, by=cast.member)

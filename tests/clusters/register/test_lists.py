@@ -68,7 +68,7 @@ def test_an_officer_tries_a_list_out_on_the_page_of_the_register(cast, sign_in, 
     assert School.objects.exclude(register_number="").count() == 4
 
 
-def test_a_college_that_somebody_typed_gets_its_number_and_a_school_with_a_urn_stays_one(cast, bring_in):
+def test_a_college_that_someone_typed_gets_its_number_and_a_school_with_a_urn_stays_one(cast, bring_in):
     college = factories.partner("West Highland College")
 
     run = bring_in(f"Name,Number,Type\nWest Highland College,10007114,College\n{cast.moss_bank.name},5,Primary\n")

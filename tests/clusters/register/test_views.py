@@ -121,7 +121,7 @@ def test_a_file_of_100_mb_is_refused(cast):
     assert "Choose one of up to 90 MB" in RegisterForm({}, {"file": file}, authority=cast.ashworth).errors["file"][0]
 
 
-def test_an_older_file_is_refused_unless_somebody_insists(officer, run):
+def test_an_older_file_is_refused_unless_someone_insists(officer, run):
     ImportRun.objects.filter(pk=run.pk).update(file_on="2026-12-01", is_dry_run=False)
 
     refused = upload(officer, written([school(1)]))

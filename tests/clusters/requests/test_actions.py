@@ -1,4 +1,4 @@
-"""Officers decline a request or establish the group, everybody learns by email, and of two at once one wins."""
+"""Officers decline a request or establish the group, everyone learns by email, and of two at once one wins."""
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -55,7 +55,7 @@ def test_declining_tells_the_asker_why_and_they_may_ask_again(cast, ask):
     assert ask() != asked
 
 
-def test_the_new_group_answers_everybody_who_asked_and_the_members_hear_of_it(cast, ask, group, news_to):
+def test_the_new_group_answers_everyone_who_asked_and_the_members_hear_of_it(cast, ask, group, news_to):
     asked, _ = ask(), ask(by=cast.member)
 
     groups.establish(group, with_schools=True, asked=asked, by=cast.officer)

@@ -1,4 +1,4 @@
-"""Anybody asks for a governor group; an officer and the asker write to each other; the officer decides."""
+"""Anyone asks for a governor group; an officer and the asker write to each other; the officer decides."""
 
 import pytest
 from django.urls import reverse

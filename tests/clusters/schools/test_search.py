@@ -1,4 +1,4 @@
-"""Finding a school by what somebody remembers of it."""
+"""Finding a school by what someone remembers of it."""
 
 import pytest
 from django.db import connection

@@ -1,4 +1,4 @@
-"""The page of a school: the register's facts for anybody, people and history for its own people, and its local name."""
+"""The page of a school: the register's facts for anyone, people and history for its own people, and its local name."""
 
 import pytest
 from django.urls import reverse
@@ -22,7 +22,7 @@ def change(school, **fields):
     School.objects.filter(pk=school.pk).update(**fields)
 
 
-# --- what anybody reads ----------------------------------------------------------------------------
+# --- what anyone reads ----------------------------------------------------------------------------
 
 
 def test_the_public_reads_the_register_s_facts_and_the_groups_and_nothing_of_people(cast, client):
@@ -109,10 +109,10 @@ def test_people_are_offered_what_they_may_change(cast, sign_in):
     offered = {who: {name for name, post in posts.items() if at("end_post", post) in pages[who]} for who in pages}
     assert offered == {"sbm": set(), "member": {"own", "sbm", "invited"}, "officer": {"own", "sbm", "head", "invited"}}
     assert pages["officer"].count("Withdraw the invitation<") == 1
-    assert "Invite somebody" in pages["officer"]
+    assert "Invite someone" in pages["officer"]
     assert people in page_of(sign_in(cast.sbm), cast.moss_bank)
     change(cast.moss_bank, status="closed")
-    assert "Invite somebody" not in page_of(sign_in(cast.officer), cast.moss_bank)
+    assert "Invite someone" not in page_of(sign_in(cast.officer), cast.moss_bank)
 
 
 def test_groups_it_was_in_are_for_those_who_may_read_its_history(cast, sign_in, client):

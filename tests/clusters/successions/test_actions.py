@@ -88,7 +88,7 @@ def test_a_merger_makes_the_new_school_a_member_once(old, academy, cast):
     assert {period[2] for period in periods(cast.brook_lane)} == {AUTUMN}
 
 
-def test_where_the_register_gives_no_day_somebody_enters_it(cast):
+def test_where_the_register_gives_no_day_someone_enters_it(cast):
     successor = factories.school("No day")
     succession = follows(successor, cast.moss_bank)
 
@@ -112,7 +112,7 @@ def test_a_school_that_was_there_before_takes_over_when_the_other_closes(old, ca
 
 
 def test_an_end_that_was_planned_goes_with_the_membership(old, academy, cast):
-    """Somebody took the school out of its groups; its successor doesn't bring it back."""
+    """Someone took the school out of its groups; its successor doesn't bring it back."""
     spring = date(2027, 4, 1)
     old.memberships.update(ends_on=spring)
     next_year = factories.school("Opens in September", opened_on=date(2027, 9, 1))

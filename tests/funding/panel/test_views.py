@@ -42,7 +42,7 @@ def test_only_the_panel_sees_who_voted_how(money, cast, sign_in):
     assert "Only the panel sees" in text(sign_in(cast.organiser).get(request.get_absolute_url()))
 
 
-def test_somebody_accepts_to_be_on_the_panel(money, cast, sign_in):
+def test_someone_accepts_to_be_on_the_panel(money, cast, sign_in):
     member = money.sits(cast.member, accepted_at=None)
     client = sign_in(cast.member)
 

@@ -1,4 +1,4 @@
-"""A child's name that somebody wrote in spite of all goes everywhere at once."""
+"""A child's name that someone wrote in spite of all goes everywhere at once."""
 
 from clusters.models import HistoryLine
 from funding.models import Remark

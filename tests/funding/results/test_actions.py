@@ -28,14 +28,14 @@ def test_a_school_is_asked_once_at_the_end_of_the_last_term(money, cast, emails_
     assert subjects.count("What came of “Talking groups for reception”?") == 1
 
 
-def test_a_disagreement_is_answered_by_somebody_who_did_not_decide(money, cast, emails_to):
+def test_a_disagreement_is_answered_by_someone_who_did_not_decide(money, cast, emails_to):
     request = money.award(money.request(), outcome="no", by=cast.organiser)
 
     actions.disagree(request, text="It can’t wait", by=cast.member)
 
     assert emails_to(cast.officer)[-1].subject == "Moss Bank disagrees with a decision"
     answer = {"text": "You are right", "is_decided_again": True}
-    with pytest.raises(ValidationError, match="somebody else must answer"):
+    with pytest.raises(ValidationError, match="someone else must answer"):
         actions.answer(Disagreement.objects.get(), **answer, by=cast.organiser)
     actions.answer(Disagreement.objects.get(), **answer, by=cast.officer)
     again = panel.decide(request, outcome="all", reason="Now we see", by=cast.organiser)

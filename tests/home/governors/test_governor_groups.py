@@ -231,7 +231,7 @@ def test_they_take_few_queries(cast, sign_in, held, django_assert_num_queries, n
         browser.get(reverse(name, kwargs={"code": cast.ashworth.code}))
 
 
-def test_an_invitation_alone_shows_nothing_of_somebodys_training(cast, sign_in, page):
+def test_an_invitation_alone_shows_nothing_of_someones_training(cast, sign_in, page):
     Qualification.objects.create(user=cast.outsider, title="Safer recruitment", awarded_on="2026-10-03")
     factories.post(cast.outsider, cast.moss_bank, Job.GOVERNOR, accepted_at=None)
     officer = sign_in(cast.officer)

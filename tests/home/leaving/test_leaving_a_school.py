@@ -1,4 +1,4 @@
-"""A head teacher leaves, and whatever they did for groups goes to somebody."""
+"""A head teacher leaves, and whatever they did for groups goes to someone."""
 
 import re
 from datetime import timedelta

@@ -32,7 +32,7 @@ NAME, EMAIL, FORMER = "A. Leaver", "leaver@schools.example", "Former head teache
 
 @pytest.fixture
 def leaver(cast):
-    """A former head teacher whose name is in minutes that were sent out, in history, and in an email to somebody."""
+    """A former head teacher whose name is in minutes that were sent out, in history, and in an email to someone."""
     leaver = factories.person(EMAIL, NAME)
     factories.post(leaver, cast.moss_bank, Job.HEAD, ends_on="2025-08-31")
     factories.post(leaver, cast.cluster, Job.ORGANISER, ends_on="2025-08-31")
@@ -105,7 +105,7 @@ def test_names_and_addresses_that_hold_those_of_who_was_erased_stay(cast):
 
 @pytest.mark.parametrize("name", ["Moss Bank Primary School", "May", "Head teacher"])
 def test_a_name_that_means_something_else_is_replaced_only_where_it_is_the_persons(cast, name):
-    """Whoever invites somebody may type anything as their name."""
+    """Whoever invites someone may type anything as their name."""
     text = "In May the head teacher of Moss Bank Primary School looks for a therapist."
     made = factories.decision(cast.cluster, cast.organiser, text=text)
     invited = factories.new_person("invited@schools.example", name, joined_at=None)
@@ -150,7 +150,7 @@ def test_people_download_all_about_themselves_and_no_secrets(cast, leaver, sign_
     assert cast.member.email not in out.getvalue()
 
 
-def test_closing_the_account_of_somebody_with_a_job_does_not_erase_them(cast):
+def test_closing_the_account_of_someone_with_a_job_does_not_erase_them(cast):
     """Support closes accounts at once when something looks wrong, and may open them again."""
     factories.post(cast.member, cast.brook_lane, Job.DEPUTY, starts_on="2020-09-01", ends_on="2023-08-31")
     accounts.close_account(cast.member, by=cast.officer)
@@ -162,7 +162,7 @@ def test_closing_the_account_of_somebody_with_a_job_does_not_erase_them(cast):
         erase(cast.member)
 
 
-def test_somebody_who_left_long_ago_and_is_invited_again_is_not_erased(cast):
+def test_someone_who_left_long_ago_and_is_invited_again_is_not_erased(cast):
     returns = factories.person("returns@schools.example")
     factories.post(returns, cast.moss_bank, Job.DEPUTY, starts_on="2020-09-01", ends_on="2023-08-31")
     people.offer(cast.brook_lane, job=Job.HEAD, email=returns.email, name="", by=cast.officer)

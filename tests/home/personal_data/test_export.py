@@ -8,7 +8,7 @@ from tests.ledger.conftest import assemble
 from tests.pages import queries
 
 
-def test_nobody_downloads_a_link_that_lets_somebody_in(cast, sign_in):
+def test_nobody_downloads_a_link_that_lets_someone_in(cast, sign_in):
     """An email keeps its links until it has been sent."""
     people.offer(cast.moss_bank, job=Job.TEACHER, email="new@mossbank.example", name="A. New", by=cast.member)
     outbox.send("account/email/login_code", to=[cast.member], is_secret=True, code="QX7K2M")

@@ -20,7 +20,7 @@ ELSEWHERE = re.compile(r"/(static|account|emails|components|inbox)/|.*\.(ics|jso
 
 
 def crawl(client):
-    """The addresses of the pages that somebody comes to from their home page, link by link."""
+    """The addresses of the pages that someone comes to from their home page, link by link."""
     found, ahead = [], ["/"]
     while ahead and len(found) < PAGES:
         url = ahead.pop(0)
@@ -40,8 +40,8 @@ def test_several_people_open_the_same_pages_before_and_after(county, tomorrow, s
         first = part.authority.posts.get().user
         post = people.offer(part.authority, job=Job.OFFICER, email=county.officer.email, name="", by=first)
         people.accept(post, by=county.officer)
-    everybody = [county.head, county.sbm, county.governor, county.officer]
-    before = [(person, crawl(sign_in(person))) for person in everybody]
+    everyone = [county.head, county.sbm, county.governor, county.officer]
+    before = [(person, crawl(sign_in(person))) for person in everyone]
     public = crawl(client)
     assert "/area/990/" in before[-1][1]
 

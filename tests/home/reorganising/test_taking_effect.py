@@ -86,7 +86,7 @@ def test_everything_that_belongs_to_an_authority_is_thought_of():
     assert {relation.related_name for relation in LocalAuthority._meta.related_objects} == CARRIED
 
 
-def test_nothing_moves_until_everybody_has_agreed_and_a_change_asks_again(county, tomorrow):
+def test_nothing_moves_until_everyone_has_agreed_and_a_change_asks_again(county, tomorrow):
     plan = split(county, tomorrow, agreed=False)
     east, west = plan.parts.filter(is_own=False).order_by("pk")
     officer = agree_for(east)
@@ -163,7 +163,7 @@ def test_two_workers_carry_it_out_once(cast, tomorrow):
 
 
 def test_a_planned_council_gets_no_schools_from_the_register(cast, tomorrow, tmp_path):
-    """Its code may be that of a council that hasn't joined yet, and its officer the friend of somebody elsewhere."""
+    """Its code may be that of a council that hasn't joined yet, and its officer the friend of someone elsewhere."""
     plan = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer)
     planned, friend = LocalAuthority(name="Real", code="990"), ("A friend", "friend@home.example")
     actions.give(plan, planned, schools=[cast.moss_bank], officer=friend, by=cast.officer)
@@ -176,7 +176,7 @@ def test_a_planned_council_gets_no_schools_from_the_register(cast, tomorrow, tmp
     assert "only planned" in run.refusal
 
 
-def test_what_a_council_takes_over_goes_no_further_before_everybody_agrees_again(cast, tomorrow):
+def test_what_a_council_takes_over_goes_no_further_before_everyone_agrees_again(cast, tomorrow):
     """Elsewhere was to join a third council, which agreed to one school."""
     third = factories.authority("803", "Third")
     factories.post(factories.person(), third)

@@ -4,7 +4,9 @@ import re
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
+from accounts.models import Invitation
 from clusters.models import Group, LocalAuthority, Post, Reorganisation
 from clusters.people.actions import accept, offer
 from clusters.permissions.table import Job
@@ -57,7 +59,7 @@ def test_a_county_is_split_with_a_few_ticks_and_both_sides_agree(county, officer
         (page,) = re.findall(r'href="(/reorganisation-parts/\d+/)"', text(client.get("/to-do/")))
         assert "You agreed for" in text(press(client, client.get(page)))
 
-    assert "Everybody has agreed." in text(officer.get(Reorganisation.objects.get().get_absolute_url()))
+    assert "Everyone has agreed." in text(officer.get(Reorganisation.objects.get().get_absolute_url()))
     assert Email.objects.filter(template="clusters/people/emails/invitation").count() == 2
 
 
@@ -84,7 +86,7 @@ def test_what_is_wrong_with_a_council_is_said_beside_its_field(officer, plan):
         assert problem in page
 
 
-def test_a_group_across_the_border_goes_where_somebody_decides(county, tomorrow, officer):
+def test_a_group_across_the_border_goes_where_someone_decides(county, tomorrow, officer):
     plan = split(county, tomorrow, agreed=False)
     page = officer.get(reverse("place_groups", args=[plan.pk]))
     assert "240 schools to East Wood, 160 schools to West Wood" in text(page)
@@ -145,3 +147,33 @@ def test_nobody_stays_at_a_council_that_there_was_only_in_a_plan(county, tomorro
     press(officer, officer.get(reverse("withdraw_reorganisation", args=[plan.pk])))
 
     assert not Post.objects.not_ended().filter(authority=east).exists()
+
+
+def test_all_other_schools_and_a_list_are_not_taken_together(officer, plan):
+    refused = add(officer, **new_council("East Wood", "991", which="rest", text="990000"))
+    checked = press(officer, refused, text="")
+
+    assert "Choose “Some” to give it the schools that you’ve ticked or listed" in text(refused)
+    assert "Woodshire keeps no schools, and ends on" in text(checked)
+
+
+def test_a_new_councils_name_and_officer_can_be_corrected_until_the_officer_accepts(officer, plan):
+    press(officer, add(officer, **new_council("East Wod", "991", which="rest")))
+    change = reverse("change_council", args=[Reorganisation.objects.get().parts.get().pk])
+    typed = {"name": "East Wood", "officer_name": "Another officer", "officer_email": "right@991.example"}
+
+    press(officer, press(officer, officer.get(change), **typed))
+
+    council = LocalAuthority.objects.get(code="991")
+    assert (council.name, Post.objects.of_council(council).get().user.email) == ("East Wood", "right@991.example")
+    assert Invitation.objects.get(user__email="officer@991.example").withdrawn_at
+    Post.objects.of_council(council).update(accepted_at=timezone.now())
+    assert not {"name", "officer_email"} & officer.get(change).context["form"].fields.keys()
+
+
+def test_an_invitation_to_a_council_ends_with_the_plan(officer, plan):
+    press(officer, add(officer, **new_council("East Wood", "991", which="rest")))
+
+    press(officer, officer.get(reverse("withdraw_reorganisation", args=[Reorganisation.objects.get().pk])))
+
+    assert Invitation.objects.get(user__email="officer@991.example").withdrawn_at

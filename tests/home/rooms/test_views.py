@@ -54,7 +54,7 @@ def test_a_room_is_held_for_the_time_to_which_a_colleague_moved_the_meeting(cast
     assert booking.starts_at == moved.starts_at
 
 
-def test_a_room_that_somebody_has_then_is_given_back_and_the_mover_told(cast, sign_in, meeting):
+def test_a_room_that_someone_has_then_is_given_back_and_the_mover_told(cast, sign_in, meeting):
     client, hall = sign_in(cast.organiser), room(cast)
     hold(client, meeting, hall)
     week = timedelta(days=7)

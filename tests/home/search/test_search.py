@@ -180,7 +180,7 @@ def test_anything_can_be_typed(cast, sign_in, typed):
     assert sign_in(cast.member).get("/search/", {"q": typed}).status_code == 200
 
 
-def test_a_mark_that_somebody_typed_stops_no_search(cast, sign_in):
+def test_a_mark_that_someone_typed_stops_no_search(cast, sign_in):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
     meeting.agenda.create(position=1, text="A zebra", detail=START)
 

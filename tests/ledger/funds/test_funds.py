@@ -91,7 +91,7 @@ def test_nobody_takes_money_out_of_a_fund_for_their_own_school_alone(seven, stew
     helped = seven.drafted(from_fund=fund, subsidy_net_pence=10_000, net_pence=10_000, vat_pence=0, parts={own: 1})
 
     for invoice in (lower, helped):
-        with pytest.raises(ValidationError, match="Somebody else who manages the group’s money must issue this"):
+        with pytest.raises(ValidationError, match="Someone else who manages the group’s money must issue this"):
             actions.issue(invoice, by=seven.organiser)
         assert actions.issue(invoice, by=steward).is_issued
 

@@ -1,4 +1,4 @@
-"""Payments: one person records them, somebody of the other side confirms them, and they can be undone."""
+"""Payments: one person records them, someone of the other side confirms them, and they can be undone."""
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -32,7 +32,7 @@ def colleague(seven):
     return employed
 
 
-def test_a_payment_counts_once_somebody_else_confirms_it(seven, recharge, news_to):
+def test_a_payment_counts_once_someone_else_confirms_it(seven, recharge, news_to):
     payment = record(recharge, reference=" J1042 ", by=seven.heads[1])
     assert (payment.reference, payment.recorded_by) == ("J1042", seven.heads[1])
     assert Recharge.objects.unpaid().count() == 6
@@ -67,7 +67,7 @@ def test_pressing_twice_does_it_once(seven, recharge):
 def test_whoever_recorded_a_payment_does_not_confirm_it(seven, recharge, steward):
     for person in (seven.heads[1], seven.heads[0], steward):
         payment = record(recharge, reference="J1", by=person)
-        with pytest.raises(ValidationError, match="somebody else must confirm it"):
+        with pytest.raises(ValidationError, match="someone else must confirm it"):
             confirm(payment, by=person)
         undo(payment, reason="Again", by=person)
 
@@ -111,7 +111,7 @@ def test_what_goes_into_a_fund_is_confirmed_by_those_who_manage_the_groups_money
     fee = seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
     payment = record(fee.recharges.get(debtor_school=seven.schools[0]), reference="J1", by=seven.heads[0])
 
-    with pytest.raises(ValidationError, match="Somebody who manages the group’s money"):
+    with pytest.raises(ValidationError, match="Someone who manages the group’s money"):
         confirm(payment, by=seven.organiser)  # the first school's own business manager
 
     assert confirm(payment, by=steward).confirmed_at
@@ -121,7 +121,7 @@ def test_a_payment_needs_a_reference_and_undoing_it_a_reason(seven, recharge):
     with pytest.raises(ValidationError, match="Enter the journal or invoice reference"):
         record(recharge, reference="  ", by=seven.heads[1])
     payment = record(recharge, reference="J1042", by=seven.heads[1])
-    with pytest.raises(ValidationError, match="Somebody has recorded that School 102 paid"):
+    with pytest.raises(ValidationError, match="Someone has recorded that School 102 paid"):
         record(recharge, reference="J1043", by=seven.organiser)
     with pytest.raises(ValidationError, match="Enter why the payment is undone"):
         undo(payment, reason=" ", by=seven.heads[1])
@@ -155,7 +155,7 @@ def test_a_school_that_a_fund_paid_does_not_ask_for_the_money_again(seven, stewa
     confirm(payment, by=seven.heads[0])
 
     for person in (seven.heads[0], seven.organiser):  # both work at the first school
-        with pytest.raises(ValidationError, match="Somebody who manages the group’s money"):
+        with pytest.raises(ValidationError, match="Someone who manages the group’s money"):
             undo(payment, reason="It never came", by=person)
 
     assert undo(payment, reason="The bank returned it", by=steward).undone_at
@@ -232,7 +232,7 @@ def test_several_payments_are_recorded_and_confirmed_at_once(seven, news_to):
 
     assert [payment.amount_pence for payment in payments] == [recharge.left_pence for recharge in recharges]
     assert [len(news_to(head)) for head in seven.heads[:2]] == [already[0] + 6, already[1]]
-    with pytest.raises(ValidationError, match="somebody else must confirm"):
+    with pytest.raises(ValidationError, match="someone else must confirm"):
         confirm_several(payments, by=seven.organiser)
     assert len(confirm_several(payments, by=seven.heads[0])) == 6
     assert not Recharge.objects.unpaid().exists()

@@ -21,7 +21,7 @@ page = pages_in("meetings")
 
 
 def pdf_of(*paragraphs):
-    """A PDF that somebody may upload."""
+    """A PDF that someone may upload."""
     items = [
         {"text": each, "minutes": "", "brought_by": "", "detail": "", "papers": [], "views": []} for each in paragraphs
     ]
@@ -172,7 +172,7 @@ def test_an_agenda_with_papers_and_views_takes_few_queries(cast, sign_in, meetin
         client.get(meeting.get_absolute_url())
 
 
-def test_a_paper_with_more_pages_than_anybody_reads_is_only_named_in_the_pack(cast, sign_in, meeting):
+def test_a_paper_with_more_pages_than_anyone_reads_is_only_named_in_the_pack(cast, sign_in, meeting):
     pages = b"<</Type /Pages /Count 3000 /Kids [%s]>>" % (b"3 0 R " * 3000)
     paper = pdf_with(b"<</Type /Catalog /Pages 2 0 R>>", pages, b"<</Type /Page /MediaBox [0 0 9 9]>>")
     factories.paper(meeting.agenda.first(), "Long.pdf", paper)

@@ -89,7 +89,7 @@ def test_an_answer_leads_back_to_any_page_of_ours_and_no_other(cast, sign_in, me
     assert Answer.objects.filter(school=cast.moss_bank).exists()
 
 
-def test_whoever_sends_somebody_may_name_them(cast, sign_in, meeting):
+def test_whoever_sends_someone_may_name_them(cast, sign_in, meeting):
     client = sign_in(cast.member)
     saved = press(client, client.get(meeting.get_absolute_url()), "sending")
     assert "You’re sending someone on" in text(saved)
@@ -108,7 +108,7 @@ def test_of_two_colleagues_who_write_at_once_nothing_is_lost(cast, sign_in, meet
 
     shown = client.post(addresses(page)[-1], hidden(page) | {"substitute": "Mine"})
 
-    assert "Somebody else changed this while you had it open" in text(shown)
+    assert "Someone else changed this while you had it open" in text(shown)
     client.post(addresses(page)[-1], hidden(shown) | {"substitute": "Mine", "keep_substitute": "yours"})
     assert Answer.objects.get(school=cast.moss_bank).substitute == "Mine"
 
@@ -221,8 +221,8 @@ def test_a_scanner_that_opens_every_link_answers_nothing(cast, client, link, met
     assert Email.objects.count() == 2
 
 
-def test_the_link_in_somebody_elses_email_says_whose_answer_it_is(cast, client, sign_in, link):
-    notice = "This link came in somebody else’s email"
+def test_the_link_in_someone_elses_email_says_whose_answer_it_is(cast, client, sign_in, link):
+    notice = "This link came in someone else’s email"
 
     assert notice in text(sign_in(cast.governor).get(link))
     assert notice not in text(sign_in(cast.member).get(link))
@@ -267,7 +267,7 @@ def end(cast, meeting, how, now):
 
 
 @pytest.mark.parametrize("how", ["cancelled", "begun", "post ended", "school left", "account closed"])
-def test_the_link_dies_and_tells_nothing_to_somebody_who_left(cast, client, meeting, link, now, how):
+def test_the_link_dies_and_tells_nothing_to_someone_who_left(cast, client, meeting, link, now, how):
     end(cast, meeting, how, now)
 
     shown, sent = client.get(link), client.post(link, {"answer": "coming"})

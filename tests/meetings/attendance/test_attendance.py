@@ -36,7 +36,7 @@ def test_one_press_keeps_what_the_others_answered(cast, answered):
     ]
 
 
-def test_pressed_again_it_is_put_right_and_somebody_else_may_have_come(cast, answered):
+def test_pressed_again_it_is_put_right_and_someone_else_may_have_come(cast, answered):
     record(answered, cast.moss_bank, is_here=False, by=cast.organiser)
     record(answered, cast.moss_bank, is_here=True, by=cast.organiser)
     record(answered, cast.ferndale, is_here=True, name="Kasia Nowak", by=cast.organiser)

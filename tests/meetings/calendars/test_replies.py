@@ -126,7 +126,7 @@ def test_whoever_knows_no_address_of_ours_changes_nothing(cast, draft, meeting, 
     assert given() == {"Moss Bank": COMING}
 
 
-def test_somebody_who_has_left_the_school_no_longer_answers_for_it(cast, meeting, pressed):
+def test_someone_who_has_left_the_school_no_longer_answers_for_it(cast, meeting, pressed):
     reply = pressed(cast.member)
     cast.member.posts.update(ends_on="2026-11-01")
 
@@ -203,7 +203,7 @@ def test_perhaps_is_news_and_no_answer(cast, meeting, pressed):
     assert [(line.reader, line.line) for line in News.objects.all()] == [(cast.organiser, "Moss Bank may come")]
 
 
-def test_another_time_that_somebody_suggests_is_news_too(cast, meeting, pressed):
+def test_another_time_that_someone_suggests_is_news_too(cast, meeting, pressed):
     replies.take(pressed(cast.member, "TENTATIVE", program=EXCHANGE, method="COUNTER"))
 
     assert given() == {}

@@ -1,4 +1,4 @@
-"""What a meeting decides goes into the draft of its minutes, and stays as it is once they have gone out."""
+"""What a meeting decides goes into the draft of its minutes, and stays in them once they have gone out."""
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -18,7 +18,7 @@ def test_a_decision_is_recorded_once_however_often_it_is_pressed(cast, begun):
     assert Minutes.objects.get().meeting == begun
 
 
-def test_it_changes_only_while_the_minutes_are_a_draft(cast, begun):
+def test_it_is_added_and_removed_only_while_the_minutes_are_a_draft(cast, begun):
     kept, dropped = [record(begun, text=text, by=cast.organiser) for text in ("We share a bus.", "We don’t.")]
 
     change(kept, text="We share a therapist.", by=cast.organiser)
@@ -26,7 +26,7 @@ def test_it_changes_only_while_the_minutes_are_a_draft(cast, begun):
     begun.minutes.sent_at = timezone.now()
     begun.minutes.save()
 
-    for act in (lambda: change(kept, text="No", by=cast.organiser), lambda: remove(kept, by=cast.organiser)):
+    for act in (lambda: record(begun, text="No", by=cast.organiser), lambda: remove(kept, by=cast.organiser)):
         with pytest.raises(ValidationError, match="The minutes have gone out"):
             act()
     assert Decision.objects.get().text == "We share a therapist."

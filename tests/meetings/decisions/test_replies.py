@@ -6,13 +6,15 @@ from datetime import UTC, date, datetime
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from meetings.actions import schedule
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions
 from meetings.minutes import actions as minutes
+from meetings.models import Minutes
 from outbox.models import Email, News
-from tests.pages import queries, send, text
+from tests.pages import press, queries, send, text
 
 THERAPIST = "We share a therapist."
 
@@ -130,3 +132,60 @@ def test_what_a_school_objects_to_is_put_on_the_next_agenda_once(cast, sign_in, 
         organiser.post(again)
 
     assert [str(item) for item in following.agenda.all()] == [f"Again: {THERAPIST}"]
+
+
+@pytest.mark.parametrize(("choice", "stays"), [("agree", False), ("object", True)])
+def test_a_corrected_decision_is_put_to_absent_schools_again(cast, decision, emails_to, now, choice, stays):
+    actions.reply(decision, cast.moss_bank, choice=choice, reason="Too dear", by=cast.member)
+    last_day = decision.object_by
+    now.move_to(datetime(2027, 2, 1, 9, tzinfo=UTC))
+
+    for _ in range(2):
+        actions.change(decision, text="We share two therapists.", by=cast.organiser)
+
+    decision.refresh_from_db()
+    assert (decision.text, decision.replies.exists()) == ("We share two therapists.", stays)
+    assert decision.object_by > last_day
+    _, corrected = emails_to(cast.member)
+    assert f"The minutes said: {THERAPIST}" in corrected.text
+    assert "reply=object" in corrected.body.replace("\\", "")
+
+
+def test_nobody_agrees_to_words_that_they_have_not_seen(cast, decision, sign_in):
+    client = sign_in(cast.member)
+    opened = client.get(reverse("meetings:reply", args=[decision.pk]))
+    actions.change(decision, text="We share two therapists.", by=cast.organiser)
+
+    assert "The decision has just been corrected" in text(press(client, opened, choice="agree"))
+    assert not decision.replies.exists()
+
+
+def test_an_objection_stays_in_view_when_the_school_is_marked_as_there(cast, sent, decision, sign_in):
+    actions.reply(decision, cast.moss_bank, choice="object", reason="Too dear", by=cast.member)
+
+    attendance.record(sent, cast.moss_bank, is_here=True, by=cast.organiser)
+
+    assert "Too dear" in text(sign_in(cast.organiser).get(decision.get_absolute_url()))
+
+
+def test_a_school_that_is_marked_as_away_later_is_told_what_it_missed(cast, begun, emails_to):
+    attendance.record(begun, cast.moss_bank, is_here=True, by=cast.organiser)
+    actions.record(begun, text=THERAPIST, by=cast.organiser)
+    minutes.send(begun, by=cast.organiser)
+
+    attendance.record(begun, cast.moss_bank, is_here=False, by=cast.organiser)
+
+    assert emails_to(cast.member)[-1].subject.startswith("What you missed")
+
+
+def test_a_decision_points_to_corrections_of_agreed_minutes(cast, sent, decision, sign_in):
+    Minutes.objects.update(agreed_at=timezone.now())
+    client = sign_in(cast.organiser)
+    correction = minutes.suggest_correction(Minutes.objects.get(), "Two therapists", by=cast.member)
+    assert "were corrected" not in text(client.get(decision.get_absolute_url()))
+
+    minutes.accept_correction(correction, by=cast.organiser)
+
+    assert "were corrected after they were agreed" in text(client.get(decision.get_absolute_url()))
+    with pytest.raises(ValidationError, match="have been agreed"):
+        actions.change(decision, text="We share two therapists.", by=cast.organiser)

@@ -34,7 +34,7 @@ def test_whoever_takes_it_on_has_accepted_it(cast, begun):
     ("changed", "problem"),
     [({"owner": "outsider"}, "can’t see this meeting"), ({"due_on": date(2027, 1, 13)}, "a day after the meeting")],
 )
-def test_it_needs_somebody_who_sees_the_meeting_and_a_day_after_it(cast, begun, changed, problem):
+def test_it_needs_someone_who_sees_the_meeting_and_a_day_after_it(cast, begun, changed, problem):
     given = {"owner": "member", "due_on": BY} | changed
 
     with pytest.raises(ValidationError, match=problem):

@@ -3,9 +3,11 @@
 from datetime import date
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from meetings.followups import actions
 from meetings.models import Minutes
 from outbox.models import News
 from tests.pages import send, text
@@ -37,7 +39,7 @@ def test_it_waits_on_the_home_page_until_it_is_done_and_that_can_be_undone(cast,
     assert QUOTES not in text(head.get("/"))
 
 
-def test_it_is_passed_on_to_somebody_of_the_group_who_is_told(cast, sign_in, followup):
+def test_it_is_passed_on_to_someone_of_the_group_who_is_told(cast, sign_in, followup):
     head, page = sign_in(cast.member), reverse("meetings:followup", args=[followup.pk])
 
     refused = text(send(head, page, owner=cast.outsider.pk))
@@ -78,3 +80,20 @@ def test_who_has_left_can_give_it_back_but_does_not_learn_who_is_in_the_group(ca
     send(head, page, owner=cast.organiser.pk)
     followup.refresh_from_db()
     assert followup.owner == cast.organiser
+
+
+def test_the_minutes_go_on_naming_who_took_it_on(cast, followup):
+    for owner in (cast.organiser, cast.sbm):
+        actions.pass_on(followup, owner=owner, by=cast.member)
+
+    followup.refresh_from_db()
+    assert (followup.owner, followup.in_minutes) == (cast.sbm, f"{QUOTES}: {cast.member}, by Thursday 28 January")
+
+
+def test_it_can_be_corrected_after_the_minutes_have_gone_out(cast, followup, news_to):
+    with pytest.raises(ValidationError, match="needs a person and a day"):
+        actions.change(followup, text=QUOTES, owner=cast.member, by=cast.organiser)
+
+    actions.change(followup, text=QUOTES, owner=cast.member, due_on=date(2027, 2, 4), by=cast.organiser)
+
+    assert news_to(cast.member)[-1].endswith(f"corrected it: {QUOTES}: {cast.member}, by Thursday 4 February")

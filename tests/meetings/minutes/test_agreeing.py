@@ -71,7 +71,7 @@ def test_a_correction_is_accepted_or_gets_an_answer(cast, minutes, news_to):
     decline_correction(wrong, reply="It was Thursday.", by=cast.organiser)
 
     assert news_to(cast.member)[-1].endswith("left the minutes as they are: It was Thursday.")
-    with pytest.raises(ValidationError, match="Somebody else has answered"):
+    with pytest.raises(ValidationError, match="Someone else has answered"):
         decline_correction(right, reply="No", by=cast.organiser)
 
 

@@ -1,4 +1,4 @@
-"""Whoever runs a meeting asks somebody who is invited to take the notes."""
+"""Whoever runs a meeting asks someone who is invited to take the notes."""
 
 import pytest
 from django.core.exceptions import ValidationError

@@ -63,19 +63,19 @@ def test_what_was_found_is_put_right_before_it_is_added(cast, sign_in, begun):
     actions.write(begun, {begun.agenda.first().pk: ("", "Priya asked why.")}, by=cast.organiser)
 
     found = client.post(page, {"file": files.upload("notes.docx", word(NOTES))})
-    missing = press(client, found)
+    missing = press(client, found, **{"found-2-text": ""})
     assert "Tom spoke." in text(missing)
     assert not begun.decisions.exists()
     for _ in range(2):  # a second press adds nothing
-        added = press(client, missing, **{"found-2-owner": cast.organiser.pk})
+        added = press(client, missing, **{"found-2-text": "Read the policy"})
         assert added.redirect_chain == [(reverse("meetings:write_minutes", args=[begun.pk]), 302)]
 
     assert begun.agenda.first().note.text == "Priya asked why.\nTom spoke."
     assert [str(decision) for decision in begun.decisions.all()] == ["We share a therapist."]
-    assert [followup.owner for followup in begun.followups.order_by("pk")] == [cast.member, cast.organiser]
+    assert [followup.owner for followup in begun.followups.order_by("pk")] == [cast.member, None]
 
 
-def test_more_than_anybody_confirms_stays_in_the_notes(begun):
+def test_more_than_anyone_confirms_stays_in_the_notes(begun):
     items = list(begun.agenda.accepted())
 
     read = reading.read(["Agreed: Yes"] * 101, items, [], day=date(2027, 1, 14))

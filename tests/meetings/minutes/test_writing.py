@@ -130,7 +130,7 @@ def test_a_note_that_is_too_long_stays_in_its_box(cast, sign_in, begun, page):
     assert not Note.objects.exists()
 
 
-def test_somebody_else_sees_who_is_writing(cast, sign_in, begun, page, now):
+def test_someone_else_sees_who_is_writing(cast, sign_in, begun, page, now):
     client = sign_in(cast.organiser)
     press(client, client.get(page), do="save", **{f"note-{begun.agenda.first().pk}": "Tom spoke."})
 

@@ -140,3 +140,12 @@ def test_no_date_is_suggested_that_is_years_away(client, poll, link):
 
 def test_whoever_chooses_can_see_when_they_are_busy(cast, sign_in, poll):
     assert reverse("meetings:busy") in text(sign_in(cast.organiser).get(poll.get_absolute_url()))
+
+
+def test_a_date_that_is_taken_is_not_chosen_at_one_press(cast, sign_in, poll, meeting):
+    client = sign_in(cast.organiser)
+
+    warned = client.post(reverse("meetings:choose_date", args=[poll.dates.get(starts_at=meeting.starts_at).pk]))
+
+    assert "another meeting at that time: Spring meeting" in text(warned)
+    assert "The meeting is booked, and the invitations" in text(press(client, warned))

@@ -112,3 +112,16 @@ def test_schools_take_turns_and_each_person_gets_one_email(cast, sign_in, terms,
     told()
     actions.invite_newcomers(second)
     assert told() == {}
+
+
+def test_a_second_series_warns_of_the_first_and_its_hosts_still_take_turns(cast, sign_in, terms):
+    client, url = sign_in(cast.organiser), reverse("meetings:book_series", args=[cast.cluster.slug])
+    typed = {"which": "1", "weekday": "2", "each": MONTH, "start": "1:30pm", "end": "3pm", "host": "turns"}
+    typed |= {"until_day": "28", "until_month": "2", "until_year": "2027"}
+    confirm(client, press(client, client.get(url), **typed))
+
+    again = press(client, client.get(url), **typed)
+
+    assert "2 schools have another meeting at that time on Wednesday 6 January." in text(again)
+    first, second, third = (where for _, where in again.context["rows"])
+    assert first != second != third

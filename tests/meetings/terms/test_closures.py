@@ -65,7 +65,7 @@ def test_across_authorities_each_school_has_its_own_holidays(cast, terms, school
         "Moss Bank Primary School and Brook Lane Primary School are closed on Monday 21 December: Christmas holidays."
     ]
     assert closures.warnings(schools, date(2027, 11, 30)) == [
-        "Far Away Primary School is closed on Tuesday 30 November: bank holiday."
+        "Far Away Primary School is closed on Tuesday 30 November 2027: bank holiday."
     ]
 
 

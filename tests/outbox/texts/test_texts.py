@@ -27,7 +27,7 @@ def taken(settings, monkeypatch):
 
 @pytest.fixture
 def send(reader):
-    """Text somebody at this number."""
+    """Text someone at this number."""
 
     def sent(number="+447700900123", *, needed_in=5, **said):
         Mobile.objects.update_or_create(user=reader, defaults={"number": number, "confirmed_at": timezone.now()})
@@ -126,7 +126,7 @@ def test_nobody_is_woken_for_what_can_wait(send, taken, asked_at, needed_in, lea
         assert send(needed_in=needed_in).next_try_at == monday + timedelta(hours=leaves_at)
 
 
-def test_somebody_chooses_texts_by_pressing_the_link_in_the_first(reader, taken, sign_in, client):
+def test_someone_chooses_texts_by_pressing_the_link_in_the_first(reader, taken, sign_in, client):
     account = sign_in(reader)
     assert "Enter a UK mobile number" in text(press(account, account.get(MOBILE), number="01204 333333"))
     assert "Open the link" in text(press(account, account.get(MOBILE), number="+44 (0)7700 900123"))

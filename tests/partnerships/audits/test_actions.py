@@ -165,7 +165,7 @@ def waiting(user):
     return [(thing.text, thing.detail) for thing in home.waiting_for(user)]
 
 
-def test_an_open_audit_waits_for_a_school_until_anybody_there_answers(cast, audit, answer, run_out):
+def test_an_open_audit_waits_for_a_school_until_anyone_there_answers(cast, audit, answer, run_out):
     text = "Choose your training priorities"
     assert waiting(cast.member) == waiting(cast.sbm) == [(text, "Learning partnership, for Moss Bank")]
     assert waiting(cast.governor) == waiting(cast.outsider) == []

@@ -75,7 +75,7 @@ def test_two_leads_at_once_are_shown_what_the_other_entered(cast, lead, page, pr
 
     shown = text(lead.post(address, {**opened, f"figure_{line.pk}_2023": "0.7"}))
 
-    assert "Somebody else changed this while you had it open" in shown
+    assert "Someone else changed this while you had it open" in shown
     assert line.figures.get(year=2023).value == Decimal("0.5")
     with pytest.raises(Overtaken):
         actions.enter(progress_8, {}, seen=1, by=cast.lead)

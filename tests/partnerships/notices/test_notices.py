@@ -50,7 +50,7 @@ def test_an_officer_sees_who_is_told_before_a_notice_is_posted(cast, officer):
     assert Notice.objects.get().ends_on == timezone.localdate() + timedelta(days=30)
 
 
-def test_a_notice_reaches_everybody_of_its_groups_once(cast, post, told):
+def test_a_notice_reaches_everyone_of_its_groups_once(cast, post, told):
     notice = post()
 
     line = ["News from Ashworth"]

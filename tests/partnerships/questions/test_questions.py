@@ -46,7 +46,7 @@ def test_questions_are_shown_in_the_order_that_was_chosen(lead, partnership, pag
     assert list(partnership.questions.in_order()) == [third, first, second]
 
 
-def test_a_question_that_somebody_else_changed_is_not_overwritten(cast, partnership):
+def test_a_question_that_someone_else_changed_is_not_overwritten(cast, partnership):
     question = ask(partnership)
     actions.change(Question.objects.get(), seen=1, by=cast.lead)
 

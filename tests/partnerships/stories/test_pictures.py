@@ -1,4 +1,4 @@
-"""Pictures in stories: who may be shown, who sees them, and that they go when somebody says so."""
+"""Pictures in stories: who may be shown, who sees them, and that they go when someone says so."""
 
 import pytest
 from django.core.files.storage import default_storage

@@ -1,4 +1,4 @@
-"""Stories for everybody, and schools that tried the same."""
+"""Stories for everyone, and schools that tried the same."""
 
 import pytest
 
@@ -13,7 +13,7 @@ def story(cast, partnership):
     return actions.share(story, by=cast.member)
 
 
-def test_everybody_reads_a_public_story_and_no_name_in_it(client, cast, page, story):
+def test_everyone_reads_a_public_story_and_no_name_in_it(client, cast, page, story):
     shown = text(client.get(page("story", story)))
 
     assert "We share it." in shown
@@ -42,8 +42,8 @@ def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page,
     assert not story.tried_by.exists()
 
 
-def test_only_a_schools_own_people_let_everybody_read_about_it(client, cast, lead, page, story):
-    """Nor does somebody else get there by making it a story of the whole group first."""
+def test_only_a_schools_own_people_let_everyone_read_about_it(client, cast, lead, page, story):
+    """Nor does someone else get there by making it a story of the whole group first."""
     Story.objects.update(reach="members")
 
     for typed in ({"school": ""}, {"reach": "public"}):

@@ -91,7 +91,7 @@ def test_a_closed_group_is_told_nothing(cast, partnership, member, page, told):
     partnership.save()
 
     with pytest.raises(ValidationError, match="Learning partnership was closed"):
-        actions.share(Story(group=partnership, title="Still here", text="Is anybody?"), by=cast.member)
+        actions.share(Story(group=partnership, title="Still here", text="Is anyone?"), by=cast.member)
 
     assert told() == {}
 

@@ -83,7 +83,7 @@ def test_what_a_time_will_cost(cast, draft, unit, minutes, cost):
 
 
 @pytest.mark.parametrize(("start", "end"), [(10, 12), (9, 10), (12, 13), (9.75, 13)])
-def test_a_time_that_somebody_has_is_refused_with_the_gaps_around_it(cast, booking, draft, third, start, end):
+def test_a_time_that_someone_has_is_refused_with_the_gaps_around_it(cast, booking, draft, third, start, end):
     wanted = draft(start=start, end=end, school=cast.ferndale)
 
     assert refusal_of(actions.book, wanted, by=third) == "That slot has just been taken. Choose another time."

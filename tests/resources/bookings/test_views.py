@@ -132,7 +132,7 @@ def test_a_move_that_a_colleague_overtook_shows_what_changed(cast, booking, sign
 
     response = client.post(move, opened | TIME | {"start": "9am"})
 
-    assert "Somebody else changed this while you had it open" in text(response)
+    assert "Someone else changed this while you had it open" in text(response)
     assert Booking.objects.get().starts_at == at(14, 11)
 
 

@@ -38,7 +38,7 @@ def test_exceptions_are_shown_before_anything_is_booked(cast, minibus, draft, si
     checked = send(client, minibus.get_absolute_url(), **typed, purpose="Trip")
 
     assert "Not on Thursday 21 January 2027: INSET" in text(checked)
-    assert "Not on Thursday 28 January 2027: somebody else has it" in text(checked)
+    assert "Not on Thursday 28 January 2027: someone else has it" in text(checked)
     assert "Thursday 4 February 2027, 10am to midday" in text(checked)
     confirm(client, checked)
     assert Booking.objects.filter(purpose="Trip").count() == 3

@@ -9,7 +9,7 @@ from tests.resources.helpers import page
 
 @pytest.fixture
 def add(cast, contract, sign_in):
-    """Brook Lane's business manager adds somebody of her school."""
+    """Brook Lane's business manager adds someone of her school."""
 
     def added(person):
         post = person.posts.get(school=cast.brook_lane).pk
@@ -24,7 +24,7 @@ def read(cast, contract, sign_in):
     return lambda: text(sign_in(cast.sbm).get(contract.get_absolute_url()))
 
 
-def test_neighbours_find_somebody_once_they_agree(add, read, sign_in, site_manager, told):
+def test_neighbours_find_someone_once_they_agree(add, read, sign_in, site_manager, told):
     told()
     add(site_manager)
     assert told() == {site_manager.email: ["Can you help other schools with Phonics software?"]}
@@ -51,7 +51,7 @@ def test_whoever_adds_themselves_is_listed_at_once_and_ends_it(cast, add, read, 
     assert cast.lender.email not in read()
 
 
-def test_somebody_declines_and_their_head_cannot_agree_for_them(cast, add, sign_in, site_manager):
+def test_someone_declines_and_their_head_cannot_agree_for_them(cast, add, sign_in, site_manager):
     add(site_manager)
     send(sign_in(cast.organiser), TrainedUser.objects.get().get_absolute_url())
     assert not TrainedUser.objects.exists()

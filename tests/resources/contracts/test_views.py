@@ -59,7 +59,7 @@ def test_a_change_shows_what_a_colleague_changed(cast, contract, sign_in):
 
     response = client.post(page("change_contract", contract), opened | TYPED | {"supplier": "Number Company"})
 
-    assert "Somebody else changed this while you had it open" in text(response)
+    assert "Someone else changed this while you had it open" in text(response)
     assert "Spelling Company" in text(response)
 
 

@@ -1,4 +1,4 @@
-"""A request for cover, and somebody who covers."""
+"""A request for cover, and someone who covers."""
 
 import pytest
 

@@ -18,13 +18,13 @@ def subjects(emails):
 # --- asking ----------------------------------------------------------------------------------------
 
 
-def test_schools_with_somebody_certified_are_asked(cast, request_, third, emails_to):
+def test_schools_with_someone_certified_are_asked(cast, request_, third, emails_to):
     (email,) = emails_to(cast.organiser)
     assert email.subject == (
         "Can your school cover at Moss Bank Primary School? "
         "Caretaker or other site staff, Thursday 14 January 2027, 8am"
     )
-    assert "Somebody at your school holds IOSH Managing Safely" in email.text
+    assert "Someone at your school holds IOSH Managing Safely" in email.text
     assert "Payment: £15.01 an hour plus 20% VAT: about £52.54 plus £10.51 VAT" in email.text
     assert emails_to(third) == emails_to(cast.member) == emails_to(cast.outsider) == []
 
@@ -84,13 +84,13 @@ def test_only_the_first_school_of_the_group_has_it(cast, accepted, third):
     assert "isn’t in North cluster" in accept(opened, cast.far_away, cast.outsider)
 
 
-def test_only_somebody_with_the_qualification_can_come(cast, request_):
+def test_only_someone_with_the_qualification_can_come(cast, request_):
     uncertified = factories.person()
     factories.post(uncertified, cast.brook_lane, "site_manager")
 
-    for who in ({"person": uncertified}, {"name": "Somebody"}):
+    for who in ({"person": uncertified}, {"name": "Someone"}):
         refusal = refusal_of(actions.accept, request_, school=cast.brook_lane, by=cast.lender, **who)
-        assert refusal == "Choose somebody at Brook Lane Primary School who holds “IOSH Managing Safely”."
+        assert refusal == "Choose someone at Brook Lane Primary School who holds “IOSH Managing Safely”."
 
 
 def test_without_a_qualification_a_name_is_enough(cast, need):
@@ -105,7 +105,7 @@ def test_nobody_can_be_at_two_places_at_a_time(cast, accepted, need, third, site
     overlapping = actions.ask(need(school=cast.ferndale, start=11, end=12), by=third)
     following = actions.ask(need(school=cast.ferndale, start=11.5, end=12), by=third)
     free = [actions.ask(need(school=cast.ferndale, qualification=""), by=third) for _ in range(2)]
-    busy = "This person is covering at another school at that time. Choose somebody else."
+    busy = "This person is covering at another school at that time. Choose someone else."
     brook_lane = {"school": cast.brook_lane, "by": cast.lender}
 
     assert refusal_of(actions.accept, overlapping, person=site_manager, **brook_lane) == busy
@@ -144,7 +144,7 @@ def test_cancelling_tells_those_who_were_asked(cast, request_, third, emails_to)
 
     assert "The boiler is mended" in emails_to(cast.organiser)[-1].text
     assert emails_to(third) == []
-    late = refusal_of(actions.accept, request_, school=cast.brook_lane, name="Anybody", by=cast.lender)
+    late = refusal_of(actions.accept, request_, school=cast.brook_lane, name="Anyone", by=cast.lender)
     assert late == "This request was cancelled on Monday 23 November 2026: The boiler is mended"
 
 

@@ -34,7 +34,7 @@ def partnership(cast):
 
 @pytest.fixture
 def tomorrow(cast, need):
-    """Moss Bank asks for a caretaker for tomorrow morning; anybody will do."""
+    """Moss Bank asks for a caretaker for tomorrow morning; anyone will do."""
     morning = timezone.now().replace(hour=8) + timedelta(days=1)
     return actions.ask(
         need(qualification="", starts_at=morning, ends_at=morning + timedelta(hours=3), group=cast.cluster), by=cast.sbm
@@ -113,17 +113,17 @@ def test_texts_follow_a_request_for_tomorrow(cast, texted, third, need):
     assert texted() == dict.fromkeys(
         [cast.organiser, third],
         "Moss Bank needs cover: Caretaker or other site staff, Tuesday 24 November 2026, 8am to 11am. "
-        "Can you send somebody?",
+        "Can you send someone?",
     )
 
     actions.accept(cover, school=cast.brook_lane, name="Caretaker", by=cast.organiser)
     said = texted()
-    assert said[cast.sbm].startswith("Brook Lane is sending somebody: ")
-    assert said[third].startswith("Moss Bank has found somebody, so nobody else is needed.")
+    assert said[cast.sbm].startswith("Brook Lane is sending someone: ")
+    assert said[third].startswith("Moss Bank has found someone, so nobody else is needed.")
     assert said[cast.organiser].startswith("Moss Bank needs cover")
 
     actions.withdraw(cover, reason="Ill", by=cast.organiser)
-    assert texted()[cast.sbm].startswith("Brook Lane can’t send anybody after all: ")
+    assert texted()[cast.sbm].startswith("Brook Lane can’t send anyone after all: ")
     actions.cancel(cover, reason="The school is closed", by=cast.sbm)
     assert texted()[third].startswith("Moss Bank no longer needs cover: ")
 
@@ -153,7 +153,7 @@ def test_those_who_were_asked_learn_that_nobody_else_is_needed(cast, third, tomo
 
     actions.accept(tomorrow, school=cast.brook_lane, name="Caretaker", by=cast.organiser)
 
-    assert emails_to(third)[-1].subject.startswith("Moss Bank Primary School has found somebody: ")
+    assert emails_to(third)[-1].subject.startswith("Moss Bank Primary School has found someone: ")
 
 
 # --- answering without signing in ------------------------------------------------------------------
@@ -170,7 +170,7 @@ def test_a_school_accepts_from_the_link(cast, third, tomorrow, client):
 
     tomorrow.refresh_from_db()
     assert (tomorrow.lender, tomorrow.accepted_by) == (cast.ferndale, third)
-    assert "Ferndale Primary School is sending somebody. Thank you." in text(accepted)
+    assert "Ferndale Primary School is sending someone. Thank you." in text(accepted)
     assert "Another school has already accepted. Nobody else is needed." in text(client.get(theirs))
     third.posts.update(ends_on="2026-11-01")
     assert client.get(ours).status_code == 410

@@ -40,7 +40,7 @@ def test_cover_for_tomorrow_takes_one_page(cast, sign_in, third, emails_to):
     assert emails_to(third)[-1].subject.startswith("Can your school cover at Moss Bank")
 
 
-def test_the_address_fills_in_when_somebody_is_needed(cast, sign_in, third, ask):
+def test_the_address_fills_in_when_someone_is_needed(cast, sign_in, third, ask):
     client = sign_in(cast.member)
 
     press(client, client.get(f"{ask}?date=2027-01-14&start=9am&end=midday"), work="teacher")
@@ -146,7 +146,7 @@ def test_cover_over_several_days_has_no_estimate(cast, sign_in, site_manager, as
     assert ": about £" not in checked
 
 
-def test_whoever_leads_two_schools_says_from_which_somebody_comes(cast, need, sign_in, third):
+def test_whoever_leads_two_schools_says_from_which_someone_comes(cast, need, sign_in, third):
     factories.post(cast.organiser, cast.ferndale)
     cover = actions.ask(need(qualification=""), by=cast.sbm)
     client, typed = sign_in(cast.organiser), {"name": "Relief caretaker", "checks": "on"}
@@ -158,7 +158,7 @@ def test_whoever_leads_two_schools_says_from_which_somebody_comes(cast, need, si
     assert (cover.lender, cover.who) == (cast.ferndale, "Relief caretaker")
 
 
-def test_a_school_sends_somebody_certified_whom_it_has_checked(cast, request_, sign_in, site_manager):
+def test_a_school_sends_someone_certified_whom_it_has_checked(cast, request_, sign_in, site_manager):
     certify(name="Relief caretaker", school=cast.brook_lane)
     certify(name="Lapsed caretaker", school=cast.brook_lane, renew_by="2027-01-01")
     client, offer = sign_in(cast.lender), page("offer_cover", request_)

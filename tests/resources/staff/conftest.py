@@ -11,7 +11,7 @@ from tests import factories
 
 @pytest.fixture
 def therapist(cast):
-    """Somebody who works at Brook Lane, shared from January until Easter 2027 at £38 an hour."""
+    """Someone who works at Brook Lane, shared from January until Easter 2027 at £38 an hour."""
     person = factories.person("therapist@brooklane.example", "Bronwen Hughes")
     factories.post(person, cast.brook_lane, "other")
     shared = SharedPerson(

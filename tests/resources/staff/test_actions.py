@@ -68,11 +68,11 @@ def test_the_employer_and_the_person_read_what_schools_answer(cast, therapist, a
 
 
 def test_nobody_agrees_with_themselves(cast, therapist, add):
-    """Somebody who leads both schools."""
+    """Someone who leads both schools."""
     add(cast.moss_bank)
     (sharing,) = actions.ask(therapist, by=cast.sbm).schools.all()
 
-    assert "Somebody else there" in refusal_of(
+    assert "Someone else there" in refusal_of(
         actions.agree, sharing, asked_at=sharing.asked_at.isoformat(), by=cast.sbm
     )
 
@@ -243,7 +243,7 @@ def test_nobody_reads_again_that_a_time_has_ended(cast, therapist, add, agree, n
 
 
 @pytest.mark.parametrize("has_agreed", [False, True])
-def test_nothing_is_left_of_somebody_who_never_came(cast, therapist, add, agree, has_agreed):
+def test_nothing_is_left_of_someone_who_never_came(cast, therapist, add, agree, has_agreed):
     add(cast.moss_bank)
     if has_agreed:
         agree()

@@ -65,7 +65,7 @@ def test_the_same_hours_on_several_days_take_one_form(cast, sign_in, therapist):
     assert list(WeeklyTime.objects.order_by("weekday").values_list("weekday", flat=True)) == [0, 2]
 
 
-def test_each_school_reads_its_own_cost_and_everybodys_timetable(cast, add, agree, therapist, sign_in, now):
+def test_each_school_reads_its_own_cost_and_everyones_timetable(cast, add, agree, therapist, sign_in, now):
     add(cast.moss_bank)
     add(cast.ferndale, weekday=0, ends=10)
     agree()
@@ -149,7 +149,7 @@ def test_the_pages_take_few_queries(cast, therapist, add, sign_in, count):
     assert [queries(client, url) for url in [page("shared_staff", cast.cluster), *pages]] == [5, 10, 7, 7, 5]
 
 
-def test_only_schools_that_agreed_know_and_say_when_somebody_is_away(cast, add, agree, therapist, sign_in, third):
+def test_only_schools_that_agreed_know_and_say_when_someone_is_away(cast, add, agree, therapist, sign_in, third):
     """Moss Bank agreed, and is asked for more. Ferndale said no."""
     add(cast.moss_bank)
     agree()

@@ -30,7 +30,7 @@ def read(cast, sign_in):
     return lambda narrowed="": text(sign_in(cast.sbm).get(page("supply", cast.cluster) + narrowed))
 
 
-def test_others_find_somebody_once_they_agree(ask, read, sign_in, site_manager, told):
+def test_others_find_someone_once_they_agree(ask, read, sign_in, site_manager, told):
     assert "We’re asking them." in ask()
     assert told() == {site_manager.email: ["Can you help other schools in North cluster?"]}
     assert "Boilers" not in read()
@@ -62,7 +62,7 @@ def test_the_person_and_their_school_end_it(cast, ask, sign_in, site_manager, wh
     assert not HistoryLine.objects.filter(text__contains=site_manager.name).exists()
 
 
-def test_somebody_declines_with_one_press(ask, sign_in, site_manager):
+def test_someone_declines_with_one_press(ask, sign_in, site_manager):
     ask()
 
     shown = text(send(sign_in(site_manager), page("supply_person", SupplyPerson.objects.get()), instead="1"))

@@ -89,7 +89,7 @@ def test_an_event_keeps_its_priority_when_it_changes_in_the_next_school_year(cas
     assert Course.objects.get().priority
 
 
-def test_an_event_is_for_somebody(plan):
+def test_an_event_is_for_someone(plan):
     assert "Enter 1 or more" in text(plan(maximum="0"))
 
 
@@ -136,7 +136,7 @@ def test_the_address_of_its_course_leads_to_the_event(cast, event, sign_in):
     assert sign_in(cast.organiser).get(Course.objects.get().get_absolute_url()).url == event.get_absolute_url()
 
 
-def test_public_events_are_listed_for_everybody(cast, plan, sign_in, client):
+def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
     plan(is_public="on")
     event = Event.objects.get()
     assert "Every child talks" not in text(client.get(reverse("training:events")))
@@ -166,14 +166,14 @@ def test_other_groups_are_invited_and_their_people_told(cast, event, sign_in, to
     assert list(Event.objects.inviting(head)) == [event]
 
 
-def test_the_groups_page_names_events_that_everybody_can_go_to(cast, client, plan, sign_in):
-    for typed in ({"title": "For everybody", "is_public": "on"}, {"title": "For us"}):
+def test_the_groups_page_names_events_that_everyone_can_go_to(cast, client, plan, sign_in):
+    for typed in ({"title": "For everyone", "is_public": "on"}, {"title": "For us"}):
         page = plan(**typed)
         send(sign_in(cast.organiser), page.request["PATH_INFO"] + "publish/")
 
     page = text(client.get(cast.cluster.get_absolute_url()))
 
-    assert "For everybody" in page
+    assert "For everyone" in page
     assert "For us" not in page
 
 

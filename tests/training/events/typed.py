@@ -12,7 +12,7 @@ PROGRAMME = """9am Tea and toast
 EVENT = {
     "title": "Every child talks",
     "kind": "Conference on early language",
-    "description": "A day for everybody who works with young children.",
+    "description": "A day for everyone who works with young children.",
     "date_day": "11",
     "date_month": "3",
     "date_year": "2027",

@@ -102,7 +102,7 @@ def test_once_the_course_is_confirmed_a_school_can_have_what_others_left_or_wait
 # --- naming people ---------------------------------------------------------------------------------
 
 
-def test_a_school_names_one_of_its_people_or_somebody_without_an_account(cast, reserve):
+def test_a_school_names_one_of_its_people_or_someone_without_an_account(cast, reserve):
     first, second = reserve(cast.moss_bank, 2)
 
     name(first, person=cast.site_manager, by=cast.sbm)

@@ -50,7 +50,7 @@ def test_a_correction_takes_the_qualification_back(cast, held, record):
     assert (fresh(held[0]).attendance, fresh(held[0]).marked_by) == (ABSENT, cast.organiser)
 
 
-def test_somebody_without_an_account_is_qualified_under_the_name_that_is_entered(cast, held, record):
+def test_someone_without_an_account_is_qualified_under_the_name_that_is_entered(cast, held, record):
     with pytest.raises(ValidationError, match="Enter who came for Moss Bank Primary School"):
         record(held[1], ATTENDED)
 
@@ -117,7 +117,7 @@ def test_everyone_attended_at_one_press_but_oneself_and_whoever_is_not_named(
 
     after = send(client, reverse("training:everyone", args=[session.pk]))
 
-    assert "1 person attended. If somebody didn’t, correct it here. You can’t record yourself." in text(after)
+    assert "1 person attended. If someone didn’t, correct it here. You can’t record yourself." in text(after)
     assert [fresh(place).attendance for place in (*held, own)] == [ATTENDED, "", ""]
     assert Qualification.objects.get().user == cast.site_manager
 

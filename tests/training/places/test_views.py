@@ -71,7 +71,7 @@ def test_a_full_course_offers_the_waiting_list(cast, course, reserve, sign_in):
     assert "The first school on the waiting list gets it" in cancelling
 
 
-def test_somebody_with_two_schools_chooses_one_on_the_courses_page(cast, course, sign_in):
+def test_someone_with_two_schools_chooses_one_on_the_courses_page(cast, course, sign_in):
     factories.post(cast.sbm, cast.brook_lane, Job.SBM)
     client, link = sign_in(cast.sbm), f"{page('reserve', course)}?school="
 
@@ -126,7 +126,7 @@ def test_what_colleagues_name_at_once_is_kept(cast, course, reserve, sign_in):
     assert [fresh(place).who for place in (first, second)] == ["Caretaker", "Cook"]
 
     asked = press(client, shown, **{f"person_{second.pk}": str(cast.sbm.pk)})
-    assert "Somebody else changed this while you had it open" in text(asked)
+    assert "Someone else changed this while you had it open" in text(asked)
     actions.cancel(second, by=cast.member)
     corrected = press(client, shown, **caretaker | {f"typed_{first.pk}": "Site manager"})
     assert "A place was cancelled while you had this page open" in text(corrected)
@@ -147,7 +147,7 @@ def test_nothing_typed_is_lost_when_a_name_is_refused(cast, course, reserve, sig
     assert not course.places.of_school(cast.moss_bank).exists()
 
 
-def test_naming_somebody_says_first_that_it_is_too_late_to_cancel_for_free(cast, course, sign_in, now):
+def test_naming_someone_says_first_that_it_is_too_late_to_cancel_for_free(cast, course, sign_in, now):
     now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
     client = sign_in(cast.sbm)
 

@@ -35,7 +35,7 @@ def entered(cast, add, sign_in, django_capture_on_commit_callbacks):
 at = pages_in("training")
 
 
-def test_a_school_enters_what_its_staff_have_and_everybody_is_reminded(cast, entered, sign_in):
+def test_a_school_enters_what_its_staff_have_and_everyone_is_reminded(cast, entered, sign_in):
     shown = text(sign_in(cast.member).get(reverse("training:qualifications", args=[cast.moss_bank.pk])))
     tasks.remind()
 
@@ -46,14 +46,14 @@ def test_a_school_enters_what_its_staff_have_and_everybody_is_reminded(cast, ent
     assert {email.recipient for email in reminded} == {cast.site_manager, cast.sbm, cast.member}
 
 
-def test_somebody_without_an_account_is_known_by_name(cast, add, sign_in):
+def test_someone_without_an_account_is_known_by_name(cast, add, sign_in):
     client = sign_in(cast.sbm)
 
     both = send(client, add, user=cast.site_manager.pk, name="The caretaker", **AWARDED)
     nobody = send(client, add, **AWARDED)
     send(client, add, name="The caretaker", job="Caretaker", **AWARDED)
 
-    assert "Choose somebody from the list or enter a name, not both" in text(both)
+    assert "Choose someone from the list or enter a name, not both" in text(both)
     assert "Choose who has it, or enter a name" in text(nobody)
     kept = Qualification.objects.get()
     assert (kept.holder, kept.school, kept.job) == ("The caretaker", cast.moss_bank, "Caretaker")

@@ -9,7 +9,7 @@ from tests.pages import text
 FIRST_AID = {"title": "First aid", "awarded_on": "2024-01-01"}
 
 
-def test_a_group_sees_where_somebody_is_certified_and_names_of_its_own_school_alone(cast, sign_in):
+def test_a_group_sees_where_someone_is_certified_and_names_of_its_own_school_alone(cast, sign_in):
     caretaker = factories.person(name="Brook Lane’s caretaker")
     factories.post(caretaker, cast.brook_lane, "site_manager")
     Qualification.objects.create(user=caretaker, renew_by="2027-03-01", **FIRST_AID)

@@ -77,7 +77,7 @@ def test_what_was_renewed_or_has_run_out_needs_no_reminder(cast, qualified, remi
     assert reminded() == ["head", "holder", "sbm"]
 
 
-def test_the_school_is_told_of_somebody_without_an_account_and_a_head_of_their_own_once(cast, qualified, reminded):
+def test_the_school_is_told_of_someone_without_an_account_and_a_head_of_their_own_once(cast, qualified, reminded):
     qualified(30, school=cast.moss_bank, name="The caretaker")
     tasks.remind()
     assert reminded() == ["head", "sbm"]

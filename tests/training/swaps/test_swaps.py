@@ -15,7 +15,7 @@ from training.swaps import actions
 
 @pytest.fixture
 def course(opened, on):
-    """One given on 14 and on 21 January, with places for everybody."""
+    """One given on 14 and on 21 January, with places for everyone."""
     return opened(on(14), on(21), maximum=9)
 
 
@@ -92,7 +92,7 @@ def test_an_offer_ends_when_the_place_changes_or_its_session_begins(cast, course
     for_good, for_a_day = (actions.offer(ours, cast.brook_lane, session=day, by=cast.sbm) for day in (None, days[1]))
     assert Swap.objects.open().count() == 2
 
-    name(ours, person=None, typed_name="Somebody else", by=cast.sbm)
+    name(ours, person=None, typed_name="Someone else", by=cast.sbm)
 
     assert not Swap.objects.open().exists()
     for swap in (for_good, for_a_day):

@@ -1,4 +1,4 @@
-"""An event that is published, and open to everybody."""
+"""An event that is published, and open to everyone."""
 
 from datetime import time
 

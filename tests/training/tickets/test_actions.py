@@ -134,7 +134,7 @@ def test_a_cancelled_event_is_told_and_closed(cast, event, told):
         tickets.book(event, [], by=cast.sbm)
 
 
-def test_somebody_with_other_training_that_day_may_come_too(cast, event, plan):
+def test_someone_with_other_training_that_day_may_come_too(cast, event, plan):
     other = plan(title="Another day")
 
     for each in (event, other):
@@ -144,7 +144,7 @@ def test_somebody_with_other_training_that_day_may_come_too(cast, event, plan):
     assert home.waiting_for(cast.member) == []
 
 
-def test_an_event_can_move_to_a_day_on_which_somebody_has_other_training(cast, event, plan):
+def test_an_event_can_move_to_a_day_on_which_someone_has_other_training(cast, event, plan):
     other = plan(title="Another day", date_day="12")
     for each in (event, other):
         tickets.book(each, [], by=cast.member)

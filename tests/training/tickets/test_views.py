@@ -52,7 +52,7 @@ def test_a_place_counts_once_its_owner_has_read_the_email(event, book, client):
     assert "METHOD:REQUEST" in ticket.attachments[0][2]
 
 
-def test_nobody_learns_whether_somebody_else_comes(event, book, client):
+def test_nobody_learns_whether_someone_else_comes(event, book, client):
     press(client, client.get(book()))
 
     page = send(client, event.get_absolute_url(), at_1100=str(event.items.get(capacity=12).pk), **GUEST)
@@ -61,7 +61,7 @@ def test_nobody_learns_whether_somebody_else_comes(event, book, client):
     assert Ticket.objects.count() == 1
 
 
-def test_somebody_with_an_account_has_a_ticket_at_once(cast, event, choices, sign_in):
+def test_someone_with_an_account_has_a_ticket_at_once(cast, event, choices, sign_in):
     client = sign_in(cast.site_manager)
 
     page = text(send(client, event.get_absolute_url(), at_1100=str(choices[0].pk)))
@@ -102,7 +102,7 @@ def test_few_emails_go_to_one_address(event, book, client):
     assert "Too many messages came from this email address" in text(page)
 
 
-def test_on_the_day_each_press_checks_somebody_in_or_undoes_it(cast, event, book, client, sign_in, now):
+def test_on_the_day_each_press_checks_someone_in_or_undoes_it(cast, event, book, client, sign_in, now):
     press(client, client.get(book()))
     organiser, url = sign_in(cast.organiser), reverse("training:guests", args=[event.pk])
     assert "No nuts" in text(organiser.get(url))
@@ -147,10 +147,10 @@ def test_an_address_or_a_link_that_nobody_can_have_is_refused(event, book, clien
 
 
 def test_whoever_confirms_sees_whose_name_others_will_read(book, client):
-    """Anybody can type somebody else's address, and another name with it."""
+    """Anyone can type someone else's address, and another name with it."""
     book()
 
-    assert "The place is for Somebody Else." in text(client.get(book(name="Somebody Else")))
+    assert "The place is for Someone Else." in text(client.get(book(name="Someone Else")))
 
 
 def test_who_waits_for_a_workshop_reads_so_and_organisers_see_who_chose_what(cast, event, choices, sign_in):
@@ -165,7 +165,7 @@ def test_who_waits_for_a_workshop_reads_so_and_organisers_see_who_chose_what(cas
     assert guests.count(f"{small.title} (waiting)") == 1
 
 
-def test_at_the_door_who_waits_takes_the_place_of_somebody_who_has_not_come(cast, event, sign_in, emails_to, now):
+def test_at_the_door_who_waits_takes_the_place_of_someone_who_has_not_come(cast, event, sign_in, emails_to, now):
     absent, present, waiting = (actions.book(event, [], by=by) for by in (cast.member, cast.sbm, cast.site_manager))
     let_in = f"{reverse('training:let_in', args=[event.pk])}?ticket={waiting.pk}"
     assert actions.NOT_UNDER_WAY in text(sign_in(cast.organiser).get(let_in))
@@ -173,11 +173,11 @@ def test_at_the_door_who_waits_takes_the_place_of_somebody_who_has_not_come(cast
     actions.check_in(present, has_come=True, by=cast.organiser)
     client = sign_in(cast.organiser)
     assert let_in in text(client.get(reverse("training:guests", args=[event.pk])))
-    assert "Choose somebody else" in text(send(client, let_in, instead_of=present.pk))
+    assert "Choose someone else" in text(send(client, let_in, instead_of=present.pk))
 
     page = send(client, let_in, instead_of=absent.pk)
 
     assert "<b>2</b> of 2 are here" in text(page)
     assert list(event.tickets.waiting()) == [absent]
     assert Place.objects.count() == 2
-    assert emails_to(cast.member)[-1].subject.startswith("Your place has gone to somebody else")
+    assert emails_to(cast.member)[-1].subject.startswith("Your place has gone to someone else")
