@@ -304,19 +304,31 @@ def cancel(request, invoice):
         request,
         CancelForm(request.POST or None),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
-        title=f"Cancel and credit {invoice}?",
-        happens=[
-            "Anything unpaid is no longer owed",
-            "Anything already paid must be refunded",
-            "You can’t undo this, but you can add it again, starting from what was entered",
-        ],
         told=told,
         refusal=actions.why_not_cancelled(invoice, recharges, by=request.user),
-        button="Cancel and credit it",
         stops=True,
         done="It’s been cancelled. We’re telling each school.",
         back=invoice,
+        **_cancelling(invoice),
     )
+
+
+def _cancelling(invoice):
+    if invoice.corrects_id:
+        title, button = f"Cancel this correction of {invoice}?", "Cancel the correction"
+        happens = [
+            "Each share goes back to what it was before this correction",
+            "Schools whose share it lowered owe the difference again",
+            "Schools whose share it raised no longer owe the difference, or get it back",
+        ]
+    else:
+        title, button = f"Cancel and credit {invoice}?", "Cancel and credit it"
+        happens = [
+            "Anything unpaid is no longer owed",
+            "Anything already paid must be refunded",
+            "You can’t undo this, but you can add it again, starting from what was entered",
+        ]
+    return {"title": title, "happens": happens, "button": button}
 
 
 def _who_is_told(shares, recharges=()):

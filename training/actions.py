@@ -17,6 +17,7 @@ from training import emails
 from training.models import Course, Session
 from training.places import actions as places
 from training.places.models import Place
+from training.qualifications import actions as qualifications
 
 
 @transaction.atomic
@@ -100,6 +101,7 @@ def change(course, *, seen, by):
     course.full_clean()
     with constraints.checked(Course):
         course.save()
+    qualifications.follow_change(before, course, by=by)
     _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
     if course.opened_at:
         emails.changed(course, describe_changes(changed), by=by)

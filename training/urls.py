@@ -32,6 +32,7 @@ urlpatterns = [
     path("training/sessions/<int:pk>/attendance/", places.attendance, name="attendance"),
     path("training/sessions/<int:pk>/everyone/", places.everyone, name="everyone"),
     path("training/sessions/<int:pk>/results/", qualifications.results, name="results"),
+    path("training/sessions/<int:pk>/name/", qualifications.correct_name, name="correct_name"),
     path("training/places/<int:pk>/cancel/", places.cancel, name="cancel_place"),
     path("training/places/<int:pk>/swap/", swaps.swap_days, name="swap_days"),
     path("training/places/<int:pk>/give/", swaps.give_place, name="give_place"),

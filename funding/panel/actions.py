@@ -72,7 +72,7 @@ def vote(request, *, person, is_for=None, score=None, by):
     what others say in the room."""
     request = _locked_undecided(request)
     _seat_of(person, request, by=by, refuses_interest=True)
-    said = {"is_for": is_for, "score": score, "interest": "", "recorded_by": by}
+    said = {"score": score, "interest": "", "recorded_by": by} | ({} if is_for is None else {"is_for": is_for})
     Vote.objects.update_or_create(request=request, person=person, defaults=said)
 
 

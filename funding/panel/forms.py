@@ -47,10 +47,15 @@ class PanelForm(forms.Form):
 
 
 class VoteForm(forms.Form):
-    """What a button of the panel's page sends."""
+    """What a button of the panel's page sends, or a score by itself."""
 
     person = forms.ModelChoiceField(User.objects.all())
-    answer = forms.ChoiceField(choices=[("for", "For"), ("against", "Against")])
+    answer = forms.TypedChoiceField(
+        choices=[("for", "For"), ("against", "Against")],
+        coerce=lambda said: said == "for",
+        required=False,
+        empty_value=None,
+    )
     score = forms.IntegerField(min_value=1, max_value=5, required=False)
 
 

@@ -52,6 +52,12 @@ def count_votes(seats):
     return Counter(seat.shape for seat in seats)
 
 
+def average_score(seats):
+    """Of those who gave one; None if nobody has."""
+    scores = [seat.vote.score for seat in seats if seat.vote and seat.vote.score and not seat.interest]
+    return sum(scores) / len(scores) if scores else None
+
+
 def why_no_part(user, request):
     """Why `user` takes no part in decisions about `request`; empty if they may."""
     if own := [school.short_name for school in request.schools if school.pk in roles_of(user).jobs]:

@@ -12,7 +12,7 @@ from common.pages import form_page, press
 from funding.models import Budget, FundingRequest, PanelMember
 from funding.panel import actions
 from funding.panel.forms import BACK, DecideForm, InterestForm, PanelForm, RemarkForm, VoteForm
-from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
+from funding.panel.seats import average_score, count_votes, seats_of, why_no_part, why_not_decided_by
 from funding.requests.actions import send_back
 from funding.requests.names import question_about
 
@@ -25,15 +25,17 @@ def request(request, asks):
     user, is_open = request.user, not asks.decided_at
     runs, seats = user.has_perm(Permission.FUNDING_RUN, asks), seats_of(asks)
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)
+    sees_votes = is_on_panel and not why_no_part(user, asks)
     lines = asks.lines.all()
     context = {
         "asks": asks,
         "lines": lines,
         "per_term": sum(line.pence for line in lines),
         "remarks": asks.remarks.select_related("person"),
-        "seats": seats if is_on_panel else [],
+        "seats": seats if sees_votes else [],
+        "average": average_score(seats),
         "runs": runs,
-        "records": runs and may_record(user, asks),
+        "records": runs and sees_votes,
         "votes": [(seat.member.school, seat.shape) for seat in seats],
         "tally": dict(count_votes(seats)),
         "purse": asks.budget.purse(),
@@ -66,6 +68,13 @@ def decide(request, asks):
         following = asks.round and asks.round.requests.undecided().for_listing().first()
         return following or asks.budget
 
+    def check(form):
+        pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
+        if not pence:
+            return names
+        rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
+        return {"title": "Check the amount", **(names or {}), "rows": [*rows, *(names or {}).get("rows", [])]}
+
     return form_page(
         request,
         DecideForm(request.POST or None, request=asks),
@@ -73,7 +82,7 @@ def decide(request, asks):
         title=str(asks),
         lead=f"{asks.asks}.",
         refusal="This has already been decided." if asks.decided_at else why_not_decided_by(request.user, asks),
-        check=lambda form: question_about(asks.budget.group, form.cleaned_data["reason"]),
+        check=check,
         button="Save the decision",
         done=lambda _: _what_was_decided(asks),
         back=asks,
@@ -96,7 +105,7 @@ def vote(request, asks):
         if not form.is_valid():
             raise ValidationError("That vote couldn’t be read. Please vote again.")
         person, answer, score = (form.cleaned_data[name] for name in ("person", "answer", "score"))
-        actions.vote(asks, person=person, is_for=answer == "for", score=score, by=request.user)
+        actions.vote(asks, person=person, is_for=answer, score=score, by=request.user)
 
     if not press(request, act) and request.htmx:
         return HttpResponseClientRefresh()  # the whole page says why

@@ -51,6 +51,14 @@ class Row:
             return self.own.code
         return self.invoice.cfr_code if is_maintained(self.school) else AAR_CODES.get(self.invoice.cfr_code, "")
 
+    @property
+    def tax_type(self):
+        """Xero's name for the rate that is nearest to the VAT. A journal has none."""
+        net, vat = self.recharge.net_pence, self.recharge.payable_pence - self.recharge.net_pence
+        if not vat:
+            return "No VAT"
+        return f"{min(5, 20, key=lambda rate: abs(net * rate - vat * 100))}% (VAT on Income)"
+
     def signed(self, pence):
         """`pence` as an amount: what the school pays is positive, what it gets negative."""
         return amount(-pence if self.is_creditor else pence)
@@ -124,11 +132,13 @@ LAYOUTS = {
             "*Quantity": lambda _: 1,
             "*UnitAmount": lambda row: amount(abs(row.recharge.net_pence)),
             "*AccountCode": lambda row: row.code,
-            "*TaxType": lambda row: "20% (VAT on Income)" if row.recharge.vat_pence else "No VAT",
+            "*TaxType": lambda row: row.tax_type,
+            "TaxAmount": lambda row: amount(row.recharge.payable_pence - row.recharge.net_pence),
         },
     ),
 }
-"""{name: (title, {heading: what it says of a Row})}. Xero takes only what others owe the school."""
+"""{name: (title, {heading: what it says of a Row})}. Xero takes only what others owe the school, unless it
+was cancelled."""
 
 
 def columns_for(school):
@@ -145,7 +155,7 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     earlier = earlier_of(recharges)
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
     if layout == "xero":
-        rows = [row for row in rows if row.is_creditor and not row.is_payer]
+        rows = [row for row in rows if row.is_creditor and not row.is_payer and not row.recharge.cancelled_at]
     known = columns_for(school)
     cells = dict(known[name] for name in columns or USUAL if name in known)
     cells = LAYOUTS[layout][1] if layout in LAYOUTS else cells

@@ -68,7 +68,7 @@ def to_confirm(request):
     if request.method == "POST":
         chosen = [payment for payment in payments if str(payment.pk) in request.POST.getlist("payment")]
         total = pounds(sum(abs(payment.amount_pence) for payment in chosen))
-        done = f"Confirmed: {total}." if chosen else "Tick the payments that have arrived."
+        done = f"Confirmed: {total}." if chosen else "Tick the payments that are in your accounts."
         press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
         return redirect("ledger:to_confirm")
     return render(request, "ledger/payments/to_confirm.html", {"payments": payments})

@@ -4,15 +4,18 @@ small amounts that waited. Remind those who are late."""
 from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from clusters import history
 from clusters.models import School
+from clusters.permissions.people import people_with
+from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates
 from ledger.models import Fund, Payment, PaymentTerms, Recharge
 from ledger.recharges import emails
 from ledger.recharges.models import PARTIES
+from outbox import actions as outbox
 
 A_DAY = timedelta(days=1)
 CHANGING = ["left_pence", "due_on", "cancelled_at", "included_in"]
@@ -45,7 +48,7 @@ def issue(invoice, recharges, terms):
     for recharge in recharges:
         earlier = open_.get(recharge.pair, [])
         for row in earlier:
-            if original and original.pk in (row.invoice_id, row.invoice.corrects_id):
+            if original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.restores):
                 _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
@@ -54,14 +57,15 @@ def issue(invoice, recharges, terms):
 
 
 def _open_between(recharges, original):
-    """{pair: recharges, locked} that the new `recharges` change: those of the `original` invoice, and small
-    ones that wait for the next."""
+    """{pair: recharges, locked} that the new `recharges` change: those of the `original` invoice, of its
+    corrections and of the credits that cancelled any of these, and small ones that wait for the next."""
     debtors, open_ones = {recharge.debtor_school_id for recharge in recharges}, Q(due_on=None, to_confirm_pence=0)
     if original:
-        open_ones |= Q(invoice=original) | Q(invoice__corrects=original)
+        open_ones |= Q(invoice=original) | Q(invoice__corrects=original) | Q(invoice__cancels__corrects=original)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
     rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
-    rows = rows.annotate(is_part_paid=Exists(paid)).select_related("invoice").order_by("pk")
+    rows = rows.annotate(is_part_paid=Exists(paid), restores=F("invoice__cancels__corrects"))
+    rows = rows.select_related("invoice").order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):
         found.setdefault(row.pair, []).append(row)
@@ -110,9 +114,13 @@ def remind_school(school):
 @transaction.atomic
 def set_terms(terms, *, by):
     """Save the PaymentTerms of a group."""
-    text = _what_changed(PaymentTerms.of_group(terms.group).closed_until, terms.closed_until)
+    before = PaymentTerms.of_group(terms.group)
     constraints.save(terms)
-    history.record(text, by=by, group=terms.group, about=terms.group)
+    history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)
+    if terms.pay_to != before.pay_to:  # the usual fraud, so everyone who manages the money hears of it
+        text = "changed how members pay into the group’s funds"
+        history.record(text, by=by, group=terms.group, about=terms.group)
+        outbox.tell(f"{by} {text}", to=people_with(MONEY_MANAGERS, on=terms.group), about=terms.group, by=by)
 
 
 def _what_changed(closed_before, closed_until):

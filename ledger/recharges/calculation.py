@@ -132,12 +132,15 @@ def _next_step(recharge, school):
         if is_payer:
             return f"Pay {amount}{back} to {other} by journal."
         return f"{other} pays you {amount}{back} by journal."
-    invoice = f"a credit note for {amount}" if recharge.is_credit else f"an invoice for {amount}"
+    # Part of it may have been set against what was unpaid. The document is still for all of it.
+    whole = pounds(max(abs(recharge.payable_pence), abs(recharge.left_pence)))
+    rest = f" {amount} of it is left to pay{back}." if whole != amount else ""
+    invoice = f"a credit note for {whole}" if recharge.is_credit else f"an invoice for {whole}"
     if recharge.vat_pence:
         invoice += f", including {pounds(abs(recharge.vat_pence))} VAT"
     if isinstance(recharge.payer, Fund):
         return f"{other} pays you {amount}."
     # Who is owed money sends the invoice, and whoever gives it back the credit note.
     if recharge.creditor == school:
-        return f"Send {other} {invoice}."
-    return f"{other} sends you {invoice}.{'' if recharge.is_credit else ' Please pay it.'}"
+        return f"Send {other} {invoice}.{rest}"
+    return f"{other} sends you {invoice}.{rest}{'' if recharge.is_credit else ' Please pay it.'}"

@@ -4,7 +4,7 @@ fund pays, a remittance advice."""
 from common import dates, pdf
 from common.money import pounds
 from ledger.codes import AAR_CODES
-from ledger.models import FinanceSettings, Recharge
+from ledger.models import FinanceSettings, PaymentTerms, Recharge
 from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
 
@@ -20,13 +20,14 @@ def title_of(recharge):
 def draw(recharge):
     """The PDF of `recharge`, from for_document()."""
     invoice, creditor = recharge.invoice, recharge.creditor
-    finance = FinanceSettings.of_school(creditor) if is_member(creditor) else FinanceSettings()
     is_journal = recharge.route == Recharge.Route.JOURNAL
     amounts = [(item["text"], pounds(item["net_pence"])) for item in invoice.items]
     amounts.append(("Without VAT", pounds(recharge.net_pence)))
     if not is_journal:
         amounts.append(("VAT", pounds(recharge.vat_pence)))
-    amounts += [(f"From {each.reference}", pounds(each.payable_pence)) for each in recharge.includes.all()]
+    # An invoice stays as it was issued: what came later is a document of its own.
+    included = [each for each in recharge.includes.all() if is_journal or each.pk < recharge.pk]
+    amounts += [(f"From {each.reference}", pounds(each.payable_pence)) for each in included]
     earlier = earlier_of([recharge]).get(recharge)
     facts = [
         ("Number", recharge.reference),
@@ -37,7 +38,12 @@ def draw(recharge):
         ("Codes", _codes_for(recharge)),
         ("Decision", str(invoice.decision or "")),
     ]
-    notes = [finance.pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
+    notes = [
+        f"{each.reference} takes {pounds(abs(each.payable_pence))} off what is to be paid."
+        for each in recharge.includes.all()
+        if each not in included
+    ]
+    notes += _how_to_pay(recharge)
     if is_journal:
         notes = ["The council moves the amount without VAT between the two budgets. It reclaims the VAT."]
     return pdf.draw(
@@ -49,15 +55,26 @@ def draw(recharge):
         what=str(invoice),
         amounts=amounts,
         total_label=_total_label(recharge),
-        total=pounds(recharge.payable_pence + sum(each.payable_pence for each in recharge.includes.all())),
+        total=pounds(recharge.payable_pence + sum(each.payable_pence for each in included)),
         notes=[note for note in notes if note],
     )
 
 
+def _how_to_pay(recharge):
+    if is_member(recharge.creditor):
+        finance = FinanceSettings.of_school(recharge.creditor)
+        return [finance.pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
+    group = recharge.invoice.group
+    if recharge.payable_pence < 0:
+        return []
+    return [PaymentTerms.of_group(group).pay_to or f"Ask the organisers of {group} how to pay."]
+
+
 def _total_label(recharge):
-    if recharge.included_in:
-        return f"Included in the total of {recharge.included_in.reference}"
-    return "To be moved" if recharge.route == Recharge.Route.JOURNAL else "Total"
+    is_journal, other = recharge.route == Recharge.Route.JOURNAL, recharge.included_in
+    if other and (is_journal or recharge.pk < other.pk):
+        return f"Included in the total of {other.reference}"
+    return "To be moved" if is_journal else "Total"
 
 
 def _when_paid(recharge):

@@ -47,7 +47,7 @@ class TermsForm(forms.ModelForm):
 
     class Meta:
         model = PaymentTerms
-        fields = ["days_to_pay", "remind_every", "small_up_to_pence", "decision", "closed_until"]
+        fields = ["days_to_pay", "remind_every", "small_up_to_pence", "decision", "pay_to", "closed_until"]
         labels = {"days_to_pay": "Days to pay", "remind_every": "Days between reminders"}
         help_texts = {"remind_every": "Enter 0 if the portal shouldn’t remind schools automatically"}
 

@@ -278,12 +278,10 @@ class Recharge(models.Model):
         return self.net_pence if self.route == self.Route.JOURNAL else self.net_pence + self.vat_pence
 
     def sides(self, school):
-        """(what `school` pays, what it gets) in pence, None on the other side. Neither if it was cancelled before
-        anyone paid, or is the credit that did so. Needs `included_in`."""
-        if self.cancelled_at or (self.included_in and self.included_in.cancelled_at):
-            return None, None
+        """(what `school` pays, what it gets) in pence, None on the other side. One that is included in another is on
+        that one's side, where a credit is negative. Needs `included_in`."""
         is_ours, pence = self.debtor == school, self.payable_pence
-        if pence < 0 and not self.included_in:  # money that is handed back
+        if (self.included_in or self).net_pence < 0:  # money that is handed back
             is_ours, pence = not is_ours, -pence
         return (pence, None) if is_ours else (None, pence)
 
@@ -367,6 +365,14 @@ class PaymentTerms(models.Model):
         blank=True,
         related_name="+",
         verbose_name="decision that agreed this",
+    )
+    pay_to = models.CharField(
+        "how members pay into the group’s funds",
+        max_length=200,
+        blank=True,
+        default="",
+        db_default="",
+        help_text="Printed on invoices for fees. For example, account name, sort code and account number",
     )
     closed_until = models.DateField(
         "books closed up to", null=True, blank=True, help_text="Nothing is issued with an earlier posting date"

@@ -13,7 +13,7 @@ from ledger.recharges.models import PARTIES
 from ledger.vat import cost_of, is_maintained
 
 IN_ROWS = ["route", "net_pence", "vat_pence", "left_pence", "to_confirm_pence", "due_on", "cancelled_at"]
-IN_ROWS += ["included_in__cancelled_at", "invoice__title", "invoice__posting_on", "debtor_fund__name"]
+IN_ROWS += ["included_in__net_pence", "invoice__title", "invoice__posting_on", "debtor_fund__name"]
 IN_ROWS += ["creditor_fund__name", *school_names("debtor_school", "creditor_school")]
 YEARS_BACK = 4
 APRIL, AUGUST, SEPTEMBER = 4, 8, 9
@@ -64,8 +64,8 @@ class Statement:
     @cached_property
     def _amounts(self):
         """A few columns of each recharge, read once for the list and the sums: a year may have thousands."""
-        amounts = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence", "included_in")
-        return list(self.recharges.values_list("pk", Coalesce("cancelled_at", "included_in__cancelled_at"), *amounts))
+        amounts = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence")
+        return list(self.recharges.values_list("pk", Coalesce("included_in__net_pence", "net_pence"), *amounts))
 
     @property
     def ids(self):
@@ -74,17 +74,15 @@ class Statement:
 
     @cached_property
     def sums(self):
-        """In pence: what the school pays others (`we_pay`) and gets (`they_pay`), without what was cancelled, and what
-        is left of each (`to_pay`, `to_get`). A credit that was taken off lowers what it was taken off, as in
-        `Recharge.sides`."""
+        """In pence: what the school pays others (`we_pay`) and gets (`they_pay`), and what is left of each
+        (`to_pay`, `to_get`). A credit that was taken off lowers what it was taken off, as in `Recharge.sides`. So a
+        cancellation counts in its own year, and a year that is closed stays as it was."""
         sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get"), 0)
         school, journal = self.school.pk, Recharge.Route.JOURNAL.value
-        for _, cancelled_at, debtor, route, net, vat, left, included_in in self._amounts:
-            if cancelled_at:
-                continue
+        for _, leading_net, debtor, route, net, vat, left in self._amounts:
             sign = 1 if debtor == school else -1
             pays, still_pays = sign * (net if route == journal else net + vat), sign * left
-            is_ours = sign > 0 if included_in else pays > 0
+            is_ours = (debtor == school) != (leading_net < 0)
             sums["we_pay" if is_ours else "they_pay"] += pays if is_ours else -pays
             sums["to_pay" if still_pays > 0 else "to_get"] += abs(still_pays)
         return sums

@@ -5,6 +5,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group, School
@@ -115,7 +116,9 @@ def collect(partnership, *, year, seen_pence, by, decision=None):
 def _invoice(fee, bill, decision, *, by):
     """The invoice of `fee` into the partnership's first fund, which is opened if there is none."""
     fund = fee.group.funds.order_by("pk").first()
+    starts_on = date(fee.year, 9, 1)
     return SharedInvoice(
+        delivered_on=starts_on if starts_on > timezone.localdate() else None,  # next year's fee is no cost of this one
         group=fee.group,
         title=str(fee),
         net_pence=bill.total_pence,

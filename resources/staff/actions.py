@@ -14,6 +14,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from common import constraints, dates
 from outbox import actions as outbox
 from outbox.models import label_of
+from resources.prices import Unit
 from resources.staff import emails
 from resources.staff.models import DAY, SharedPerson, SharingSchool, WeeklyTime
 from resources.staff.timetable import month_to_charge
@@ -21,6 +22,7 @@ from resources.uses.actions import CFR_CODES, issue
 
 LONGEST_ABSENCE = timedelta(days=14)
 """For an absence that a school enters, and not the employer."""
+PRICE_IS_AGREED = "A school has agreed to this price. For another one, stop sharing and start again."
 
 
 @transaction.atomic
@@ -32,6 +34,25 @@ def share(shared, *, by):
     constraints.save(shared)
     _record("shares someone", shared, shared.employer, by=by)
     return shared
+
+
+@transaction.atomic
+def change_price(shared, *, rate_pence, by):
+    """Correct the price of an hour. Schools that were asked must be asked again. Raises ValidationError once one has
+    agreed."""
+    shared = SharedPerson.objects.locked(shared)
+    others = shared.schools.exclude(school=shared.employer)
+    if others.filter(agreed_at__isnull=False).exists():
+        raise ValidationError(PRICE_IS_AGREED)
+    if rate_pence == shared.rate_pence:
+        return
+    shared.rate_pence, shared.rate_unit = rate_pence, Unit.HOUR if rate_pence else ""
+    shared.vat_percent = shared.vat_percent if rate_pence else None
+    constraints.save(shared)
+    for sharing in others:
+        outbox.withdraw(about=sharing)
+    others.update(asked_at=None, declined_at=None)
+    _record("changed the price for sharing someone", shared, shared.employer, by=by)
 
 
 @transaction.atomic
@@ -92,7 +113,7 @@ def agree(sharing, *, asked_at, by):
     Group.objects.lock_open(shared.group)
     refuse_outsiders(shared.group, [sharing.school])
     if not sharing.asked_at or sharing.asked_at.isoformat() != asked_at:
-        raise ValidationError(f"{shared.employer} has changed the timetable. Check it, then agree again.")
+        raise ValidationError(f"{shared.employer} has changed the timetable or the price. Check it, then agree again.")
     if by == sharing.asked_by and not shared.is_free:
         raise ValidationError(f"You asked {sharing.school} yourself. Someone else there has to agree.")
     sharing.agreed_at, sharing.agreed_by, sharing.declined_at = timezone.now(), by, None

@@ -85,6 +85,10 @@ class ShareForm(PeriodForm):
         return cleaned
 
 
+class PriceForm(forms.Form):
+    rate_pence = RateField(label="Price per hour")
+
+
 class WeeklyTimeForm(forms.ModelForm):
     """A time for one school, or a lesson for several, on one or more days of the week."""
 

@@ -19,6 +19,8 @@ from common import dates, school_days
 from common.money import pounds
 from common.wording import count
 from ledger.allocation import allocate, place_of
+from ledger.models import Recharge
+from ledger.recharges.calculation import route_between
 from meetings.terms import closures
 from resources.prices import amount
 from resources.staff.models import Absence, SharedPerson, SharingSchool, WeeklyTime
@@ -92,8 +94,11 @@ class Total:
     hours: Decimal = field(default_factory=Decimal)
     net_pence: int = 0
     vat_pence: int = 0
+    pays_vat: bool = False
+    """Not where it pays by journal."""
 
     def add(self, visit, sharing):
+        self.pays_vat = route_between(sharing.school, visit.shared.employer) == Recharge.Route.INVOICE
         net, vat = visit.parts[sharing.school_id]
         self.visits += 1
         self.hours += visit.time.hours
@@ -110,7 +115,8 @@ class Total:
         times = count(self.visits, "time")
         if not self.net_pence:
             return times
-        return f"{times}, {pounds(self.net_pence)}" + (f" plus {pounds(self.vat_pence)} VAT" if self.vat_pence else "")
+        vat = f" plus {pounds(self.vat_pence)} VAT" if self.vat_pence and self.pays_vat else ""
+        return f"{times}, {pounds(self.net_pence)}{vat}"
 
 
 def visits(shared, first, last):

@@ -21,7 +21,7 @@ from resources.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
 from resources.staff import actions
-from resources.staff.forms import AgreeForm, AwayForm, LastDayForm, ShareForm, WeeklyTimeForm
+from resources.staff.forms import AgreeForm, AwayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
 from resources.staff.timetable import AWAY, Total, coming_months, visits
 
 COMING_UP = 8
@@ -91,6 +91,7 @@ def shared_person(request, shared):
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
         "led": led,
         "runs": runs,
+        "may_change_price": runs and not shared.is_over and not _is_agreed(shared),
     }
     return render(request, "resources/staff/detail.html", context)
 
@@ -98,6 +99,24 @@ def shared_person(request, shared):
 def _led_by(user):
     """The ids of the schools for which `user` answers."""
     return roles_of(user).places_with("school", BUDGET_HOLDERS)
+
+
+@requires(Permission.STAFF_RUN, on=SharedPerson)
+def change_price(request, shared):
+    """Correct the price while no school has agreed to it."""
+    return form_page(
+        request,
+        PriceForm(request.POST or None, initial={"rate_pence": shared.rate_pence}),
+        lambda form: actions.change_price(shared, **form.cleaned_data, by=request.user),
+        title=f"Change the price for {shared.name}",
+        happens=["If you’ve already asked the schools, you’ll need to ask them again"],
+        refusal=actions.PRICE_IS_AGREED if _is_agreed(shared) else "",
+        back=shared,
+    )
+
+
+def _is_agreed(shared):
+    return any(each.agreed_at and not each.is_employer for each in shared.schools.all())
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)

@@ -20,6 +20,7 @@ from ledger.models import Fund, PaidLine, Payment, Recharge, Share, SharedInvoic
 from ledger.parties import is_member
 from ledger.payments import actions as payments
 from ledger.shares import actions as shares
+from ledger.statements.statement import Statement, years
 from tests import factories
 
 HISTORIES = 200 if os.environ.get("TRIALS") == "full" else 20
@@ -249,6 +250,9 @@ def check(run):
     assert Fund.objects.with_balance().get().balance_pence == run.plain.fund
     run.plain.moved.pop(None, None)  # what a fund got
     assert left(run.index) == run.plain.left()
+    for index, school in enumerate(schools):
+        sums = Statement(school, years(school, timezone.localdate())[0]).sums
+        assert sums["we_pay"] - sums["they_pay"] == run.plain.left().get(index, 0) - run.plain.moved[index]
 
 
 def lines_of(model, schools):

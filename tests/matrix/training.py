@@ -42,6 +42,7 @@ training:correct_qualification in -  -    -   yes -   yes  -    -   -     -    -
 training:record_qualification in no  no   no  yes no  yes  no   no  no    no   no   no    no   no    no  no
 training:certificate        in   -   yes  -   yes -   yes  -    yes -     -    yes  -     -    -     -   yes
 training:reserve            in   -   -    -   yes no  yes  yes  yes no    no   no   no    -    -     -   no
+training:correct_name       in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:results            in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:take               in   -   -    -   no  no  yes  no   yes no    no   no   no    -    -     -   no
 training:share_cost         in   -   -    -   yes no  yes  yes  yes no    no   yes  no    -    -     -   no
@@ -133,6 +134,7 @@ def stage(cast):
         "training:swap": swap.pk,
         "training:book_for": cast.cluster.memberships.get(school=cast.moss_bank).pk,
         "training:everyone": session.pk,
+        "training:correct_name": session.pk,
         "training:results": session.pk,
         "training:certificate": certificate.qualification_id,
         "training:correct_qualification": Qualification.objects.create(**awarded).pk,

@@ -31,21 +31,56 @@ def award_or_withdraw(place, *, by):
         return None
     if not course.award or Qualification.objects.filter(source=source).exists():
         return None
-    awarded_on = dates.in_london(place.session.ends_at).date()
     if place.person:
         holder = {"user": place.person}
     else:
         holder = {"name": place.typed_name, "job": place.job, "school": place.school}
-    qualification = Qualification.objects.create(
-        title=course.award,
-        awarded_by=course.provider,
-        awarded_on=awarded_on,
-        renew_by=months_later(awarded_on, course.renew_after_months) if course.renew_after_months else None,
-        source=source,
-        **holder,
-    )
+    qualification = Qualification.objects.create(**_award_at(place), source=source, **holder)
     emails.awarded(qualification, place, by=by)
     return qualification
+
+
+def _award_at(place):
+    course, awarded_on = place.course, dates.in_london(place.session.ends_at).date()
+    renew_by = months_later(awarded_on, course.renew_after_months) if course.renew_after_months else None
+    return {"title": course.award, "awarded_by": course.provider, "awarded_on": awarded_on, "renew_by": renew_by}
+
+
+def follow_change(before, course, *, by):
+    """Let the qualifications that `course` awarded say what it says now, in the caller's transaction. Raises
+    ValidationError for a change that would take any away."""
+    places = list(course.places.attended().for_listing())
+    awarded = awarded_at(places)
+    if course.pass_mark != before.pass_mark and awarded:
+        raise ValidationError(
+            {"pass_mark": "People have already passed, so the pass mark stays. Clear the results first"}
+        )
+    if awarded and not course.award:
+        raise ValidationError({"award": "People already have this qualification. Enter its name"})
+    for place in places:
+        place.course = course
+        if place in awarded:
+            Qualification.objects.filter(pk=awarded[place].pk).update(**_award_at(place))
+        elif not place.is_of(by):
+            award_or_withdraw(place, by=by)
+
+
+@transaction.atomic
+def correct_name(place, *, name, by):
+    """Correct the spelling of the name that was typed for `place`, also on the qualification, and tell the school.
+    Raises ValidationError for one's own name."""
+    course = Course.objects.locked(place.course)
+    place = course.places.for_listing().get(pk=place.pk)
+    before, place.typed_name = place.typed_name, name
+    if not before or before == name:
+        return
+    if place.is_of(by):
+        raise ValidationError(OWN_RESULT)
+    place.version += 1
+    place.save()
+    Qualification.objects.filter(source=label_of(place)).update(name=name)
+    history.record(f"corrected “{before}” to “{name}” on “{course}”", by=by, school=place.school, about=course)
+    emails.name_corrected(place, before, by=by)
 
 
 def awarded_at(places):

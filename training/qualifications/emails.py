@@ -27,6 +27,12 @@ def failed(place, *, by):
         outbox.tell(line, to=to, about=place.course, by=by)
 
 
+def name_corrected(place, before, *, by):
+    """The school knows best what its people are called."""
+    line = f"{by} corrected the name {before} to {place.typed_name}"
+    outbox.tell(line, to=members.budget_holders([place.school]), about=place.course, by=by)
+
+
 def renewal(qualification):
     """The holder may work at several schools."""
     holder, schools = qualification.user, [qualification.school]

@@ -8,6 +8,7 @@ from clusters.models import Qualification
 from common.forms import DateField, FormLayout
 from common.tables import rows_of
 from documents.forms import UploadField
+from training.models import Place
 
 
 class QualificationForm(forms.ModelForm):
@@ -124,3 +125,7 @@ class ResultsForm(forms.Form):
             if new := new | self.cleaned_data["pasted"].get(place, {}):
                 entered[place] = new
         return entered
+
+
+class NameForm(forms.Form):
+    name = forms.CharField(label="Their name", max_length=Place._meta.get_field("typed_name").max_length)

@@ -1,7 +1,7 @@
 """The qualifications of a school's staff, until when they hold, and their certificates."""
 
 from django.http import Http404
-from django.shortcuts import get_object_or_404, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
 from clusters import members
@@ -15,7 +15,7 @@ from common.pagination import page_of
 from documents.views import download
 from training.models import Course, Session
 from training.qualifications import actions
-from training.qualifications.forms import QualificationForm, ResultsForm
+from training.qualifications.forms import NameForm, QualificationForm, ResultsForm
 from training.qualifications.models import Certificate
 from training.qualifications.overview import awards_in
 
@@ -134,6 +134,24 @@ def results(request, session):
         refusal=refusal,
         back=course,
         template="training/qualifications/results.html",
+    )
+
+
+@requires(Permission.COURSE_RUN, on=Session)
+def correct_name(request, session):
+    """Correct the spelling of the name that was typed for the place that the address names."""
+    typed = (place for place in session.places.attended().for_listing() if place.typed_name)
+    place = next((each for each in typed if str(each.pk) == request.GET.get("place")), None)
+    back = reverse("training:results", args=[session.pk])
+    if place is None:
+        return redirect(back)
+    return form_page(
+        request,
+        NameForm(request.POST or None, initial={"name": place.typed_name}),
+        lambda form: actions.correct_name(place, **form.cleaned_data, by=request.user),
+        title="Correct the name",
+        happens=["It changes on their qualification too", f"{place.school} sees this in its daily summary"],
+        back=back,
     )
 
 

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.pages import press, queries, text
+from funding.models import Budget
+from tests.pages import confirm, press, queries, send, text
 
 
 @pytest.mark.parametrize("requests", [1, 5])
@@ -73,4 +74,34 @@ def test_all_of_it_is_not_awarded_while_a_part_is_typed(money, cast, sign_in):
     saved = chair.post(decide, typed | {"outcome": "part"}, follow=True)
 
     assert "or leave the amount empty" in refused.context["form"].errors["pence"][0]
-    assert "£200.00 is awarded." in text(saved)
+    assert "£200.00 is awarded." in text(confirm(chair, saved))
+
+
+def test_a_score_is_saved_by_itself_and_the_vote_stays(money, cast, sign_in):
+    request, chair = money.request(), sign_in(cast.of_cluster.chair)
+    money.sits(cast.organiser, cast.brook_lane)
+    vote = f"/funding/requests/{request.pk}/vote/"
+
+    chair.post(vote, {"person": cast.organiser.pk, "answer": "for", "score": 4})
+    page = text(chair.post(vote, {"person": cast.organiser.pk, "score": 2}, follow=True))
+
+    assert "1 for, 0 against" in page
+    assert 'Average score: <b class="num">2</b>' in page
+
+
+def test_a_member_of_the_panel_whose_school_asks_does_not_see_who_voted_how(money, cast, sign_in):
+    request = money.request()
+    money.sits(cast.member)
+    money.sits(cast.organiser, cast.brook_lane)
+
+    assert "Only the panel sees" not in text(sign_in(cast.member).get(request.get_absolute_url()))
+
+
+def test_part_of_an_amount_is_checked_before_the_school_is_told(money, cast, sign_in):
+    request, chair = money.request(), sign_in(cast.of_cluster.chair)
+    Budget.objects.update(has_votes=False)
+
+    checked = send(chair, f"/funding/requests/{request.pk}/decide/", outcome="part", pence="48", reason="For one term")
+
+    assert checked.context["rows"] == [("They asked for", "£1,000.00"), ("You award", "£48.00")]
+    assert "£48.00 is awarded" in text(confirm(chair, checked))

@@ -15,9 +15,13 @@ from common import dates
 from common.money import pounds
 from config.celery import app
 from ledger import actions
+from ledger.corrections.actions import correct
 from ledger.models import OwnCode, Payment, PaymentTerms, Recharge
+from ledger.payments.actions import confirm as confirm_payment
+from ledger.payments.actions import record
 from ledger.recharges import views
 from ledger.recharges.actions import remind, set_terms
+from ledger.recharges.document import draw
 from ledger.tasks import remind_of_late_payments
 from tests import factories
 from tests.ledger.pages import page, words
@@ -252,3 +256,43 @@ def test_others_do_not_read_a_schools_own_codes(seven, sign_in):
     assert b"4310,Staff" in own
     assert b"4310" not in other
     assert b"178.58" in other
+
+
+def on_paper(recharge):
+    return " ".join(PdfReader(io.BytesIO(draw(Recharge.objects.get(pk=recharge.pk)))).pages[0].extract_text().split())
+
+
+@pytest.fixture
+def invoiced(seven):
+    """What an academy owes: £100.00 and £20.00 VAT."""
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    return seven.issued(net_pence=70_000, vat_pence=14_000).recharges.get(debtor_school=seven.schools[1])
+
+
+def test_an_invoice_stays_as_it_was_issued_and_a_credit_note_is_a_document_of_its_own(seven, invoiced):
+    lower = correct(invoiced.invoice, totals=(35_000, 7_000), parts=seven.parts, reason="Half", by=seven.organiser)
+
+    credit = seven.issued(lower).recharges.get(debtor_school=seven.schools[1])
+
+    assert "Total £120.00" in on_paper(invoiced)
+    assert f"{credit.reference} takes £60.00 off what is to be paid." in on_paper(invoiced)
+    assert f"Total {pounds(-6_000)}" in on_paper(credit)
+
+
+def test_the_credit_note_is_for_the_whole_invoice_even_if_only_part_was_paid(seven, invoiced, emails_to):
+    confirm_payment(record(invoiced, pence=1_000, reference="B1", by=seven.heads[1]), by=seven.heads[0])
+
+    actions.cancel(invoiced.invoice, reason="Twice", by=seven.organiser)
+
+    said = "a credit note for £120.00, including £20.00 VAT. £10.00 of it is left to pay back."
+    assert said in " ".join(emails_to(seven.heads[1])[-1].text.split())
+
+
+def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, news_to):
+    fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.first()
+    assert "Ask the organisers of East cluster how to pay." in on_paper(fee)
+
+    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
+
+    assert "Sort code 12-34-56" in on_paper(fee)
+    assert news_to(steward)[-1].endswith("changed how members pay into the group’s funds")

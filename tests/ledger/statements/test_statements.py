@@ -13,8 +13,10 @@ from django.utils import timezone
 from clusters.models import School
 from ledger import actions
 from ledger.corrections.actions import correct
+from ledger.finance.files import file_of
 from ledger.models import Recharge
 from ledger.statements.statement import Statement, years
+from tests import factories
 from tests.ledger.pages import page, words
 from tests.pages import queries
 
@@ -132,3 +134,49 @@ def test_queries_of_a_statement(seven, sign_in, costs):
 
     names = ("statement", "statement_csv", "statement_xlsx")
     assert [queries(client, page(name, seven.schools[1])) for name in names] == [8, 6, 6]
+
+
+@pytest.fixture
+def everyones(seven):
+    """Someone who may cancel for every school."""
+    person = factories.person()
+    for school in seven.schools:
+        factories.post(person, school, "sbm")
+    return person
+
+
+def test_nothing_is_left_once_a_correction_and_its_invoice_are_both_cancelled(seven, everyones):
+    invoice, school = seven.issued(), seven.schools[1]
+    lower = correct(invoice, totals=(70_000, 0), parts=seven.parts, reason="Discount", by=seven.organiser)
+
+    for each in (seven.issued(lower), invoice):
+        actions.cancel(each, reason="Wrong", by=everyones)
+
+    assert not Recharge.objects.unpaid().exists()
+    assert set(Statement(school, years(school, timezone.localdate())[0]).sums.values()) == {0}
+
+
+def test_a_cancellation_leaves_the_year_before_as_it_was(seven, everyones, time_machine):
+    school = seven.schools[1]
+    invoice = seven.issued()
+    time_machine.move_to(timezone.now() + timedelta(days=365))
+
+    actions.cancel(invoice, reason="Wrong", by=everyones)
+
+    now, before = (Statement(school, year).sums["we_pay"] for year in years(school, timezone.localdate())[:2])
+    assert (before, now) == (17_858, -17_858)
+
+
+@pytest.mark.parametrize(
+    ("vat", "rate"), [(0, "No VAT"), (3_500, "5% (VAT on Income)"), (14_000, "20% (VAT on Income)")]
+)
+def test_xero_gets_the_vat_that_was_charged_and_nothing_that_was_cancelled(seven, vat, rate):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    kept, cancelled = (seven.issued(net_pence=70_000, vat_pence=vat) for _ in range(2))
+    actions.cancel(cancelled, reason="Twice", by=seven.organiser)
+
+    header, (row,) = file_of(seven.schools[0], Recharge.objects.of_school(seven.schools[1]), layout="xero")
+
+    said = dict(zip(header, row, strict=True))
+    assert said["*InvoiceNumber"] == kept.recharges.get(debtor_school=seven.schools[1]).reference
+    assert (said["*UnitAmount"], said["*TaxType"], said["TaxAmount"] * 700) == (100, rate, vat)

@@ -152,3 +152,11 @@ def test_the_home_page_of_the_lead_shows_a_fee_that_is_not_collected(cast, partn
 
     ledger.withdraw(fee.invoice, by=cast.lead)
     assert home.waiting_for(cast.lead) == [waits]
+
+
+def test_next_years_fee_is_delivered_next_year(cast, partnership, scheme):
+    this, following = (
+        actions.collect(partnership, year=years.year_of() + ahead, seen_pence=45500, by=cast.lead) for ahead in (0, 1)
+    )
+
+    assert (this.invoice.delivered_on, following.invoice.delivered_on) == (None, date(following.year, 9, 1))

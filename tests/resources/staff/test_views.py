@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from django.urls import reverse
 
+from clusters.models import School
 from meetings.models import CalendarAddress
 from resources import home
 from resources.models import SharedPerson, SharingSchool, WeeklyTime
@@ -46,7 +47,7 @@ def test_from_the_first_form_to_the_first_week(cast, sign_in, third):
     (asked,) = home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk))
     costs = text(school.get(asked.url))
     assert "2.5 hours at £24 an hour plus 20% VAT: £60.00, shared equally by 2 schools" in costs
-    assert "4 times, £120.00 plus £24.00 VAT" in costs
+    assert "4 times, £120.00<" in costs
     assert "Moss Bank Primary School shares Chloe Barnes." in text(send(school, asked.url))
     assert home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk)) == []
 
@@ -183,3 +184,28 @@ def test_nobody_is_shared_for_ever(cast, sign_in):
     typed = TYPED | boxes("last_day", "24 3 9999")
 
     assert "Check the year" in text(send(sign_in(cast.lender), page("share_person", cast.cluster), **typed))
+
+
+def test_the_price_can_be_corrected_until_a_school_agrees(cast, therapist, add, agree, sign_in):
+    add(cast.moss_bank)
+    actions.ask(therapist, by=cast.lender)
+    client, change = sign_in(cast.lender), page("change_price", therapist)
+
+    shown = text(send(client, change, rate_pence="18.50"))
+
+    assert "£18.50 an hour" in shown
+    assert "1 school hasn’t been asked yet" in shown
+    agree()
+    assert actions.PRICE_IS_AGREED in text(client.get(change))
+
+
+@pytest.mark.parametrize(("kind", "has_vat"), [("Community school", False), ("Academy converter", True)])
+def test_vat_is_quoted_only_to_a_school_that_pays_it(cast, therapist, add, sign_in, kind, has_vat):
+    SharedPerson.objects.update(vat_percent=20)
+    School.objects.filter(pk=cast.moss_bank.pk).update(type=kind)
+    add(cast.moss_bank)
+    sharing = actions.ask(therapist, by=cast.lender).schools.get()
+
+    shown = text(sign_in(cast.sbm).get(page("agree_to_share", sharing)))
+
+    assert (".00 plus £" in shown) == has_vat

@@ -7,7 +7,7 @@ import pytest
 from ledger.models import Recharge
 from resources.models import Booking, CoverRequest
 from resources.uses import actions
-from tests.pages import confirm, queries, send, text
+from tests.pages import confirm, press, queries, send, text
 from tests.resources.helpers import page
 
 
@@ -80,3 +80,19 @@ def test_far_more_than_was_planned_is_asked_about_and_the_other_school_sees_the_
     confirm(theirs, asked)
 
     assert "That comes to £900.00" in text(sign_in(cast.sbm).get(page("booking", used)))
+
+
+def test_an_odometer_reading_is_checked_and_a_correction_is_not_overwritten(cast, used, sign_in):
+    Booking.objects.update(rate_unit="mile", rate_pence=45, vat_percent=None)
+    theirs, ours = sign_in(cast.lender), sign_in(cast.sbm)
+    checked = send(theirs, page("used", used), quantity="48213")
+    assert "£21,695.85" in text(checked)
+    confirm(theirs, checked)
+    opened = ours.get(page("used", used))
+    send(theirs, page("used", used), quantity="42")
+
+    refused = press(ours, opened)
+
+    assert "Someone has entered another figure since" in text(refused)
+    assert "says it was 42 miles. That comes to £18.90" in text(refused)
+    assert Booking.objects.get().used_quantity == 42

@@ -1,11 +1,12 @@
 """Results against a pass mark, and the certificates of a whole session on one page."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from clusters.models import Qualification
-from tests.pages import press, text
+from tests.pages import press, send, text
 from tests.training.changing import change, fresh, name
 from training import home
 from training.models import Certificate
@@ -96,3 +97,29 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
     page = sign_in(cast.organiser).get(reverse("training:results", args=[session.pk]))
 
     assert "Record who came first." in text(page)
+
+
+def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, course, attended, enter):
+    enter(**{f"result_{attended[0].pk}": "70"})
+
+    change(fresh(course), award="Working safely", renew_after_months=12, by=cast.organiser)
+
+    held = Qualification.objects.get()
+    assert (held.title, held.renew_by.year) == ("Working safely", held.awarded_on.year + 1)
+    with pytest.raises(ValidationError, match="People have already passed"):
+        change(fresh(course), pass_mark=72, by=cast.organiser)
+
+
+def test_a_misspelt_name_is_corrected_on_the_qualification_too(cast, attended, enter, sign_in, news_to):
+    place = attended[1]
+    enter(**{f"result_{place.pk}": "70"})
+    client, page = (
+        sign_in(cast.organiser),
+        f"{reverse('training:correct_name', args=[place.session_id])}?place={place.pk}",
+    )
+    assert "You can’t enter your own result" in text(send(client, page, name=str(cast.organiser)))
+
+    assert page in text(send(client, page, name="Jo Hall"))
+
+    assert Qualification.objects.get().holder == "Jo Hall"
+    assert news_to(cast.sbm)[-1].endswith("corrected the name Jo Hill to Jo Hall")
