@@ -23,13 +23,6 @@ class LocalAuthorityQuerySet(ScopedQuerySet):
         parts = apps.get_model("clusters", "ReorganisationPart").objects.filter(authority=OuterRef("pk"))
         return self.filter(~Exists(posts), ~Exists(parts.filter(reorganisation__done_at__isnull=False)))
 
-    def made_by_plans_of(self, authority):
-        """Those that `authority` has planned, that are in nobody else's plans, and that have nothing yet."""
-        parts = apps.get_model("clusters", "ReorganisationPart").objects.filter(authority=OuterRef("pk"))
-        own = {"reorganisation__authority": authority}
-        planned = self.only_planned().filter(Exists(parts.filter(**own)), ~Exists(parts.exclude(**own)))
-        return planned.filter(schools=None, groups=None)
-
     def with_an_area(self):
         """Authorities that have clusters, or while there are none, those that have schools."""
         groups = apps.get_model("clusters", "Group").objects.clusters().active().filter(authority=OuterRef("pk"))

@@ -72,15 +72,16 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
         raise ValidationError(
             f"Nobody at {authority} could agree. Ask whoever runs the portal to appoint its first governance officer."
         )
-    if not authority.pk:
+    if is_new := not authority.pk:
         authority.nation = plan.authority.nation
         constraints.save(authority)
-    elif name and name != authority.name:
-        LocalAuthority.objects.made_by_plans_of(plan.authority).filter(pk=authority.pk).update(name=name)
-        authority.refresh_from_db()
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
-        reorganisation=plan, authority=authority
+        reorganisation=plan, authority=authority, is_new=is_new
     )
+    if part.is_new and name and name != authority.name:
+        _record(f"corrected the name of {authority} to {name}", plan, by=by)
+        authority.name = name
+        authority.save(update_fields=["name"])
     part.takes_rest = takes_rest
     if takes_rest:
         plan.parts.filter(is_own=True).delete()

@@ -119,6 +119,9 @@ class ReorganisationPart(models.Model):
     reorganisation = models.ForeignKey(Reorganisation, on_delete=models.CASCADE, related_name="parts")
     authority = models.ForeignKey("clusters.LocalAuthority", on_delete=models.PROTECT, related_name="parts")
     is_own = models.BooleanField(default=False, help_text="What the authority that is reorganised keeps")
+    is_new = models.BooleanField(
+        default=False, db_default=False, help_text="The plan added its authority to the portal"
+    )
     takes_rest = models.BooleanField(default=False, help_text="It takes the schools that the plan doesn't name")
     schools = models.ManyToManyField("clusters.School", related_name="+")
     groups = models.ManyToManyField("clusters.Group", related_name="+")

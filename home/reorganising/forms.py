@@ -122,11 +122,10 @@ class CouncilForm(forms.Form):
             self._ask_what_can_be_corrected(self.part.authority)
 
     def _ask_what_can_be_corrected(self, council):
-        """A council that is only in these plans can get another name and, until one has accepted, another officer."""
-        is_ours = LocalAuthority.objects.made_by_plans_of(self.plan.authority).filter(pk=council.pk).exists()
+        """A council that this plan added can get another name and officer, until an officer has accepted."""
         officers = list(_officers_of(council))
         self.initial["name"] = council.name
-        if not is_ours or any(post.accepted_at for post in officers):
+        if not self.part.is_new or any(post.accepted_at for post in officers):
             del self.fields["name"]
         if officers and "name" not in self.fields:
             del self.fields["officer_name"], self.fields["officer_email"]

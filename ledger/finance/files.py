@@ -122,7 +122,7 @@ LAYOUTS = {
         },
     ),
     "xero": (
-        "Xero, sales invoices without credits",
+        "Xero, all sales invoices (enter credit notes yourself)",
         {
             "*ContactName": lambda row: str(row.other),
             "*InvoiceNumber": lambda row: row.recharge.reference,
@@ -137,8 +137,7 @@ LAYOUTS = {
         },
     ),
 }
-"""{name: (title, {heading: what it says of a Row})}. Xero takes only what others owe the school, unless it
-was cancelled."""
+"""{name: (title, {heading: what it says of a Row})}. Xero takes only what others owe the school."""
 
 
 def columns_for(school):
@@ -155,7 +154,7 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     earlier = earlier_of(recharges)
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
     if layout == "xero":
-        rows = [row for row in rows if row.is_creditor and not row.is_payer and not row.recharge.cancelled_at]
+        rows = [row for row in rows if row.is_creditor and not row.is_payer]
     known = columns_for(school)
     cells = dict(known[name] for name in columns or USUAL if name in known)
     cells = LAYOUTS[layout][1] if layout in LAYOUTS else cells

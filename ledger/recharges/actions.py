@@ -9,13 +9,10 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.models import School
-from clusters.permissions.people import people_with
-from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates
 from ledger.models import Fund, Payment, PaymentTerms, Recharge
 from ledger.recharges import emails
 from ledger.recharges.models import PARTIES
-from outbox import actions as outbox
 
 A_DAY = timedelta(days=1)
 CHANGING = ["left_pence", "due_on", "cancelled_at", "included_in"]
@@ -117,10 +114,10 @@ def set_terms(terms, *, by):
     before = PaymentTerms.of_group(terms.group)
     constraints.save(terms)
     history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)
-    if terms.pay_to != before.pay_to:  # the usual fraud, so everyone who manages the money hears of it
-        text = "changed how members pay into the group’s funds"
+    if terms.pay_to != before.pay_to:
+        text = f"changed how members pay into the group’s funds to “{terms.pay_to}”"
         history.record(text, by=by, group=terms.group, about=terms.group)
-        outbox.tell(f"{by} {text}", to=people_with(MONEY_MANAGERS, on=terms.group), about=terms.group, by=by)
+        emails.pay_to_changed(terms, before.pay_to, by=by)
 
 
 def _what_changed(closed_before, closed_until):

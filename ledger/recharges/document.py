@@ -1,6 +1,8 @@
 """A recharge on paper: a journal sheet within one authority, for everyone else an invoice, a credit note or, where a
 fund pays, a remittance advice."""
 
+from django.utils import timezone
+
 from common import dates, pdf
 from common.money import pounds
 from ledger.codes import AAR_CODES
@@ -25,8 +27,8 @@ def draw(recharge):
     amounts.append(("Without VAT", pounds(recharge.net_pence)))
     if not is_journal:
         amounts.append(("VAT", pounds(recharge.vat_pence)))
-    # An invoice stays as it was issued: what came later is a document of its own.
-    included = [each for each in recharge.includes.all() if is_journal or each.pk < recharge.pk]
+    included = [each for each in recharge.includes.all() if each.is_in_other_total]
+    total = sum(each.payable_pence for each in [recharge, *included])
     amounts += [(f"From {each.reference}", pounds(each.payable_pence)) for each in included]
     earlier = earlier_of([recharge]).get(recharge)
     facts = [
@@ -38,12 +40,7 @@ def draw(recharge):
         ("Codes", _codes_for(recharge)),
         ("Decision", str(invoice.decision or "")),
     ]
-    notes = [
-        f"{each.reference} takes {pounds(abs(each.payable_pence))} off what is to be paid."
-        for each in recharge.includes.all()
-        if each not in included
-    ]
-    notes += _how_to_pay(recharge)
+    notes = [_what_is_left(recharge, total), *_how_to_pay(recharge)]
     if is_journal:
         notes = ["The council moves the amount without VAT between the two budgets. It reclaims the VAT."]
     return pdf.draw(
@@ -55,9 +52,18 @@ def draw(recharge):
         what=str(invoice),
         amounts=amounts,
         total_label=_total_label(recharge),
-        total=pounds(recharge.payable_pence + sum(each.payable_pence for each in included)),
+        total=pounds(total),
         notes=[note for note in notes if note],
     )
+
+
+def _what_is_left(recharge, total):
+    if recharge.cancelled_at:
+        return f"This was cancelled on {dates.day(recharge.cancelled_at)}. Nothing is to be paid."
+    if recharge.included_in_id or recharge.left_pence == total:
+        return ""
+    today = dates.short_day(timezone.localdate())
+    return f"After credits and payments, {pounds(abs(recharge.left_pence))} is left to pay on {today}."
 
 
 def _how_to_pay(recharge):
@@ -71,10 +77,9 @@ def _how_to_pay(recharge):
 
 
 def _total_label(recharge):
-    is_journal, other = recharge.route == Recharge.Route.JOURNAL, recharge.included_in
-    if other and (is_journal or recharge.pk < other.pk):
-        return f"Included in the total of {other.reference}"
-    return "To be moved" if is_journal else "Total"
+    if recharge.is_in_other_total:
+        return f"Included in the total of {recharge.included_in.reference}"
+    return "To be moved" if recharge.route == Recharge.Route.JOURNAL else "Total"
 
 
 def _when_paid(recharge):

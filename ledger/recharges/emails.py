@@ -1,6 +1,8 @@
 """Who is reminded of what is late."""
 
 from clusters import members
+from clusters.permissions.people import people_with
+from clusters.permissions.table import MONEY_MANAGERS, Role
 from common.money import pounds
 from ledger.parties import is_member
 from outbox import actions as outbox
@@ -23,3 +25,9 @@ def late(recharges, *, by):
             "total": pounds(sum(recharge.unrecorded_pence for recharge in own[person])),
         },
     )
+
+
+def pay_to_changed(terms, before, *, by):
+    """New bank details are the usual fraud, so all who pay or manage the group's money hear of them at once."""
+    to = people_with({Role.BUDGET_HOLDER, *MONEY_MANAGERS}, on=terms.group)
+    outbox.send("ledger/recharges/emails/pay_to", to=to, about=terms.group, by=by, terms=terms, before=before)

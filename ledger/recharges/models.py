@@ -310,6 +310,12 @@ class Recharge(models.Model):
         return "Deducted from" if self.payable_pence < 0 else "Paid with"
 
     @property
+    def is_in_other_total(self):
+        """Whether the sheet of the recharge that includes it has it in its total. An invoice stays as it was issued, so
+        a later credit note isn't."""
+        return bool(self.included_in_id) and (self.route == self.Route.JOURNAL or self.pk < self.included_in_id)
+
+    @property
     def paid_with(self):
         """The recharge with which it is paid: itself, unless it is included in another."""
         return self.included_in.paid_with if self.included_in_id else self

@@ -174,7 +174,7 @@ def recharge_csv(request, recharge):
     """The recharge as a journal of the school that pays, or for a fund of the one that is paid."""
     school, rows = recharge.debtor_school or recharge.creditor_school, Recharge.objects.for_statement()
     is_own = request.user.has_perm(Permission.STATEMENT_VIEW, school)
-    ids = [recharge.pk, *recharge.includes.values_list("pk", flat=True)]  # as on its PDF
+    ids = [recharge.pk, *(each.pk for each in recharge.includes.all() if each.is_in_other_total)]  # as on its PDF
     header, rows = file_of(school, rows.these(ids), layout="journal", has_own_codes=is_own)
     return csv_response(recharge.reference, header, rows)
 
@@ -189,7 +189,9 @@ def terms(request, group):
         TermsForm(request.POST or None, instance=terms, decisions=decisions),
         lambda form: actions.set_terms(form.instance, by=request.user),
         title="Days to pay, and closing the year",
-        lead=f"For {group}. Recharges already issued won’t change.",
+        lead=f"For {group}. Amounts and due dates of recharges already issued won’t change.",
+        happens=["If you change how members pay, their head teachers and business managers get an email"],
+        shows=(terms.pay_to or "none", "Someone has changed how members pay since. Open this page again to see it."),
         done="Saved.",
         back=reverse("ledger:accounts", args=[group.slug]),
         back_name="Costs",

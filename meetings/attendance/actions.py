@@ -4,7 +4,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from meetings.decisions.emails import what_you_missed
+from meetings.attendance.register import schools_away
+from meetings.decisions import actions as decisions
 from meetings.minutes.drafts import lock_minutes
 from meetings.schools import rows_of
 
@@ -22,6 +23,7 @@ def record(meeting, school, *, is_here, name="", by):
         raise ValidationError(f"{school} wasn’t in this group on that day.")
     state, person, name = row.came_if(is_here, name)
     given = {"state": state, "person": person, "name": name, "recorded_by": by, "recorded_at": timezone.now()}
+    has_to_be_asked = meeting.minutes.sent_at and not is_here and school not in schools_away(meeting)
     meeting.attendances.update_or_create(school=school, defaults=given)
-    if meeting.minutes.sent_at and not is_here:
-        what_you_missed(meeting, list(meeting.decisions.open_for_replies()), [school], by=by)
+    if has_to_be_asked:
+        decisions.ask_late(meeting, school, by=by)

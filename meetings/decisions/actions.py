@@ -84,6 +84,12 @@ def open_for_replies(meeting, *, by):
     return emails.what_you_missed(meeting, decisions, schools_away(meeting), by=by)
 
 
+def ask_late(meeting, school, *, by):
+    """Give `school`, which wasn't at `meeting` after all, the usual time to reply. The caller has the lock."""
+    meeting.decisions.update(object_by=_last_day_to_reply(meeting))
+    emails.what_you_missed(meeting, list(meeting.decisions.all()), [school], by=by)
+
+
 def _last_day_to_reply(meeting):
     return closures.school_day_after(timezone.localdate(), DAYS_TO_REPLY, authority=meeting.group.authority)
 

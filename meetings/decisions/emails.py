@@ -19,6 +19,8 @@ def what_you_missed(meeting, decisions, schools, *, by):
     missed = _schools_by_person(invited, schools)
     told = [person for person in missed if decisions or person.pk in asked]
 
+    only = f" for school {schools[0].pk}" if len(schools) == 1 else ""  # which may be told late, and by itself
+
     def each(person):
         theirs = missed[person]
         return {
@@ -41,7 +43,7 @@ def what_you_missed(meeting, decisions, schools, *, by):
         include_by=True,
         reply_to=meeting.booked_by.email,
         each=each,
-        once=f"up to decision {getattr(meeting.decisions.last(), 'pk', 0)}",
+        once=f"up to decision {getattr(meeting.decisions.last(), 'pk', 0)}{only}",
         meeting=meeting,
         object_by=decisions[0].object_by if decisions else None,
     )

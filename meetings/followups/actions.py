@@ -33,17 +33,19 @@ def change(followup, *, text, owner=None, due_on=None, by):
     """
     meeting = lock_minutes(followup.meeting, by=by)
     followup = _locked(followup)
-    if (followup.text, followup.owner, followup.due_on) == (text, owner, due_on):
+    if (followup.text, followup.named_owner, followup.due_on) == (text, owner, due_on):
         return followup  # a second press
     if meeting.minutes.sent_at and not (owner and due_on):
         raise ValidationError("The minutes have gone out, so an action needs a person and a day.")
-    former = followup.owner
-    if owner != former:
+    concerned = {followup.owner, followup.named_owner, owner}
+    if owner == followup.named_owner:
+        owner = followup.owner  # whoever it was passed on to keeps it
+    else:
         followup.first_owner = followup.passed_on_by = None
     _save(followup, text=text, owner=owner, due_on=due_on, by=by)
     if meeting.minutes.sent_at:
         _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)
-        outbox.tell(f"{by} corrected it: {followup.in_minutes}", to={former, owner}, about=followup, by=by)
+        outbox.tell(f"{by} corrected the minutes: {followup.in_minutes}", to=concerned, about=followup, by=by)
     return followup
 
 
@@ -55,12 +57,14 @@ def remove(followup, *, by):
 
 
 def _save(followup, *, text, owner, due_on, by):
-    if owner and not owner.has_perm(Permission.MEETING_VIEW, followup.meeting):
+    is_new_owner = owner != followup.owner
+    if owner and is_new_owner and not owner.has_perm(Permission.MEETING_VIEW, followup.meeting):
         raise ValidationError({"owner": f"{owner} can’t see this meeting. Choose someone else."})
     if due_on and due_on < dates.in_london(followup.meeting.starts_at).date():
         raise ValidationError({"due_on": "Choose a day after the meeting."})
     followup.text, followup.owner, followup.due_on = text, owner, due_on
-    followup.accepted_at = timezone.now() if owner == by else None  # whoever takes something on has accepted it
+    if is_new_owner:
+        followup.accepted_at = timezone.now() if owner == by else None  # whoever takes something on has accepted it
     followup.full_clean()
     followup.save()
     return followup
@@ -83,7 +87,7 @@ def pass_on(followup, *, owner, by):
     followup = _open(followup)
     if followup.owner == owner:
         return  # a second press
-    followup.passed_on_by, followup.first_owner = by, followup.first_owner or followup.owner
+    followup.passed_on_by, followup.first_owner = by, followup.named_owner
     _save(followup, text=followup.text, owner=owner, due_on=followup.due_on, by=by)
     _record(f"passed “{followup}” on to {owner}", followup, by=by)
     outbox.tell(f"{by} asks you: {followup}", to=[owner], about=followup, by=by)

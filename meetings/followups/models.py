@@ -131,11 +131,16 @@ class Followup(models.Model):
         return " and ".join(filter(None, [not self.owner_id and "a person", not self.due_on and "a day"]))
 
     @property
+    def named_owner(self):
+        """Who the minutes say does it."""
+        return self.first_owner or self.owner
+
+    @property
     def in_minutes(self):
         """ "Ask for quotes: Priya Nair, by Thursday 28 January", or "Ask for quotes: Priya Nair, still needs a day"."""
         by = self.due_on and f"by {dates.near_day(self.due_on)}"
         missing = self.missing and f"still needs {self.missing}"
-        return f"{self}: {', '.join(str(each) for each in (self.first_owner or self.owner, by, missing) if each)}"
+        return f"{self}: {', '.join(str(each) for each in (self.named_owner, by, missing) if each)}"
 
     @property
     def is_open(self):

@@ -36,6 +36,7 @@ class FollowupForm(forms.ModelForm):
     def __init__(self, *args, people, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["owner"].queryset, self.fields["owner"].empty_label = people, "Choose"
+        self.initial["owner"] = self.instance.first_owner_id or self.instance.owner_id
 
 
 class NoteTakerForm(forms.Form):

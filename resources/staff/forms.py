@@ -17,6 +17,8 @@ from resources.prices import USUAL_OR_CHOSEN_VAT, Unit, Vat
 from resources.staff.models import DAY
 from resources.supply.forms import StaffField, staff_of
 
+USUAL_VAT = "The usual rate is 20% for site and office staff, and none for others"
+
 
 class PeriodForm(forms.ModelForm):
     """Asks for the first and the last day, and puts them into its row."""
@@ -62,7 +64,7 @@ class ShareForm(PeriodForm):
         ]
         widgets = {"work": forms.RadioSelect}
         labels = {"person_name": "Their name, if they have no account here", "job_title": "What do they do?"}
-        help_texts = {"vat_percent": "The usual rate is 20% for site and office staff, and none for others"}
+        help_texts = {"vat_percent": USUAL_VAT}
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
@@ -76,17 +78,34 @@ class ShareForm(PeriodForm):
         shared, post = self.instance, cleaned.get("post")
         if post:
             shared.person, shared.employer, cleaned["person_name"] = post.user, post.school, ""
-        if cleaned.get("rate_pence") is None:
-            cleaned["vat_percent"] = None
-        else:
+        if cleaned.get("rate_pence") is not None:
             shared.rate_unit = Unit.HOUR
-            if cleaned.get("vat_percent") is None and cleaned.get("work") in STANDARD_RATED:
-                cleaned["vat_percent"] = Vat.STANDARD
-        return cleaned
+        return cleaned | {"vat_percent": _vat_of(cleaned, cleaned.get("work"))}
 
 
 class PriceForm(forms.Form):
+    """Another price for someone who is `shared`."""
+
     rate_pence = RateField(label="Price per hour")
+    vat_percent = forms.TypedChoiceField(
+        label="VAT", choices=USUAL_OR_CHOSEN_VAT, coerce=int, empty_value=None, required=False, help_text=USUAL_VAT
+    )
+
+    def __init__(self, *args, shared, **kwargs):
+        super().__init__(*args, initial={"rate_pence": shared.rate_pence, "vat_percent": shared.vat_percent}, **kwargs)
+        self.work = shared.work
+
+    def clean(self):
+        cleaned = super().clean()
+        return cleaned | {"vat_percent": _vat_of(cleaned, self.work)}
+
+
+def _vat_of(cleaned, work):
+    """The rate that was chosen, or else the usual one for the `work`. None on what is free."""
+    if cleaned.get("rate_pence") is None:
+        return None
+    chosen = cleaned.get("vat_percent")
+    return Vat.STANDARD if chosen is None and work in STANDARD_RATED else chosen
 
 
 class WeeklyTimeForm(forms.ModelForm):

@@ -106,7 +106,7 @@ def change_price(request, shared):
     """Correct the price while no school has agreed to it."""
     return form_page(
         request,
-        PriceForm(request.POST or None, initial={"rate_pence": shared.rate_pence}),
+        PriceForm(request.POST or None, shared=shared),
         lambda form: actions.change_price(shared, **form.cleaned_data, by=request.user),
         title=f"Change the price for {shared.name}",
         happens=["If you’ve already asked the schools, you’ll need to ask them again"],

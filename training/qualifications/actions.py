@@ -20,6 +20,8 @@ from training.qualifications.models import EARLY, LAST, Certificate, RenewalRemi
 
 OWN = "You can’t enter your own qualification. Ask another head teacher or business manager at your school."
 OWN_RESULT = "You can’t enter your own result. Ask someone else who runs the course."
+OF_THE_AWARD = ["award", "provider", "renew_after_months", "pass_mark"]
+"""The fields of a course that decide who gets which qualification."""
 
 
 def award_or_withdraw(place, *, by):
@@ -48,20 +50,23 @@ def _award_at(place):
 
 def follow_change(before, course, *, by):
     """Let the qualifications that `course` awarded say what it says now, in the caller's transaction. Raises
-    ValidationError for a change that would take any away."""
+    ValidationError for a change that would take any away, and for whoever attended it themselves."""
+    if all(getattr(before, name) == getattr(course, name) for name in OF_THE_AWARD):
+        return
     places = list(course.places.attended().for_listing())
     awarded = awarded_at(places)
-    if course.pass_mark != before.pass_mark and awarded:
-        raise ValidationError(
-            {"pass_mark": "People have already passed, so the pass mark stays. Clear the results first"}
-        )
+    if any(place.is_of(by) for place in places):
+        raise ValidationError("You attended this course, so someone else must change its qualification or provider.")
+    if awarded and course.pass_mark != before.pass_mark:
+        raise ValidationError({"pass_mark": "People already have the qualification, so the pass mark can’t change"})
     if awarded and not course.award:
         raise ValidationError({"award": "People already have this qualification. Enter its name"})
+    is_newly_awarded = not before.award or course.pass_mark != before.pass_mark
     for place in places:
         place.course = course
         if place in awarded:
             Qualification.objects.filter(pk=awarded[place].pk).update(**_award_at(place))
-        elif not place.is_of(by):
+        elif is_newly_awarded and (not place.person or place.person.is_active):
             award_or_withdraw(place, by=by)
 
 
@@ -71,10 +76,11 @@ def correct_name(place, *, name, by):
     Raises ValidationError for one's own name."""
     course = Course.objects.locked(place.course)
     place = course.places.for_listing().get(pk=place.pk)
-    before, place.typed_name = place.typed_name, name
+    before, name, was_own = place.typed_name, " ".join(name.split()), place.is_of(by)
     if not before or before == name:
         return
-    if place.is_of(by):
+    place.typed_name = name
+    if was_own or place.is_of(by):
         raise ValidationError(OWN_RESULT)
     place.version += 1
     place.save()

@@ -10,6 +10,7 @@ from accounts.models import Invitation
 from clusters.models import Group, LocalAuthority, Post, Reorganisation
 from clusters.people.actions import accept, offer
 from clusters.permissions.table import Job
+from clusters.reorganisations.actions import give
 from outbox.models import Email
 from tests import factories
 from tests.home.reorganising.conftest import EAST, build, join, split
@@ -177,3 +178,12 @@ def test_an_invitation_to_a_council_ends_with_the_plan(officer, plan):
     press(officer, officer.get(reverse("withdraw_reorganisation", args=[Reorganisation.objects.get().pk])))
 
     assert Invitation.objects.get(user__email="officer@991.example").withdrawn_at
+
+
+def test_a_council_that_was_there_before_the_plan_keeps_its_name(county, officer, plan):
+    council, made = factories.authority("993", "Real Council"), Reorganisation.objects.get()
+
+    for _ in range(2):
+        give(made, council, takes_rest=True, name="Another name", by=county.officer)
+
+    assert LocalAuthority.objects.get(code="993").name == "Real Council"

@@ -25,7 +25,7 @@ from ledger.recharges.document import draw
 from ledger.tasks import remind_of_late_payments
 from tests import factories
 from tests.ledger.pages import page, words
-from tests.pages import hidden, queries, text, today_in
+from tests.pages import hidden, press, queries, text, today_in
 
 PAID = {"reference": "Bank 17", **today_in("paid_on")}
 
@@ -269,14 +269,16 @@ def invoiced(seven):
     return seven.issued(net_pence=70_000, vat_pence=14_000).recharges.get(debtor_school=seven.schools[1])
 
 
-def test_an_invoice_stays_as_it_was_issued_and_a_credit_note_is_a_document_of_its_own(seven, invoiced):
+def test_an_invoice_stays_as_it_was_issued_and_a_credit_note_is_a_document_of_its_own(seven, invoiced, sign_in):
     lower = correct(invoiced.invoice, totals=(35_000, 7_000), parts=seven.parts, reason="Half", by=seven.organiser)
 
     credit = seven.issued(lower).recharges.get(debtor_school=seven.schools[1])
 
     assert "Total £120.00" in on_paper(invoiced)
-    assert f"{credit.reference} takes £60.00 off what is to be paid." in on_paper(invoiced)
+    assert "After credits and payments, £60.00 is left to pay" in on_paper(invoiced)
     assert f"Total {pounds(-6_000)}" in on_paper(credit)
+    file = sign_in(seven.heads[1]).get(page("recharge_csv", invoiced))
+    assert credit.reference not in file.getvalue().decode()
 
 
 def test_the_credit_note_is_for_the_whole_invoice_even_if_only_part_was_paid(seven, invoiced, emails_to):
@@ -288,11 +290,21 @@ def test_the_credit_note_is_for_the_whole_invoice_even_if_only_part_was_paid(sev
     assert said in " ".join(emails_to(seven.heads[1])[-1].text.split())
 
 
-def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, news_to):
+def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, emails_to):
     fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.first()
     assert "Ask the organisers of East cluster how to pay." in on_paper(fee)
 
     set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
 
     assert "Sort code 12-34-56" in on_paper(fee)
-    assert news_to(steward)[-1].endswith("changed how members pay into the group’s funds")
+    for person in (steward, seven.heads[1]):
+        assert emails_to(person)[-1].subject == "East cluster has changed how you pay it"
+
+
+def test_a_page_that_was_open_puts_no_old_bank_details_back(seven, sign_in):
+    client = sign_in(seven.organiser)
+    opened = client.get(page("terms", seven.cluster))
+    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
+
+    assert "Someone has changed how members pay" in words(press(client, opened))
+    assert PaymentTerms.objects.get().pay_to == "Sort code 12-34-56"

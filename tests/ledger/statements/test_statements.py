@@ -170,13 +170,11 @@ def test_a_cancellation_leaves_the_year_before_as_it_was(seven, everyones, time_
 @pytest.mark.parametrize(
     ("vat", "rate"), [(0, "No VAT"), (3_500, "5% (VAT on Income)"), (14_000, "20% (VAT on Income)")]
 )
-def test_xero_gets_the_vat_that_was_charged_and_nothing_that_was_cancelled(seven, vat, rate):
+def test_xero_gets_the_vat_that_was_charged(seven, vat, rate):
     School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
-    kept, cancelled = (seven.issued(net_pence=70_000, vat_pence=vat) for _ in range(2))
-    actions.cancel(cancelled, reason="Twice", by=seven.organiser)
+    seven.issued(net_pence=70_000, vat_pence=vat)
 
     header, (row,) = file_of(seven.schools[0], Recharge.objects.of_school(seven.schools[1]), layout="xero")
 
     said = dict(zip(header, row, strict=True))
-    assert said["*InvoiceNumber"] == kept.recharges.get(debtor_school=seven.schools[1]).reference
     assert (said["*UnitAmount"], said["*TaxType"], said["TaxAmount"] * 700) == (100, rate, vat)

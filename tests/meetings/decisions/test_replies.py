@@ -168,14 +168,16 @@ def test_an_objection_stays_in_view_when_the_school_is_marked_as_there(cast, sen
     assert "Too dear" in text(sign_in(cast.organiser).get(decision.get_absolute_url()))
 
 
-def test_a_school_that_is_marked_as_away_later_is_told_what_it_missed(cast, begun, emails_to):
+def test_a_school_that_is_marked_as_away_later_is_told_what_it_missed(cast, begun, emails_to, now):
     attendance.record(begun, cast.moss_bank, is_here=True, by=cast.organiser)
     actions.record(begun, text=THERAPIST, by=cast.organiser)
     minutes.send(begun, by=cast.organiser)
+    now.move_to(datetime(2027, 2, 1, 9, tzinfo=UTC))
 
     attendance.record(begun, cast.moss_bank, is_here=False, by=cast.organiser)
 
     assert emails_to(cast.member)[-1].subject.startswith("What you missed")
+    assert not begun.decisions.get().why_closed
 
 
 def test_a_decision_points_to_corrections_of_agreed_minutes(cast, sent, decision, sign_in):

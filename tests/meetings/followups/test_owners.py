@@ -96,4 +96,17 @@ def test_it_can_be_corrected_after_the_minutes_have_gone_out(cast, followup, new
 
     actions.change(followup, text=QUOTES, owner=cast.member, due_on=date(2027, 2, 4), by=cast.organiser)
 
-    assert news_to(cast.member)[-1].endswith(f"corrected it: {QUOTES}: {cast.member}, by Thursday 4 February")
+    assert news_to(cast.member)[-1].endswith(f"corrected the minutes: {QUOTES}: {cast.member}, by Thursday 4 February")
+
+
+def test_a_correction_leaves_it_with_whoever_accepted_it_unless_it_names_someone_else(cast, followup, news_to):
+    actions.pass_on(followup, owner=cast.sbm, by=cast.member)
+    actions.accept(followup, by=cast.sbm)
+    said = {"text": "Ask for two quotes", "due_on": followup.due_on, "by": cast.organiser}
+
+    reworded = actions.change(followup, owner=cast.member, **said)
+    renamed = actions.change(followup, owner=cast.sbm, **said)
+
+    assert (reworded.owner, reworded.named_owner, renamed.named_owner) == (cast.sbm, cast.member, cast.sbm)
+    assert renamed.accepted_at
+    assert sum("corrected the minutes" in line for line in news_to(cast.member)) == 2

@@ -189,11 +189,12 @@ def test_nobody_is_shared_for_ever(cast, sign_in):
 def test_the_price_can_be_corrected_until_a_school_agrees(cast, therapist, add, agree, sign_in):
     add(cast.moss_bank)
     actions.ask(therapist, by=cast.lender)
+    SharedPerson.objects.update(work="caretaker")
     client, change = sign_in(cast.lender), page("change_price", therapist)
 
     shown = text(send(client, change, rate_pence="18.50"))
 
-    assert "£18.50 an hour" in shown
+    assert "£18.50 an hour plus 20% VAT" in shown
     assert "1 school hasn’t been asked yet" in shown
     agree()
     assert actions.PRICE_IS_AGREED in text(client.get(change))

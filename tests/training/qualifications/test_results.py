@@ -9,8 +9,9 @@ from clusters.models import Qualification
 from tests.pages import press, send, text
 from tests.training.changing import change, fresh, name
 from training import home
-from training.models import Certificate
+from training.models import Certificate, Place
 from training.places import actions as places
+from training.qualifications.actions import correct_name
 
 
 @pytest.fixture
@@ -106,7 +107,7 @@ def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, c
 
     held = Qualification.objects.get()
     assert (held.title, held.renew_by.year) == ("Working safely", held.awarded_on.year + 1)
-    with pytest.raises(ValidationError, match="People have already passed"):
+    with pytest.raises(ValidationError, match="the pass mark can’t change"):
         change(fresh(course), pass_mark=72, by=cast.organiser)
 
 
@@ -117,9 +118,27 @@ def test_a_misspelt_name_is_corrected_on_the_qualification_too(cast, attended, e
         sign_in(cast.organiser),
         f"{reverse('training:correct_name', args=[place.session_id])}?place={place.pk}",
     )
-    assert "You can’t enter your own result" in text(send(client, page, name=str(cast.organiser)))
+    assert "You can’t enter your own result" in text(send(client, page, name=str(cast.organiser).replace(" ", "  ")))
 
     assert page in text(send(client, page, name="Jo Hall"))
 
     assert Qualification.objects.get().holder == "Jo Hall"
     assert news_to(cast.sbm)[-1].endswith("corrected the name Jo Hill to Jo Hall")
+
+
+def test_nobody_changes_the_qualification_or_the_name_of_their_own_place(cast, course, attended):
+    Place.objects.filter(pk=attended[1].pk).update(typed_name=str(cast.organiser))
+
+    with pytest.raises(ValidationError, match="You attended this course"):
+        change(fresh(course), award="Paediatric first aid", by=cast.organiser)
+    with pytest.raises(ValidationError, match="your own result"):
+        correct_name(attended[1], name=f"{cast.organiser}.", by=cast.organiser)
+
+
+def test_a_change_brings_back_no_qualification_that_was_deleted(cast, course, attended, enter):
+    enter(**{f"result_{attended[0].pk}": "70"})
+    Qualification.objects.all().delete()
+
+    change(fresh(course), award="Working safely", by=cast.organiser)
+
+    assert not Qualification.objects.exists()
