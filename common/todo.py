@@ -1,7 +1,7 @@
 """Things to do: each app's `home.py` finds those that wait for a person; the home page shows the soonest first."""
 
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 
 from django.utils import timezone
 
@@ -57,6 +57,12 @@ class ToDo:
 
 
 def soonest(things):
-    """The first of `things` by when they are due, after what is to do now; those without a day come last."""
-    dated = sorted((thing for thing in things if thing.due_at), key=lambda thing: (not thing.is_now, thing.due_at))
+    """The first of `things` by when they are due; those without a day come last. What is to do now, or in the next 24
+    hours, comes before what is late already."""
+    now = timezone.now()
+
+    def order(thing):
+        return not thing.is_now, not (thing.due and now <= thing.due_at <= now + timedelta(days=1)), thing.due_at
+
+    dated = sorted((thing for thing in things if thing.due_at), key=order)
     return [*dated, *(thing for thing in things if not thing.due_at)][:AT_MOST]

@@ -7,14 +7,23 @@ from home.rooms import actions as rooms
 from meetings.models import Meeting
 from meetings.terms import actions as terms
 from resources.bookings import actions as bookings
+from training import actions as training
+from training.events import actions as events
+from training.models import Event
 
 
 @transaction.atomic
 def close_group(group, *, reason, by):
-    """Close `group` and cancel its meetings that have not begun. Raises ValidationError if it is closed already."""
+    """Close `group` and cancel its meetings, courses and events that have not begun. Raises ValidationError if it is
+    closed already."""
     group = groups.close(group, reason=reason, by=by)
     for meeting in Meeting.objects.of_group(group).open():
         rooms.cancel(meeting, reason=reason, by=by)
+    for course in group.courses.not_begun():
+        if event := Event.objects.find(course.pk):
+            events.cancel(event, reason=reason, by=by)
+        else:
+            training.cancel(course, reason=reason, by=by)
     return group
 
 

@@ -126,7 +126,13 @@ def greeting(user):
 def to_do_parts(user):
     """What the person reads first of all that there is to do, and the rest. Officers also learn if no emails go out."""
     to_do, warning = to_do_of(user), outbox.home.why_none_go_out() if roles_of(user).anywhere({Role.OFFICER}) else ""
-    return {"to_do": to_do[:TO_DO], "more_to_do": to_do[TO_DO:], "more_in_words": _more(to_do), "warning": warning}
+    return {
+        "to_do": to_do[:TO_DO],
+        "more_to_do": to_do[TO_DO:],
+        "more_in_words": _more(to_do),
+        "is_cut": len(to_do) == todo.AT_MOST,
+        "warning": warning,
+    }
 
 
 def to_do_of(user):

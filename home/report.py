@@ -7,6 +7,7 @@ from django.db.models import Count, Q, Sum
 from django.utils import timezone
 
 from clusters import members
+from clusters.models import School
 from clusters.permissions.table import Job, Permission
 from clusters.schools.models import in_number
 from common import dates
@@ -96,7 +97,7 @@ def _what_changed(group, during):
 
 
 def _given_and_got(group, schools, during, year):
-    """[(school, [(name, number) for each of GIVEN])] of those of `schools` that had any."""
+    """[(school, [(name, number) for each of GIVEN])] of `schools` and former members that had any."""
     found = defaultdict(Counter)
     for school, number in _places(group, during).order_by().values_list("school").annotate(Count("pk")):
         found[school]["Training places"] = number
@@ -111,6 +112,8 @@ def _given_and_got(group, schools, during, year):
     days = HelpDay.objects.filter(offer__request__group=group, on__gte=date(year, 9, 1), on__lt=date(year + 1, 9, 1))
     for school, number in days.by_school().items():
         found[school].update({"Help given": number["given"], "Help received": number["received"]})
+    if others := found.keys() - {school.pk for school in schools} - {None}:  # such as one that became an academy
+        schools = [*schools, *School.objects.filter(pk__in=others, memberships__group=group).distinct()]
     return [(school, [(name, found[school.pk][name]) for name in GIVEN]) for school in schools if school.pk in found]
 
 

@@ -256,7 +256,7 @@ def answer_post(request, post):
 
 @requires(Permission.GROUP_CLOSE, on=Group)
 def close_group(request, group):
-    """Close a group, which cancels its meetings."""
+    """Close a group, which cancels its meetings and training."""
     ahead = Meeting.objects.of_group(group).open()
     return form_page(
         request,
@@ -265,6 +265,8 @@ def close_group(request, group):
         title=f"Close {group}",
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
+            *[f"{course} is cancelled" for course in group.courses.not_begun()],
+            "Shared staff and anything that is owed or awarded carry on. End those first if they should stop",
             "Nobody can book its meetings, add schools or invite people to run it",
             "It’s removed from the map and the lists of groups",
             "Only those who run it and the governance officers still see its meetings and people",
@@ -314,7 +316,11 @@ def leave_group(request, membership):
         leaving=True,
         recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
-        happens=[f"Nobody at {school} is invited to its meetings from that day", "Its organisers get an email"],
+        happens=[
+            f"Nobody at {school} is invited to its meetings from that day",
+            "Contracts and shared staff carry on, and you go on paying. Leave those first if they should stop",
+            "Its organisers get an email",
+        ],
         refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
         button="Leave the group",
         stops=True,

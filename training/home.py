@@ -13,7 +13,7 @@ from clusters.schools.models import school_names
 from common.diary import Entry
 from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
-from training.models import Course, Event, Place, Session
+from training.models import Course, Event, Place, Session, Swap
 
 AHEAD = timedelta(days=7)
 """How long before the decision date a course is shown."""
@@ -24,7 +24,7 @@ HOSTING, GOING, WAITING, INVITED = "Hosting", "Going", "On the waiting list", "Y
 
 def waiting_for(user):
     """The first ToDos of `user` in training."""
-    return soonest([*_places(user), *_courses(user), *_attendance(user), *_schools(user)])
+    return soonest([*_places(user), *_swaps(user), *_courses(user), *_attendance(user), *_schools(user)])
 
 
 def diary(user):
@@ -80,6 +80,16 @@ def _places(user):
         due = course.confirmed_at and first.session and first.session.starts_at
         url = f"{reverse('training:names', args=[course.pk])}?school={school.pk}"
         yield ToDo(f"{course}: who’s going?", detail, "Choose", url, due or None, school)
+
+
+def _swaps(user):
+    """Places that other schools offer to the person's."""
+    schools = roles_of(user).places_with("school", BUDGET_HOLDERS)
+    for swap in Swap.objects.open().filter(to_school__in=schools).for_listing()[:AT_MOST]:
+        text = f"{swap.place.course}: {'swap days' if swap.session_id else 'take a place'}?"
+        yield ToDo(
+            text, f"{swap.from_school.short_name} asks", "Reply", swap.get_absolute_url(), about=swap.from_school
+        )
 
 
 def _schools(user):

@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Count, F, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -98,6 +98,11 @@ class CourseQuerySet(ScopedQuerySet):
         """The first to begin first; those without a session last. Needs `with_numbers()`."""
         ahead = self.filter(Q(ends_at__gt=timezone.now()) | Q(ends_at__isnull=True, cancelled_at__isnull=True))
         return ahead.order_by(F("begins_at").asc(nulls_last=True), "pk")
+
+    def not_begun(self):
+        """Those that can still be cancelled, events too."""
+        begun = Session.objects.not_cancelled().begun().filter(course=OuterRef("pk"))
+        return self.filter(~Exists(begun), cancelled_at=None).order_by("pk")
 
     def past(self):
         """The latest first; among them those that were cancelled without a session. Needs `with_numbers()`."""

@@ -12,12 +12,15 @@ from clusters import actions as groups
 from clusters import emails, history
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
+from clusters.permissions.roles import BUDGET_HOLDERS
 from common.dates import short_day
 from common.wording import listed
 
 ONE_DAY = timedelta(days=1)
 LONG_BEFORE = timedelta(days=365)
 """A school that opened so long before another closed was its neighbour: it did not open in its place."""
+TIME_TO_FINISH = timedelta(days=120)
+"""For the head teacher and business manager to pay the old school's recharges and close its accounts."""
 
 
 # --- deciding -------------------------------------------------------------------------------------------
@@ -149,7 +152,7 @@ def _join(successor, old, day, *, by):
 
 def _invite(held, days, *, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
-    ones on the first of them."""
+    ones on the first of them, or once there was time to finish."""
     for post in held if days else ():
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
@@ -159,6 +162,8 @@ def _invite(held, days, *, by):
             if not has_it:
                 term = {"starts_on": max(day, post.starts_on), "ends_on": post.ends_on}
                 posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
+        if post.job in BUDGET_HOLDERS:
+            first = min(max(first, timezone.localdate()) + TIME_TO_FINISH, post.ends_on or date.max)
         post.ends_on = first
         post.save(update_fields=["ends_on"])
 

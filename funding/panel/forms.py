@@ -32,16 +32,13 @@ class PanelForm(forms.Form):
         super().__init__(*args, **kwargs)
         seated = members.seated_posts(budget.group)
         posts = {post.pk: post for posts in seated.values() for post in posts if post.has_holder}
-        there = {member.person_id: member for member in budget.panel.all()}
+        # Whoever has moved to another school decides nothing until they are ticked again.
+        there = {(member.person_id, member.school_id): member for member in budget.panel.all()}
+        sitting = {pk: there[key] for pk, post in posts.items() if (key := (post.user_id, post.school_id)) in there}
         for name in ("posts", "reserve"):
             self.fields[name].queryset = Post.objects.filter(pk__in=posts).select_related("user", "school")
             self.fields[name].label_from_instance = lambda post: f"{post.user}, {post.school.short_name}"
-        self.initial = {
-            "posts": [pk for pk, post in posts.items() if post.user_id in there],
-            "reserve": [
-                pk for pk, post in posts.items() if post.user_id in there and there[post.user_id].awards_reserve
-            ],
-        }
+        self.initial = {"posts": list(sitting), "reserve": [pk for pk, each in sitting.items() if each.awards_reserve]}
         if not budget.reserve_pence:
             del self.fields["reserve"]
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from dataclasses import dataclass
 
-from clusters.models import Post
+from clusters.models import Post, School
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from funding.models import PanelMember, Vote
@@ -40,11 +40,19 @@ def seats_of(request):
     """The Seats of those who accepted to be on the panel. Three queries."""
     panel = list(request.budget.panel.accepted().for_listing())
     votes = {vote.person_id: vote for vote in request.votes.all()}
-    staff = set(Post.objects.current().filter(school__in=request.schools).values_list("user", flat=True))
+    staff = set(Post.objects.current().filter(school__in=_asking(request)).values_list("user", flat=True))
     return [
         Seat(member, vote, OWN_SCHOOL if member.person_id in staff else vote.interest if vote else "")
         for member, vote in ((member, votes.get(member.person_id)) for member in panel)
     ]
+
+
+def _asking(request):
+    """The schools of `request`, and the academies that any of them has become since."""
+    schools = request.schools
+    closing = [school for school in schools if school.closes_on]
+    following = School.objects.filter(predecessions__predecessor__in=closing, predecessions__dismissed_at=None)
+    return [*schools, *(following if closing else [])]
 
 
 def count_votes(seats):
@@ -60,7 +68,7 @@ def average_score(seats):
 
 def why_no_part(user, request):
     """Why `user` takes no part in decisions about `request`; empty if they may."""
-    if own := [school.short_name for school in request.schools if school.pk in roles_of(user).jobs]:
+    if own := [school.short_name for school in _asking(request) if school.pk in roles_of(user).jobs]:
         return f"You work at {own[0]}, which made the request, so someone else must record this."
     if any(vote.interest for vote in request.votes.all() if vote.person_id == user.pk):
         return "You have an interest in this request, so someone else must record this."

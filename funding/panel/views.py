@@ -39,10 +39,11 @@ def request(request, asks):
         "votes": [(seat.member.school, seat.shape) for seat in seats],
         "tally": dict(count_votes(seats)),
         "purse": asks.budget.purse(),
+        "more_pence": asks.asked_pence - asks.awarded_pence,
         "form": DecideForm(request=asks) if is_open and not why_not_decided_by(user, asks) else None,
         "others": _beside(asks) if is_open else [],
     }
-    if not is_open:
+    if asks.reason:  # it was decided, even if that is being looked at again
         context["instalments"] = instalments = list(asks.instalments.for_listing())
         context["has_unpaid"] = not all(each.is_paid for each in instalments)
         context["review"] = getattr(asks, "review", None)

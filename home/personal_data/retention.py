@@ -8,7 +8,7 @@ from django.db.models import Exists, Max, OuterRef, Q
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import GroupRequest, Post
+from clusters.models import Grant, GroupRequest, Post
 from common.wording import count
 from funding.models import FundingRequest
 from funding.requests import removing
@@ -40,13 +40,15 @@ class Period:
 
 
 def _left(moment):
-    """People whose last job ended before `moment`, or who never took up an invitation that was sent before it."""
+    """People whose last job ended before `moment`, or who never took up an invitation that was sent before it.
+    Whoever may still read a group's papers or accounts stays."""
     # Not `accepted()`: support may open a closed account again.
     has_or_is_offered = Q(accepted_at__isnull=False) | Q(offered_at__gte=moment)
     jobs = Post.objects.not_ended().filter(has_or_is_offered, user=OuterRef("pk"))
     people = User.objects.filter(is_staff=False).exclude(email__endswith=ERASED)
     people = people.annotate(has_job=Exists(jobs), left_on=Max("posts__ends_on"))
-    gone = people.filter(has_job=False, joined_at__isnull=False, left_on__lt=moment)
+    reads = Grant.objects.not_ended().filter(to_person=OuterRef("pk"))
+    gone = people.filter(~Exists(reads), has_job=False, joined_at__isnull=False, left_on__lt=moment)
     never_came = (
         people.filter(joined_at=None).annotate(asked_at=Max("invitations__sent_at")).filter(asked_at__lt=moment)
     )

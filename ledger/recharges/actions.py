@@ -104,8 +104,9 @@ def remind(recharges, *, by=None):
 
 
 def remind_school(school):
-    """Remind `school` of all that it should have paid and that a reminder is due for."""
-    return remind(Recharge.objects.to_remind_of().payable_by([school]))
+    """Remind `school` of all that it should have paid, if a reminder is due for any of it."""
+    own = Recharge.objects.payable_by([school])
+    return remind(own.with_reminders()) if own.to_remind_of().exists() else []
 
 
 @transaction.atomic

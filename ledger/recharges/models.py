@@ -60,13 +60,16 @@ class RechargeQuerySet(ScopedQuerySet):
         """Those that should have been paid before today."""
         return self.unrecorded().filter(due_on__lt=timezone.localdate())
 
-    def to_remind_of(self):
-        """Late ones of which their payers must be reminded today, as often as their group has set."""
+    def with_reminders(self):
+        """Late ones of groups that have payers reminded, with the days between reminders in `every`."""
         terms = PaymentTerms.objects.filter(group=OuterRef("invoice__group")).values("remind_every")[:1]
         every = Coalesce(Subquery(terms), PaymentTerms._meta.get_field("remind_every").default)
-        late = self.late().annotate(every=every).filter(every__gt=0)
+        return self.late().annotate(every=every).filter(every__gt=0)
+
+    def to_remind_of(self):
+        """Those of which their payers must be reminded today, as often as their group has set."""
         day = ExpressionWrapper(F("every") * Value(timedelta(days=1)), output_field=models.DurationField())
-        return late.filter(Q(reminded_at=None) | Q(reminded_at__lt=timezone.now() - day))
+        return self.with_reminders().filter(Q(reminded_at=None) | Q(reminded_at__lt=timezone.now() - day))
 
     def payable_by(self, schools):
         """What any of `schools` is to pay, or to give back."""

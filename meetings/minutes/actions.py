@@ -117,6 +117,13 @@ def write_confidential_part(part, *, title, text, readers, before="", by):
     return part
 
 
+@transaction.atomic
+def set_readers(part, *, readers, by):
+    """Choose who else reads `part`, also once the minutes are agreed."""
+    Meeting.objects.locked(part.meeting)
+    part.readers.set({*readers, by})
+
+
 def possible_readers(part, *, by):
     """Whom `by` may choose to read a confidential part: those who were there, those who run the group, and those who
     read it already."""
@@ -248,17 +255,24 @@ def agree(minutes, *, at, by):
 def share_with_governors(meeting, pdf, *, by):
     """Keep `pdf`, the minutes of `meeting`, among the documents of its group, where the governors of its schools can
     read it, and tell them; return the Document. What was shared earlier becomes its first version."""
-    title = f"Minutes of {dates.day(meeting.starts_at)}: {meeting}"[: Document._meta.get_field("title").max_length]
     upload = uploads.check(ContentFile(pdf, f"minutes-{dates.in_london(meeting.starts_at).date()}.pdf"))
-    document = meeting.group.documents.not_withdrawn().filter(title=title).first()
-    if document:
+    if document := shared_copy_of(meeting):
         documents.replace(document, upload, seen=document.versions.first().number, is_quiet=True, by=by)
     else:
-        document = Document(group=meeting.group, title=title, kind=Document.Kind.MINUTES, reach="governors")
+        document = Document(group=meeting.group, title=_title(meeting), kind=Document.Kind.MINUTES, reach="governors")
         documents.add(document, upload, is_quiet=True, by=by)
     line = f"{by} shared these minutes with the governors of {meeting.group}"
     outbox.tell(line, to=members.governors_near(meeting.group), about=document, by=by)
     return document
+
+
+def shared_copy_of(meeting):
+    """The Document in which governors read its minutes, or None."""
+    return meeting.group.documents.not_withdrawn().filter(title=_title(meeting)).first()
+
+
+def _title(meeting):
+    return f"Minutes of {dates.day(meeting.starts_at)}: {meeting}"[: Document._meta.get_field("title").max_length]
 
 
 def _record(text, minutes, *, by):

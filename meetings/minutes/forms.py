@@ -90,9 +90,11 @@ class ConfidentialForm(forms.ModelForm):
         labels = {"text": "What it says", "readers": "Who else can read it?"}
         help_texts = {"readers": "Nobody else will know this part exists"}
 
-    def __init__(self, *args, people, **kwargs):
+    def __init__(self, *args, people, only_readers, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["before"].initial = self.instance.text
+        if only_readers:
+            self.fields = {"readers": self.fields["readers"]}
         self.fields["readers"].queryset = people
         self.fields["readers"].required = self.fields["readers"].marks_optional = False
 

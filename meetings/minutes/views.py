@@ -30,6 +30,7 @@ from meetings.models import Meeting
 from meetings.schools import rows_of
 
 NO_ITEMS = "There is nothing on the agenda yet. Add what you talked about to the minutes first."
+SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
 WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 
 
@@ -243,7 +244,7 @@ def agree(request, meeting):
         happens=["They can’t be changed after this", "Later corrections are added below them, with their date"],
         refusal="" if later else "Minutes are agreed at the next meeting, and there hasn’t been one yet.",
         button="Agree them",
-        done="The minutes are agreed.",
+        done=lambda _: f"The minutes are agreed.{SHARE_AGAIN if actions.shared_copy_of(meeting) else ''}",
         back=minutes,
     )
 
@@ -261,16 +262,21 @@ def confidential_part(request, part):
 
 
 def _confidential_part(request, part):
+    only_readers = bool(part.pk and part.meeting.minutes.agreed_at)
+    people = actions.possible_readers(part, by=request.user)
+
     def act(form):
-        actions.write_confidential_part(part, **form.cleaned_data, by=request.user)
+        save = actions.set_readers if only_readers else actions.write_confidential_part
+        save(part, **form.cleaned_data, by=request.user)
         return redirect("meetings:minutes", part.meeting_id)
 
     return form_page(
         request,
-        ConfidentialForm(request.POST or None, instance=part, people=actions.possible_readers(part, by=request.user)),
+        ConfidentialForm(request.POST or None, instance=part, people=people, only_readers=only_readers),
         act,
         title="Confidential part",
         lead="Only the people you choose see it, in their own minutes and their own PDF. It appears nowhere else.",
+        warnings=["The minutes are agreed, so you can only change who reads this."] if only_readers else [],
         refusal=why_not_written(part.meeting),
         happens=["Nobody gets an email"],
         back=reverse("meetings:write_minutes", args=[part.meeting_id]),

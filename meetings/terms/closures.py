@@ -108,6 +108,13 @@ def holidays_between(terms):
             yield Closure(days[0], days[-1], why)
 
 
+def _summer_after(terms):
+    """Where the known `terms` end with a school year, six weeks of holidays follow."""
+    last = terms[-1].last_day if terms else None
+    if last and (6, 20) <= (last.month, last.day) <= (7, 31):
+        yield Closure(last + ONE_DAY, min(last + timedelta(weeks=6), date(last.year, 8, 31)), "summer holidays")
+
+
 def school_day_after(day, number, *, authority):
     """As common.school_days.after, without the holidays of `authority` as far as its terms are known. One query."""
     last = day + timedelta(days=2 * number) + LONGEST_HOLIDAYS
@@ -145,7 +152,7 @@ def _holidays(nation, terms, first, last):
     closed = {}
     for year in range(first.year, last.year + 1):
         closed |= dict.fromkeys(school_days.bank_holidays(year, nation), "bank holiday")
-    for holidays in holidays_between(terms):
+    for holidays in [*holidays_between(terms), *_summer_after(terms)]:
         closed |= dict.fromkeys(school_days.weekdays(holidays.first, holidays.last), holidays.why)
     return {day: why for day, why in closed.items() if first <= day <= last and day.weekday() < 5}
 

@@ -56,11 +56,16 @@ def move(request, move):
     schools = {"school": move.school, "next": move.next_school}
     own = [side for side, school in schools.items() if school.pk in led]
     ticks = list(move.ticks.all())
+    ticked = [each for each in ticks if each.is_ticked(*own)]
     return form_page(
         request,
-        TickForm(request.POST or None, move=move, initial={"steps": [each for each in ticks if each.is_ticked(*own)]}),
+        TickForm(request.POST or None, move=move, initial={"steps": ticked}),
         lambda form: actions.tick(move, form.cleaned_data["steps"], sides=own, by=request.user),
         title=str(move),
+        shows=(
+            str([each.pk for each in ticked]),
+            "A colleague has changed this since. Open it again to see their ticks.",
+        ),
         about="partnerships/moving_up/_other.html",
         others=[
             (school, [each for each in ticks if each.is_ticked(side)])

@@ -1,5 +1,8 @@
 """Choose what the schools of a group count, and enter a school's numbers."""
 
+import re
+from difflib import ndiff
+
 from django.db import transaction
 from django.utils import timezone
 
@@ -13,10 +16,22 @@ def choose(group, titles, *, by):
     """Let the schools of `group` count `titles` from now on, in this order, and nothing else. What they counted before
     keeps its numbers, and comes back with them."""
     Group.objects.lock_open(group)
+    _correct_spelling(group, titles)
     group.tallies.current().exclude(title__in=titles).update(ended_at=timezone.now())
     for position, title in enumerate(titles):
         Tally.objects.update_or_create(group=group, title=title, defaults={"position": position, "ended_at": None})
     history.record(f"chose what the schools count: {', '.join(titles) or 'nothing'}", by=by, group=group, about=group)
+
+
+def _correct_spelling(group, titles):
+    """A title that stays on its line and changes by a letter or two is the same thing, and keeps its numbers."""
+    known = set(group.tallies.values_list("title", flat=True))
+    for tally in group.tallies.current().exclude(title__in=titles).filter(position__lt=len(titles)):
+        title = titles[tally.position]
+        has_same_figures = re.findall(r"\d", title) == re.findall(r"\d", tally.title)
+        letters = ndiff(tally.title.casefold(), title.casefold())
+        if title not in known and has_same_figures and sum(each[0] != " " for each in letters) <= 2:
+            Tally.objects.filter(pk=tally.pk).update(title=title)
 
 
 @transaction.atomic
@@ -24,7 +39,8 @@ def enter(group, school, numbers, *, year, by):
     """Save the `numbers` of `school` for a school year: {(tally, term): a number, or None where there is none}."""
     Group.objects.lock_open(group)
     members.refuse_outsiders(group, [school])
-    TermNumber.objects.of_school(school, year).filter(tally__in={tally for tally, _ in numbers}).delete()
+    for tally, term in numbers:
+        TermNumber.objects.of_school(school, year).filter(tally=tally, term=term).delete()
     TermNumber.objects.bulk_create(
         TermNumber(tally=tally, school=school, year=year, term=term, number=number)
         for (tally, term), number in numbers.items()

@@ -38,10 +38,11 @@ class NumbersForm(forms.Form):
         self.tallies = tallies
         for tally in tallies:
             for term in TermNumber.Term:
-                box = forms.NumberInput({"class": "govuk-input--width-4", "inputmode": "numeric"})
+                box = forms.NumberInput({"class": "govuk-input--width-3", "inputmode": "numeric"})
                 self.fields[_name(tally, term)] = forms.IntegerField(
                     label=f"{tally}, {term.label}", required=False, min_value=0, max_value=9999, widget=box
                 )
+                self.fields[_name(tally, term)].show_hidden_initial = True  # a colleague may enter others meanwhile
                 self.initial[_name(tally, term)] = known.get((tally.pk, term))
 
     @property
@@ -51,10 +52,9 @@ class NumbersForm(forms.Form):
 
     @property
     def numbers(self):
-        """{(tally, term): number, or None} of all that was entered."""
-        return {
-            (tally, term): self.cleaned_data[_name(tally, term)] for tally in self.tallies for term in TermNumber.Term
-        }
+        """{(tally, term): number, or None} of the boxes that were changed."""
+        boxes = {_name(tally, term): (tally, term) for tally in self.tallies for term in TermNumber.Term}
+        return {boxes[name]: self.cleaned_data[name] for name in self.changed_data}
 
 
 def _name(tally, term):

@@ -1,6 +1,7 @@
 """What can be done with contracts."""
 
 from collections import Counter
+from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
 from django.core.exceptions import ValidationError
@@ -150,6 +151,7 @@ def invoice(contract):
     first, after = contract.year_of(timezone.localdate())
     nets, due = Counter(), []
     for member in contract.members.begun().for_listing():
+        _end_with_school(member)
         begins = max(first, member.starts_on, member.invoiced_until or first)
         ends = min(after, member.ends_on or after)
         if begins < ends:
@@ -175,9 +177,21 @@ def invoice(contract):
     )
     by = contract.recorded_by if contract.recorded_by in managers else managers[0]
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
-    shared = ledger.ask(shared, by=None)
-    emails.invoiced(shared, managers)
+    try:
+        shared = ledger.ask(shared, by=None)
+    except ValidationError as refusal:
+        emails.not_asked(shared, managers, why=refusal.messages[0])
+    else:
+        emails.invoiced(shared, managers)
     return shared
+
+
+def _end_with_school(member):
+    """A school that has closed is in no contract, and nobody is left there to say so."""
+    school = member.school
+    if school.is_closed and school.closes_on and (member.last_day or date.max) > school.closes_on:
+        member.ends_on = max(school.closes_on, member.starts_on) + DAY
+        member.save(update_fields=["ends_on"])
 
 
 def _vat_on(pence, contract):

@@ -44,6 +44,11 @@ def invoiced(shared, managers):
     outbox.tell("Added for this year. Please compare it with the supplier’s invoice", to=managers, about=shared)
 
 
+def not_asked(shared, managers, *, why):
+    """It stays a draft until one of them has dealt with the reason."""
+    outbox.tell(f"Added for this year, but the schools haven’t been asked. {why}", to=managers, about=shared)
+
+
 def reminder(contract, *, renews):
     """Those who look after the contract, and the leaders of its schools, have to give notice or see to the renewal."""
     schools = [member.school for member in contract.members.not_ended().for_listing()]

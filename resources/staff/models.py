@@ -55,8 +55,8 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
 
 
 class SharedPerson(Dated, Priced):
-    """Someone whom `employer` shares with schools of a group. The price is by the hour, or nothing; it stays as it is,
-    because the schools agreed to it."""
+    """Someone whom `employer` shares with schools of a group. The price is by the hour, or nothing; it stays as it is
+    once a school has agreed to it."""
 
     SCOPE = Scope(person="person_id", lender="employer_id", shared_by="schools")
     MAY_SEE = Permission.STAFF_VIEW

@@ -23,7 +23,7 @@ from ledger.models import Recharge
 from ledger.recharges.calculation import route_between
 from meetings.terms import closures
 from resources.prices import amount
-from resources.staff.models import Absence, SharedPerson, SharingSchool, WeeklyTime
+from resources.staff.models import DAY, Absence, SharedPerson, SharingSchool, WeeklyTime
 
 AWAY = "away"
 
@@ -122,9 +122,12 @@ class Total:
 def visits(shared, first, last):
     """The Visits from the day `first` to `last`, in order, with those that don't take place. Three queries."""
     first, last = max(first, shared.starts_on), min(last, shared.last_day)
-    times = shared.times
+    last, times = min(last, shared.employer.closes_on or last), shared.times
     schools = {time.place for time in times} | {each.school for those in times.values() for each in those}
     closed = closures.by_school(schools, first, last)
+    for school in schools:
+        if school.closes_on:
+            closed[school.pk] |= dict.fromkeys(school_days.weekdays(max(first, school.closes_on + DAY), last), "closed")
     absences = list(shared.absences.all())
     found = []
     for day in school_days.weekdays(first, last):

@@ -40,3 +40,10 @@ def test_what_belongs_to_a_meeting_that_is_on_comes_before_what_is_late():
     late, minutes = thing("late", date(2026, 1, 4)), ToDo("Write", "", "Write", "/", date(2027, 1, 4), is_now=True)
 
     assert soonest([late, minutes]) == [minutes, late]
+
+
+@time_machine.travel("2027-01-04T09:00Z")
+def test_what_is_late_does_not_push_out_what_is_due_in_a_few_hours():
+    late = [thing("Late", date(2026, 12, 1))] * 11
+
+    assert soonest([*late, thing("Cover", datetime(2027, 1, 4, 12, tzinfo=UTC))])[0].text == "Cover"

@@ -219,7 +219,7 @@ def test_the_home_page_takes_the_same_queries_for_few_rows_and_many(cast, sign_i
 
     with django_assert_num_queries(15):
         client.get("/")
-    with django_assert_num_queries(29):
+    with django_assert_num_queries(30):
         page = text(client.get("/to-do/"))
 
     assert page.count("<h3>Will you be organiser of") == rows

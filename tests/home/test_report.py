@@ -42,6 +42,8 @@ def test_the_year_is_written_from_what_happened(cast, sign_in, page, met):
     assert "places attended on courses" not in shown  # there were none
     brook_lane = shown.partition('<th scope="row">Brook Lane</th>')[2].partition("</tr>")[0]
     assert 'data-th="Help given">2</td>' in brook_lane
+    cast.brook_lane.memberships.update(ends_on=timezone.localdate())
+    assert '<th scope="row">Brook Lane</th>' in text(sign_in(cast.member).get(page))
 
 
 def test_only_stories_of_what_went_well_are_said_to_have(cast, sign_in, page):

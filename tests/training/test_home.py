@@ -82,11 +82,11 @@ def test_sessions_are_in_the_diary_of_who_goes_and_of_the_school_that_hosts_them
     assert diary(cast.member) == diary(cast.officer) == diary(cast.outsider) == []
 
 
-def test_it_takes_three_queries(cast, course, django_assert_num_queries):
+def test_it_takes_four_queries(cast, course, django_assert_num_queries):
     person = User.objects.get(pk=cast.sbm.pk)
     roles_of(person), members.schools_of(person)
 
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(4):
         home.waiting_for(person)
 
 

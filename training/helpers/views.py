@@ -11,6 +11,7 @@ THEY_MAY = [
     "They can reserve places for your school, say who goes, swap and cancel places",
     "They see and enter your staff’s qualifications, but can’t see your finances",
     "Your school pays for its places as before, and sees what was booked in the daily summary",
+    "It goes with the role, so the same holds for anyone who becomes business manager of that group",
     "You can end it at any time, and so can they",
 ]
 

@@ -37,6 +37,8 @@ def renewal(qualification):
     """The holder may work at several schools."""
     holder, schools = qualification.user, [qualification.school]
     if holder:
+        if not holder.posts.not_ended().exists():
+            return  # they have left
         schools = School.objects.filter(posts__in=holder.posts.current()).distinct()
     outbox.send(
         "training/qualifications/emails/renewal",

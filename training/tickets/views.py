@@ -93,12 +93,13 @@ def guests(request, event):
         return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
     typed = request.GET.get("q", "").strip()
     prefetch_related_objects(everyone, Prefetch("choices", Choice.objects.for_listing()))
+    places = [each.place for each in everyone] or event.session.places.all()  # which stay when tickets are deleted
     context = {
         "event": event,
         "typed": typed,
         "tickets": [each for each in everyone if typed.casefold() in f"{each} {each.comes_from}".casefold()],
-        "number": len(everyone),
-        "here": sum(each.place.attendance == "attended" for each in everyone),
+        "number": len(places),
+        "here": sum(place.attendance == "attended" for place in places),
         "waiting": event.tickets.waiting(),
     }
     return render(request, "training/tickets/guests.html", context)

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from clusters import actions as groups
 from clusters.models import HistoryLine, Membership, Post, Succession
@@ -161,3 +162,11 @@ def test_confirming_and_taking_out_at_once_leave_no_gap(old, academy, cast):
 
     membership.refresh_from_db()
     assert (membership.ends_on, academy.memberships.get(group=cast.cluster).starts_on) == (AUTUMN, AUTUMN)
+
+
+def test_those_who_led_the_old_school_have_time_to_finish_its_business(old, academy, cast):
+    actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
+
+    ends = dict(old.posts.values_list("user", "ends_on"))
+    assert ends[cast.governor.pk] == AUTUMN
+    assert ends[cast.member.pk] == ends[cast.sbm.pk] == max(AUTUMN, timezone.localdate()) + timedelta(days=120)

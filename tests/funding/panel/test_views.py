@@ -1,8 +1,14 @@
 """The panel's page."""
 
 import pytest
+from django.core.exceptions import ValidationError
 
-from funding.models import Budget
+from clusters.models import School
+from funding.models import Budget, Disagreement
+from funding.panel.actions import vote
+from funding.payments.actions import move
+from funding.results import actions as results
+from tests import factories
 from tests.pages import confirm, press, queries, send, text
 
 
@@ -80,10 +86,10 @@ def test_all_of_it_is_not_awarded_while_a_part_is_typed(money, cast, sign_in):
 def test_a_score_is_saved_by_itself_and_the_vote_stays(money, cast, sign_in):
     request, chair = money.request(), sign_in(cast.of_cluster.chair)
     money.sits(cast.organiser, cast.brook_lane)
-    vote = f"/funding/requests/{request.pk}/vote/"
+    url = f"/funding/requests/{request.pk}/vote/"
 
-    chair.post(vote, {"person": cast.organiser.pk, "answer": "for", "score": 4})
-    page = text(chair.post(vote, {"person": cast.organiser.pk, "score": 2}, follow=True))
+    chair.post(url, {"person": cast.organiser.pk, "answer": "for", "score": 4})
+    page = text(chair.post(url, {"person": cast.organiser.pk, "score": 2}, follow=True))
 
     assert "1 for, 0 against" in page
     assert 'Average score: <b class="num">2</b>' in page
@@ -105,3 +111,32 @@ def test_part_of_an_amount_is_checked_before_the_school_is_told(money, cast, sig
 
     assert checked.context["rows"] == [("They asked for", "£1,000.00"), ("You award", "£48.00")]
     assert "£48.00 is awarded" in text(confirm(chair, checked))
+
+
+def test_nobody_votes_on_what_their_school_asked_before_it_became_an_academy(money, cast):
+    request, academy = money.request(), factories.school("Moss Bank Academy")
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2026-12-31")
+    cast.moss_bank.successions.create(successor=academy, successor_urn=academy.urn)
+    factories.membership(cast.cluster, academy)
+    cast.member.posts.update(school=academy)
+    money.sits(cast.member, academy)
+
+    with pytest.raises(ValidationError, match="takes no part in this"):
+        vote(request, person=cast.member, is_for=True, by=cast.member)
+
+
+def test_an_award_that_is_decided_again_stays_in_view_and_goes_where_it_was_moved(money, cast, sign_in):
+    chair = cast.of_cluster.chair
+    request = money.award(money.request(), by=cast.organiser)
+    results.disagree(request, text="Too little", by=cast.member)
+    results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=chair)
+    move(request, school=cast.brook_lane, by=chair)
+
+    page = text(sign_in(chair).get(request.get_absolute_url()))
+    with pytest.raises(ValidationError, match="You work at Brook Lane"):
+        money.award(request, by=cast.organiser)
+    money.award(request, by=chair)
+
+    assert "£1,000.00 stays promised" in page
+    assert "We’ll look again" in page
+    assert {each.school for each in request.instalments.all()} == {cast.brook_lane}

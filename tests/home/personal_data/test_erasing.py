@@ -185,3 +185,13 @@ def test_the_privacy_page_and_the_document_say_how_long_data_are_kept(client):
     for period in PERIODS:
         assert str(period) in page
         assert f"| {period.what} | {period.length} after" in document
+
+
+def test_someone_who_left_long_ago_and_audits_the_accounts_is_not_erased(cast):
+    auditor = factories.person("auditor@schools.example")
+    factories.post(auditor, cast.moss_bank, Job.DEPUTY, starts_on="2020-09-01", ends_on="2023-08-31")
+    cast.cluster.grants.create(what="accounts", to_person=auditor, granted_by=cast.organiser)
+
+    call_command("retention", "--apply", stdout=StringIO())
+
+    assert User.objects.filter(email=auditor.email).exists()

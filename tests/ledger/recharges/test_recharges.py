@@ -308,3 +308,14 @@ def test_a_page_that_was_open_puts_no_old_bank_details_back(seven, sign_in):
 
     assert "Someone has changed how members pay" in words(press(client, opened))
     assert PaymentTerms.objects.get().pay_to == "Sort code 12-34-56"
+
+
+def test_a_reminder_lists_all_that_is_late(seven, emails_to, time_machine):
+    time_machine.move_to(timezone.now().replace(hour=12))
+    first, _ = seven.issued(), seven.issued(title="First aid")
+    let_it_be_late()
+    first.recharges.update(reminded_at=timezone.now() - timedelta(days=3))
+
+    remind_of_late_payments()
+
+    assert emails_to(seven.heads[2])[-1].text.count("School 101 for") == 2

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from clusters.models import HistoryLine
 from documents.models import Document
 from meetings.minutes.actions import write_confidential_part
-from meetings.models import CalendarAddress, ConfidentialPart
+from meetings.models import CalendarAddress, ConfidentialPart, Minutes
 from outbox.models import Email, News
 from tests.pages import send as fill_in
 from tests.pages import text
@@ -96,3 +96,12 @@ def test_the_writer_stays_a_reader_and_the_form_offers_those_who_were_there(cast
     fill_in(client, page, title=SECRET, text="To be heard.")
 
     assert list(ConfidentialPart.objects.get().readers.all()) == [cast.organiser]
+
+
+def test_a_reader_can_be_removed_after_the_minutes_are_agreed(cast, sign_in, part):
+    Minutes.objects.update(agreed_at=timezone.now())
+
+    fill_in(sign_in(cast.of_cluster.chair), reverse("meetings:confidential_part", args=[part.pk]), title="Another")
+
+    assert list(part.readers.all()) == [cast.of_cluster.chair]
+    assert ConfidentialPart.objects.get().title == SECRET

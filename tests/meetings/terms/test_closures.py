@@ -118,3 +118,11 @@ def test_an_organisation_that_is_no_school_works_with_schools_when_these_are_ope
 
     assert closures.next_school_day(factories.partner(area=cast.ashworth)) == date(2027, 1, 4)
     assert closures.next_school_day(factories.partner(area=cast.elsewhere)) == date(2026, 12, 29)
+
+
+def test_summer_holidays_follow_the_last_term_that_is_known(cast):
+    cast.ashworth.terms.create(first_day=date(2027, 6, 7), last_day=date(2027, 7, 20))
+
+    closed = closures.by_school([cast.moss_bank], date(2027, 7, 1), date(2027, 9, 30))[cast.moss_bank.pk]
+
+    assert (min(closed), max(closed)) == (date(2027, 7, 21), date(2027, 8, 31))

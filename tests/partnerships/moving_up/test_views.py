@@ -53,3 +53,12 @@ def test_the_list_can_be_removed(cast, move, sign_in):
     press(head, head.get(at("remove_move", move)))
 
     assert not Move.objects.exists()
+
+
+def test_a_page_that_was_open_does_not_remove_a_colleagues_tick(cast, move, sign_in):
+    sbm, step = sign_in(cast.sbm), move.ticks.first()
+    opened = sbm.get(at("move", move))
+    send(sign_in(cast.member), at("move", move), steps=step.pk)
+
+    assert "A colleague has changed this since" in text(press(sbm, opened))
+    assert move.ticks.filter(school_ticked=True).get() == step

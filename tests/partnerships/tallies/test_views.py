@@ -83,3 +83,21 @@ def test_others_learn_no_schools_number_by_subtraction(cast, counted, sign_in):
     counted.numbers.filter(school=cast.moss_bank).update(number=1)
 
     assert "<b>about 10</b>" in text(officer.get(page))
+
+
+def test_two_colleagues_enter_different_numbers(cast, counted, sign_in):
+    head, sbm, page = sign_in(cast.member), sign_in(cast.sbm), at("enter_numbers", cast.cluster)
+    opened = sbm.get(page)
+    press(head, head.get(page), **{f"number_{counted.pk}_spring": 12})
+
+    press(sbm, opened, **{f"number_{counted.pk}_summer": 5})
+
+    stored = counted.numbers.filter(school=cast.moss_bank).values_list("term", "number")
+    assert dict(stored) == {"autumn": 3, "spring": 12, "summer": 5}
+
+
+@pytest.mark.parametrize(("title", "keeps"), [("Suspension", True), ("Exclusions", False), ("Suspensions 2", False)])
+def test_a_title_whose_spelling_is_corrected_keeps_its_numbers(cast, counted, sign_in, title, keeps):
+    send(sign_in(cast.organiser), at("choose_tallies", cast.cluster), titles=title)
+
+    assert cast.cluster.tallies.current().get(title=title).numbers.exists() == keeps

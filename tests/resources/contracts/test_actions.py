@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 
+from clusters.models import School
 from common.editing import Overtaken
 from ledger.models import SharedInvoice
 from outbox.models import Email
@@ -225,3 +226,26 @@ def test_whoever_leaves_owes_no_day_twice(member, invoices):
     member.refresh_from_db()
 
     assert member.owed_after(date(2027, 3, 31)) == 0
+
+
+def test_a_school_that_has_closed_pays_until_then_and_no_more(cast, member, invoices):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=date(2026, 10, 31))
+    Contract.objects.update(ends_on=date(2029, 9, 1))
+
+    (invoice,) = invoices("2026-11-23", "2027-09-01")
+
+    assert shares_of(invoice) == {cast.moss_bank: (10_027, 2_005)}  # 61 of 365 days of £600
+    assert ContractMember.objects.get().last_day == date(2026, 10, 31)
+
+
+def test_an_invoice_that_a_partner_cannot_agree_stays_a_draft_and_its_managers_are_told(
+    cast, contract, member, join, invoices, news_to
+):
+    college = factories.partner()
+    factories.membership(cast.cluster, college)
+    join(contract, college, cast.organiser, starts_on=contract.starts_on)
+
+    (invoice,) = invoices("2026-11-23")
+
+    assert not invoice.is_asked
+    assert "the schools haven’t been asked" in news_to(cast.organiser)[-1]

@@ -4,6 +4,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
+from clusters.models import School
 from clusters.permissions.table import Permission
 from home.leaving import actions as leaving
 from ledger.models import Recharge, SharedInvoice
@@ -293,3 +294,11 @@ def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist,
     actions.come_after_all(absence, by=cast.lender)
 
     assert Absence.objects.get().last_day == date(2027, 1, 10)
+
+
+def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now):
+    add(cast.moss_bank)
+    agree()
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2027-01-14")
+
+    assert charged_in(now, 2) == charged_in(now, 3) == {"Moss Bank Primary School": 2 * 3 * 3800}

@@ -8,6 +8,7 @@ from clusters.models import Qualification
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import WHO_MAY, Permission, Role
+from tests import factories
 from tests.pages import press, send, text
 from tests.training.changing import fresh
 from training import home
@@ -139,3 +140,13 @@ def test_whom_it_does_not_concern_needs_no_more_queries(cast, helped, course, dj
 
     with django_assert_num_queries(0):
         assert not person.has_perm(Permission.PLACE_RESERVE, helped)
+
+
+def test_the_choice_names_every_business_manager_of_the_group(cast, ferndale, manager, sign_in):
+    factories.post(cast.lender, cast.cluster, "cluster_sbm")
+
+    form = sign_in(cast.third).get(reverse("training:let_book", args=[cast.ferndale.pk])).context["form"]
+
+    ((_, label),) = form.fields["post"].choices
+    assert str(manager) in label
+    assert str(cast.lender) in label

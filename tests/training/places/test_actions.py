@@ -10,9 +10,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
+from clusters.actions import close
 from clusters.models import HistoryLine
 from common.editing import Overtaken
-from home.actions import close_group
 from tests import factories
 from tests.together import at_once
 from tests.training.changing import change, change_session, fresh, name, numbers
@@ -52,7 +52,7 @@ def test_a_school_reserves_places_in_the_only_session(cast, course, session, res
 
 
 def test_nobody_reserves_what_a_closed_group_runs(cast, course, reserve):
-    close_group(cast.cluster, reason="The schools merge", by=cast.officer)
+    close(cast.cluster, reason="The schools merge", by=cast.officer)
 
     with pytest.raises(ValidationError, match="North cluster was closed"):
         reserve(cast.moss_bank)

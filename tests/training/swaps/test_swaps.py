@@ -8,6 +8,7 @@ from tests.pages import send, text
 from tests.together import at_once
 from tests.training.changing import fresh, name, numbers
 from training import actions as courses
+from training import home
 from training.models import Place, Swap
 from training.places import actions as places
 from training.swaps import actions
@@ -154,3 +155,12 @@ def test_of_two_schools_that_accept_at_once_one_gets_the_place(cast, course, our
 
     assert sorted(type(outcome).__name__ for outcome in outcomes) == ["Swap", "ValidationError"]
     assert Place.objects.get().school in (cast.brook_lane, cast.ferndale)
+
+
+def test_an_offer_waits_on_the_other_schools_home_page(cast, ours):
+    swap = actions.offer(ours, to_school=cast.brook_lane, by=cast.sbm)
+
+    def waits_for(user):
+        return swap.get_absolute_url() in [thing.url for thing in home.waiting_for(user)]
+
+    assert (waits_for(cast.organiser), waits_for(cast.sbm)) == (True, False)

@@ -5,6 +5,7 @@ from functools import partial
 import pytest
 from django.core.exceptions import ValidationError
 
+from clusters.actions import close
 from home.actions import close_group
 from tests.together import at_once
 from training import home
@@ -75,7 +76,7 @@ def test_who_books_with_their_account_before_they_confirm_has_one_place(cast, ev
 
 
 def test_nobody_books_what_a_closed_group_runs(cast, event):
-    close_group(cast.cluster, reason="The schools merge", by=cast.officer)
+    close(cast.cluster, reason="The schools merge", by=cast.officer)
     event = Event.objects.get(pk=event.pk)
 
     with pytest.raises(ValidationError, match="North cluster was closed"):
@@ -172,3 +173,12 @@ def test_two_organisers_who_pass_on_the_same_place_at_once(cast, plan, now):
 
     assert Place.objects.get().ticket in waiting
     assert event.tickets.waiting().count() == 2
+
+
+def test_closing_a_group_cancels_its_courses_and_events(cast, course, event, emails_to):
+    tickets.book(event, [], by=cast.member)
+
+    close_group(cast.cluster, reason="The schools merge", by=cast.officer)
+
+    assert list(cast.cluster.courses.values_list("cancel_reason", flat=True)) == ["The schools merge"] * 2
+    assert any(email.subject.startswith("Cancelled: Every child talks") for email in emails_to(cast.member))

@@ -181,3 +181,13 @@ def test_at_the_door_who_waits_takes_the_place_of_someone_who_has_not_come(cast,
     assert list(event.tickets.waiting()) == [absent]
     assert Place.objects.count() == 2
     assert emails_to(cast.member)[-1].subject.startswith("Your place has gone to someone else")
+
+
+def test_how_many_came_is_known_after_the_names_are_deleted(cast, event, sign_in, now):
+    ticket = actions.book(event, [], by=cast.member)
+    now.move_to(event.session.ends_at)
+    actions.check_in(ticket, has_come=True, by=cast.organiser)
+
+    Ticket.objects.all().delete()
+
+    assert "<b>1</b> of 1 came" in text(sign_in(cast.organiser).get(reverse("training:guests", args=[event.pk])))
