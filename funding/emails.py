@@ -76,8 +76,10 @@ def sent_back(request, *, by):
 
 
 def decided(request, *, by):
-    """All the schools that asked together, with when the money is paid."""
-    _send("decided", request, who_asks(request, request.schools), by=by, parts=request.instalments.for_listing())
+    """All the schools that asked together or get the money, with when it is paid."""
+    parts = list(request.instalments.for_listing())
+    schools = {*request.schools, *(part.school for part in parts)}
+    _send("decided", request, who_asks(request, schools), by=by, parts=parts)
 
 
 def award_changed(request, schools, text, *, by):

@@ -266,7 +266,8 @@ def close_group(request, group):
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
             *[f"{course} is cancelled" for course in group.courses.not_begun()],
-            "Shared staff and anything that is owed or awarded carry on. End those first if they should stop",
+            "Courses that have begun, shared staff and unpaid recharges carry on",
+            "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",
             "Nobody can book its meetings, add schools or invite people to run it",
             "It’s removed from the map and the lists of groups",
             "Only those who run it and the governance officers still see its meetings and people",

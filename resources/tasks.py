@@ -6,7 +6,7 @@ from clusters.models import School
 from common import tasks
 from resources.contracts import actions
 from resources.cover.actions import widen
-from resources.models import Booking, Contract, CoverRequest, SharedPerson
+from resources.models import Booking, Contract, ContractMember, CoverRequest, SharedPerson
 from resources.staff.actions import charge as charge_for_staff
 from resources.uses.actions import charge
 
@@ -22,6 +22,7 @@ def remind_of_contracts():
 def invoice_contracts():
     """Add the yearly shared invoices of contracts on their first day, on their renewal day and every year after."""
     if tasks.is_daytime():
+        tasks.for_each(ContractMember.objects.of_closed_schools().for_guard(), actions.end_with_school)
         tasks.for_each(Contract.objects.to_invoice(), actions.invoice)
 
 

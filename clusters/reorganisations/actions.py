@@ -78,7 +78,7 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
         reorganisation=plan, authority=authority, is_new=is_new
     )
-    if part.is_new and name and name != authority.name:
+    if name and name != authority.name and part.can_be_corrected():
         _record(f"corrected the name of {authority} to {name}", plan, by=by)
         authority.name = name
         authority.save(update_fields=["name"])

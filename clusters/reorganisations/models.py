@@ -153,6 +153,13 @@ class ReorganisationPart(models.Model):
     def get_absolute_url(self):
         return reverse("reorganisation_part", kwargs={"pk": self.pk})
 
+    def can_be_corrected(self):
+        """Whether its authority is still only an idea of this plan, so that the planner may rename it and invite
+        another officer. Up to three queries."""
+        council = self.authority
+        others = council.parts.to_come().exclude(pk=self.pk)
+        return self.is_new and not (council.schools.exists() or council.groups.exists() or others.exists())
+
 
 class PlannedPart(ReorganisationPart):
     """A part as the authority sees it that hands over, and that can change it."""

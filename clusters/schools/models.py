@@ -51,6 +51,13 @@ class SchoolQuerySet(ScopedQuerySet):
         """Schools that take part: open, or open but proposed to close."""
         return self.schools().filter(status__in=[School.Status.OPEN, School.Status.PROPOSED_TO_CLOSE])
 
+    def gone(self):
+        """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor
+        counts too; a proposal alone doesn't."""
+        followed = apps.get_model("clusters", "Succession").objects.filter(predecessor=OuterRef("pk"))
+        is_sure = Q(status=School.Status.CLOSED) | Exists(followed.exclude(confirmed_at=None))
+        return self.filter(is_sure, closes_on__isnull=False)
+
     def with_clusters(self):
         """With `cluster_memberships`: the clusters that each school is in today, that of its own phase before one of
         all phases."""

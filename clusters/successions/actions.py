@@ -5,7 +5,8 @@ from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import Q, QuerySet, Value
+from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from clusters import actions as groups
@@ -100,6 +101,7 @@ def confirm(succession, *, on=None, people=(), by):
         if not is_own:
             emails.school_left(membership, successors=days, by=by)
     _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
+    _leave_time_to_finish(school, first)
     _decide(
         succession, "confirmed_at", f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by
     )
@@ -152,7 +154,7 @@ def _join(successor, old, day, *, by):
 
 def _invite(held, days, *, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
-    ones on the first of them, or once there was time to finish."""
+    ones on the first of them, but for those of budget holders."""
     for post in held if days else ():
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
@@ -162,10 +164,16 @@ def _invite(held, days, *, by):
             if not has_it:
                 term = {"starts_on": max(day, post.starts_on), "ends_on": post.ends_on}
                 posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
-        if post.job in BUDGET_HOLDERS:
-            first = min(max(first, timezone.localdate()) + TIME_TO_FINISH, post.ends_on or date.max)
-        post.ends_on = first
-        post.save(update_fields=["ends_on"])
+        if post.job not in BUDGET_HOLDERS:
+            post.ends_on = first
+            post.save(update_fields=["ends_on"])
+
+
+def _leave_time_to_finish(school, first):
+    """End the posts of those who lead `school` some months after the day `first`, whether or not they move across."""
+    ends_on = max(first, timezone.localdate()) + TIME_TO_FINISH
+    posts = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), job__in=BUDGET_HOLDERS)
+    posts.update(ends_on=Greatest("starts_on", Value(ends_on)))
 
 
 # --- what the register's files change by themselves -------------------------------------------------------

@@ -138,7 +138,7 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
         _refuse_too_much(budget, request, pence)
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
-    promise(request, pence, by=by)
+    promise(request, pence)
     constraints.save(request)
     result = f"awarded {pounds(pence)} to" if pence else "decided about a request of"
     source = " from the reserve" if pence and request.from_reserve else ""

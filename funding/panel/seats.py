@@ -48,8 +48,11 @@ def seats_of(request):
 
 
 def _asking(request):
-    """The schools of `request`, and the academies that any of them has become since."""
+    """The schools of `request`, the academies that any of them has become since and, where it is decided again, those
+    to which its money was moved."""
     schools = request.schools
+    if request.awarded_pence and not request.decided_at:
+        schools += [each.school for each in request.instalments.unpaid().select_related("school")]
     closing = [school for school in schools if school.closes_on]
     following = School.objects.filter(predecessions__predecessor__in=closing, predecessions__dismissed_at=None)
     return [*schools, *(following if closing else [])]
@@ -69,7 +72,7 @@ def average_score(seats):
 def why_no_part(user, request):
     """Why `user` takes no part in decisions about `request`; empty if they may."""
     if own := [school.short_name for school in _asking(request) if school.pk in roles_of(user).jobs]:
-        return f"You work at {own[0]}, which made the request, so someone else must record this."
+        return f"You work at {own[0]}, which would get the money, so someone else must record this."
     if any(vote.interest for vote in request.votes.all() if vote.person_id == user.pk):
         return "You have an interest in this request, so someone else must record this."
     return ""

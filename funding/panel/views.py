@@ -43,7 +43,7 @@ def request(request, asks):
         "form": DecideForm(request=asks) if is_open and not why_not_decided_by(user, asks) else None,
         "others": _beside(asks) if is_open else [],
     }
-    if asks.reason:  # it was decided, even if that is being looked at again
+    if asks.decided_at or asks.reason:  # the reason stays while it is decided again
         context["instalments"] = instalments = list(asks.instalments.for_listing())
         context["has_unpaid"] = not all(each.is_paid for each in instalments)
         context["review"] = getattr(asks, "review", None)

@@ -18,21 +18,17 @@ from ledger import actions as ledger
 from ledger.models import SharedInvoice
 from outbox.models import label_of
 
-WORKS_THERE = "You work at {}, which would get the money, so someone else must record this."
 
-
-def promise(request, pence, *, by):
+def promise(request, pence):
     """Let `request` get `pence` in equal parts, one each term, with what it was paid already. The money of a project
     goes to its first school at once. The caller has locked the budget, and saves `request`.
 
-    An award that is decided again goes where it was moved to. Raises ValidationError if `by` works there."""
+    An award that is decided again goes where it was moved to."""
     today = timezone.localdate()
     terms = terms_from(request.budget.group.authority, today, request.terms)
     request.review_on = terms[-1].last_day if pence else None
     last = request.instalments.order_by("due_on", "pk").last()
     school = last.school if last else request.school
-    if school.pk in roles_of(by).jobs:
-        raise ValidationError(WORKS_THERE.format(school))
     request.instalments.unpaid().delete()
     paid = request.instalments.aggregate(paid=Sum("pence", default=0))["paid"]
     request.awarded_pence = max(pence, paid)
@@ -82,7 +78,8 @@ def move(request, *, school, by):
         raise ValidationError("It’s all been paid.")
     if school:
         if school.pk in roles_of(by).jobs:
-            raise ValidationError({"school": WORKS_THERE.format(school)})
+            problem = f"You work at {school}, which would get the money, so someone else must record this."
+            raise ValidationError({"school": problem})
         members.refuse_outsiders(budget.group, [school], field="school")
         left.update(school=school)
         text = f"{pounds(pence)} of an award now goes from {request.school} to {school}"

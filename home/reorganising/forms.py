@@ -125,7 +125,7 @@ class CouncilForm(forms.Form):
         """A council that this plan added can get another name and officer, until an officer has accepted."""
         officers = list(_officers_of(council))
         self.initial["name"] = council.name
-        if not self.part.is_new or any(post.accepted_at for post in officers):
+        if not self.part.can_be_corrected() or any(post.accepted_at for post in officers):
             del self.fields["name"]
         if officers and "name" not in self.fields:
             del self.fields["officer_name"], self.fields["officer_email"]

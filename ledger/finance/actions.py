@@ -4,13 +4,19 @@ from django.db import transaction
 
 from clusters import history
 from common import constraints
-from ledger.finance.models import OwnCode
+from ledger.finance.models import FinanceSettings, OwnCode
+from ledger.recharges import emails
 
 
 @transaction.atomic
 def save_settings(settings, codes, *, by):
-    """Save the FinanceSettings of a school, and its own `codes` in place of the former ones."""
+    """Save the FinanceSettings of a school, and its own `codes` in place of the former ones. Those who
+    pay it are told of new bank details."""
+    before = FinanceSettings.of_school(settings.school).pay_to
     constraints.save(settings)
     OwnCode.objects.filter(school=settings.school).delete()
     OwnCode.objects.bulk_create(codes)
     history.record("changed the finance settings", by=by, school=settings.school)
+    if settings.pay_to != before:
+        history.record(f"changed how others pay the school to “{settings.pay_to}”", by=by, school=settings.school)
+        emails.school_pay_to_changed(settings, before, by=by)

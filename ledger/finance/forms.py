@@ -6,11 +6,12 @@ from common.forms import LinesField
 from ledger.codes import CfrCode
 from ledger.finance.files import USUAL, columns_for
 from ledger.finance.models import FinanceSettings, OwnCode
+from ledger.recharges.forms import PayToForm
 
 LONGEST_CODE = 30
 
 
-class FinanceForm(forms.ModelForm):
+class FinanceForm(PayToForm):
     columns = forms.MultipleChoiceField(
         label="Columns of your file",
         widget=forms.CheckboxSelectMultiple,

@@ -20,6 +20,9 @@ def finance(request, school):
         lambda form: actions.save_settings(form.instance, form.cleaned_data.get("codes", []), by=request.user),
         title="Finance settings",
         lead=f"For {school}",
+        happens=[
+            "If you change how others pay you, your school’s leaders and anyone with an unpaid invoice get an email"
+        ],
         done="The settings are saved.",
         back=reverse("ledger:statement", args=[school.pk]),
         back_name="Statement",

@@ -118,7 +118,7 @@ def set_terms(terms, *, by):
     if terms.pay_to != before.pay_to:
         text = f"changed how members pay into the group’s funds to “{terms.pay_to}”"
         history.record(text, by=by, group=terms.group, about=terms.group)
-        emails.pay_to_changed(terms, before.pay_to, by=by)
+        emails.group_pay_to_changed(terms, before.pay_to, by=by)
 
 
 def _what_changed(closed_before, closed_until):

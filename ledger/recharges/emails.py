@@ -1,9 +1,11 @@
-"""Who is reminded of what is late."""
+"""Who is reminded of what is late, and who is told of new bank details."""
 
 from clusters import members
+from clusters.models import School
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS, Role
 from common.money import pounds
+from ledger.models import Recharge
 from ledger.parties import is_member
 from outbox import actions as outbox
 
@@ -27,7 +29,22 @@ def late(recharges, *, by):
     )
 
 
-def pay_to_changed(terms, before, *, by):
-    """New bank details are the usual fraud, so all who pay or manage the group's money hear of them at once."""
+def group_pay_to_changed(terms, before, *, by):
+    """Its members and those who manage its money hear of it, and former members that still owe a fee."""
+    owed = Recharge.objects.of_group(terms.group).filter(creditor_fund__isnull=False)
     to = people_with({Role.BUDGET_HOLDER, *MONEY_MANAGERS}, on=terms.group)
-    outbox.send("ledger/recharges/emails/pay_to", to=to, about=terms.group, by=by, terms=terms, before=before)
+    _pay_to_changed(terms.group, before, terms.pay_to, owed=owed, to=to, by=by)
+
+
+def school_pay_to_changed(settings, before, *, by):
+    """Its other leaders hear of it, and the schools that have one of its invoices to pay."""
+    owed = Recharge.objects.filter(creditor_school=settings.school, route=Recharge.Route.INVOICE)
+    to = members.budget_holders([settings.school])
+    _pay_to_changed(settings.school, before, settings.pay_to, owed=owed, to=to, by=by)
+
+
+def _pay_to_changed(payee, before, now, *, owed, to, by):
+    """New bank details are the usual fraud, so this doesn't wait for the daily summary."""
+    debtors = School.objects.filter(pk__in=owed.filter(left_pence__gt=0).values("debtor_school"))
+    to = [*to, *members.budget_holders(debtors)]
+    outbox.send("ledger/recharges/emails/pay_to", to=to, about=payee, by=by, payee=payee, before=before, now=now)

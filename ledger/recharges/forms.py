@@ -31,7 +31,18 @@ class PaidForm(forms.Form):
         self.fields["recharge"].queryset = Recharge.objects.filter(pk__in=[recharge.pk for recharge in recharges])
 
 
-class TermsForm(forms.ModelForm):
+class PayToForm(forms.ModelForm):
+    """Of a row with bank details. A page that was open while a colleague changed them doesn't undo that."""
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["pay_to"].show_hidden_initial = True
+
+    def clean_pay_to(self):
+        return self.cleaned_data["pay_to"] if "pay_to" in self.changed_data else self.instance.pay_to
+
+
+class TermsForm(PayToForm):
     small_up_to_pence = PoundsField(
         label="Settle small amounts with the next recharge, up to",
         called="the amount",

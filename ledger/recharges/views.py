@@ -191,7 +191,6 @@ def terms(request, group):
         title="Days to pay, and closing the year",
         lead=f"For {group}. Amounts and due dates of recharges already issued won’t change.",
         happens=["If you change how members pay, their head teachers and business managers get an email"],
-        shows=(terms.pay_to or "none", "Someone has changed how members pay since. Open this page again to see it."),
         done="Saved.",
         back=reverse("ledger:accounts", args=[group.slug]),
         back_name="Costs",

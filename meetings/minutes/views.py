@@ -262,7 +262,7 @@ def confidential_part(request, part):
 
 
 def _confidential_part(request, part):
-    only_readers = bool(part.pk and part.meeting.minutes.agreed_at)
+    only_readers = bool(part.pk and part.meeting.minutes.agreed_at) and "text" not in request.POST  # typed before that
     people = actions.possible_readers(part, by=request.user)
 
     def act(form):

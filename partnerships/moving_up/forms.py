@@ -30,8 +30,16 @@ class TickForm(forms.Form):
     steps = forms.ModelMultipleChoiceField(
         Tick.objects.none(), label="What has your school done?", required=False, widget=forms.CheckboxSelectMultiple
     )
+    seen = forms.CharField(required=False, widget=forms.HiddenInput)
     marks_optional = False
 
     def __init__(self, *args, move, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["steps"].queryset = move.ticks.all()
+        self.initial["seen"] = " ".join(str(step.pk) for step in self.initial["steps"])
+
+    def steps_with(self, ticked):
+        """The steps that were chosen, with what a colleague changed in those `ticked` since the page was opened."""
+        seen = {step for step in self.fields["steps"].queryset if str(step.pk) in self.cleaned_data["seen"].split()}
+        chosen = set(self.cleaned_data["steps"])
+        return (set(ticked) | (chosen - seen)) - (seen - chosen)

@@ -60,12 +60,8 @@ def move(request, move):
     return form_page(
         request,
         TickForm(request.POST or None, move=move, initial={"steps": ticked}),
-        lambda form: actions.tick(move, form.cleaned_data["steps"], sides=own, by=request.user),
+        lambda form: actions.tick(move, form.steps_with(ticked), sides=own, by=request.user),
         title=str(move),
-        shows=(
-            str([each.pk for each in ticked]),
-            "A colleague has changed this since. Open it again to see their ticks.",
-        ),
         about="partnerships/moving_up/_other.html",
         others=[
             (school, [each for each in ticks if each.is_ticked(side)])

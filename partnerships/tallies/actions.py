@@ -28,10 +28,14 @@ def _correct_spelling(group, titles):
     known = set(group.tallies.values_list("title", flat=True))
     for tally in group.tallies.current().exclude(title__in=titles).filter(position__lt=len(titles)):
         title = titles[tally.position]
-        has_same_figures = re.findall(r"\d", title) == re.findall(r"\d", tally.title)
-        letters = ndiff(tally.title.casefold(), title.casefold())
-        if title not in known and has_same_figures and sum(each[0] != " " for each in letters) <= 2:
+        if title not in known and _is_respelt(tally.title.casefold(), title.casefold()):
             Tally.objects.filter(pk=tally.pk).update(title=title)
+
+
+def _is_respelt(before, now):
+    """Not “Year 5” and “Year 6”, nor “Authorised” and “Unauthorised”: figures and the starts of words must stay."""
+    has_same_starts = re.findall(r"\d|\b\w\w?", before) == re.findall(r"\d|\b\w\w?", now)
+    return has_same_starts and sum(letter[0] != " " for letter in ndiff(before, now)) <= 2
 
 
 @transaction.atomic

@@ -1,7 +1,6 @@
 """What can be done with contracts."""
 
 from collections import Counter
-from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
 from django.core.exceptions import ValidationError
@@ -10,7 +9,7 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.members import refuse_outsiders
-from clusters.models import Group
+from clusters.models import Group, School
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing
@@ -151,7 +150,6 @@ def invoice(contract):
     first, after = contract.year_of(timezone.localdate())
     nets, due = Counter(), []
     for member in contract.members.begun().for_listing():
-        _end_with_school(member)
         begins = max(first, member.starts_on, member.invoiced_until or first)
         ends = min(after, member.ends_on or after)
         if begins < ends:
@@ -178,6 +176,10 @@ def invoice(contract):
     by = contract.recorded_by if contract.recorded_by in managers else managers[0]
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
     try:
+        if School.objects.gone().filter(pk=contract.payer_id, closes_on__lt=timezone.localdate()).exists():
+            raise ValidationError(
+                f"{contract.payer} has closed. Change who pays the supplier, here and in the contract."
+            )
         shared = ledger.ask(shared, by=None)
     except ValidationError as refusal:
         emails.not_asked(shared, managers, why=refusal.messages[0])
@@ -186,12 +188,15 @@ def invoice(contract):
     return shared
 
 
-def _end_with_school(member):
-    """A school that has closed is in no contract, and nobody is left there to say so."""
-    school = member.school
-    if school.is_closed and school.closes_on and (member.last_day or date.max) > school.closes_on:
-        member.ends_on = max(school.closes_on, member.starts_on) + DAY
-        member.save(update_fields=["ends_on"])
+@transaction.atomic
+def end_with_school(member):
+    """Take a school that has closed out of its contract, and tell those who look after it. Once."""
+    contract = Contract.objects.locked(member.contract)
+    if member := ContractMember.objects.of_closed_schools().for_guard().filter(pk=member.pk).first():
+        member.ends_on = max(member.school.closes_on, member.starts_on) + DAY
+        member.save()
+        _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
+        emails.closed(member)
 
 
 def _vat_on(pence, contract):

@@ -39,6 +39,14 @@ def left(member, owed_pence, *, by):
     outbox.tell(line, to=who_is_told(member), about=member.contract, by=by)
 
 
+def closed(member):
+    """The school may have paid for days after it closed."""
+    line = f"{member.school} has closed, so it left on {dates.day(member.last_day)}"
+    if member.invoiced_until and member.invoiced_until > member.ends_on:
+        line += ". It was invoiced for longer: correct that shared invoice if another school takes its place"
+    outbox.tell(line, to=people_with(MONEY_MANAGERS, on=member.contract), about=member.contract)
+
+
 def invoiced(shared, managers):
     """Those who look after the contract read that its schools are being asked."""
     outbox.tell("Added for this year. Please compare it with the supplier’s invoice", to=managers, about=shared)

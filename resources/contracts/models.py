@@ -11,7 +11,7 @@ from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Group, Membership, Post
+from clusters.models import Group, Membership, Post, School
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
@@ -214,6 +214,12 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
     def for_listing(self):
         return self.select_related("school").order_by("school__name", "school__urn", "starts_on")
 
+    def of_closed_schools(self):
+        """Those without an end, of contracts that haven't ended, whose school is gone."""
+        today = timezone.localdate()
+        gone = School.objects.gone().filter(pk=OuterRef("school"), closes_on__lt=today)
+        return self.filter(Exists(gone), ends_on=None, contract__ends_on__gt=today)
+
     def begun(self):
         return self.filter(starts_on__lte=timezone.localdate())
 
@@ -262,8 +268,8 @@ class ContractMember(Dated, models.Model):
 
     @property
     def owed_for_leaving(self):
-        """Pence of `owed_after` for a school that has left or is leaving. Needs the contract."""
-        return self.owed_after(self.last_day) if self.ends_on else 0
+        """Pence of `owed_after` for a school that has left or is leaving, other than by closing. Needs the contract."""
+        return self.owed_after(self.last_day) if self.ends_on and self.last_day != self.school.closes_on else 0
 
     def price_of(self, days, of):
         """Its price for `days` of a year that has `of` days, in pence."""

@@ -15,6 +15,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
+from clusters.models import School
 from common import dates, school_days
 from common.money import pounds
 from common.wording import count
@@ -122,12 +123,13 @@ class Total:
 def visits(shared, first, last):
     """The Visits from the day `first` to `last`, in order, with those that don't take place. Three queries."""
     first, last = max(first, shared.starts_on), min(last, shared.last_day)
-    last, times = min(last, shared.employer.closes_on or last), shared.times
+    times = shared.times
     schools = {time.place for time in times} | {each.school for those in times.values() for each in those}
     closed = closures.by_school(schools, first, last)
-    for school in schools:
-        if school.closes_on:
-            closed[school.pk] |= dict.fromkeys(school_days.weekdays(max(first, school.closes_on + DAY), last), "closed")
+    for school, last_day in _last_days({*schools, shared.employer}):
+        afterwards = dict.fromkeys(school_days.weekdays(max(first, last_day + DAY), last), "closed for good")
+        for each in closed if school == shared.employer_id else [school]:
+            closed[each] |= afterwards
     absences = list(shared.absences.all())
     found = []
     for day in school_days.weekdays(first, last):
@@ -142,6 +144,12 @@ def visits(shared, first, last):
                         missed[school] = why or AWAY
                 found.append(Visit(shared, day, time, those, missed, absence))
     return found
+
+
+def _last_days(schools):
+    """(id, its last day) of those of `schools` that are gone. No query while none has a day to close."""
+    closing = [school.pk for school in schools if school.closes_on]
+    return School.objects.gone().filter(pk__in=closing).values_list("pk", "closes_on")
 
 
 def is_at_work(user, starts_at, ends_at):

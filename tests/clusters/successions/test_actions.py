@@ -165,7 +165,7 @@ def test_confirming_and_taking_out_at_once_leave_no_gap(old, academy, cast):
 
 
 def test_those_who_led_the_old_school_have_time_to_finish_its_business(old, academy, cast):
-    actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
+    actions.confirm(follows(academy, old), people=old.posts.exclude(user=cast.sbm), by=cast.officer)
 
     ends = dict(old.posts.values_list("user", "ends_on"))
     assert ends[cast.governor.pk] == AUTUMN

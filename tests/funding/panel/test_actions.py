@@ -42,7 +42,7 @@ def test_whoever_works_at_a_school_that_asks_neither_votes_nor_decides(money, ca
     money.sits(cast.member)
     with pytest.raises(ValidationError, match="You can only answer for yourself"):
         actions.vote(request, person=cast.member, is_for=True, by=cast.organiser)
-    with pytest.raises(ValidationError, match="You work at Brook Lane, which made the request"):
+    with pytest.raises(ValidationError, match="You work at Brook Lane, which would get the money"):
         actions.decide(request, outcome="all", reason="Good", by=cast.organiser)
 
 

@@ -125,7 +125,7 @@ def test_nobody_votes_on_what_their_school_asked_before_it_became_an_academy(mon
         vote(request, person=cast.member, is_for=True, by=cast.member)
 
 
-def test_an_award_that_is_decided_again_stays_in_view_and_goes_where_it_was_moved(money, cast, sign_in):
+def test_an_award_that_is_decided_again_stays_in_view_and_goes_where_it_was_moved(money, cast, sign_in, emails_to):
     chair = cast.of_cluster.chair
     request = money.award(money.request(), by=cast.organiser)
     results.disagree(request, text="Too little", by=cast.member)
@@ -135,8 +135,12 @@ def test_an_award_that_is_decided_again_stays_in_view_and_goes_where_it_was_move
     page = text(sign_in(chair).get(request.get_absolute_url()))
     with pytest.raises(ValidationError, match="You work at Brook Lane"):
         money.award(request, by=cast.organiser)
+    money.sits(cast.organiser, cast.brook_lane)
+    with pytest.raises(ValidationError, match="takes no part in this"):
+        vote(request, person=cast.organiser, is_for=True, by=cast.organiser)
     money.award(request, by=chair)
 
     assert "£1,000.00 stays promised" in page
     assert "We’ll look again" in page
     assert {each.school for each in request.instalments.all()} == {cast.brook_lane}
+    assert emails_to(cast.organiser)[-1].subject.startswith("£1,000 awarded")

@@ -187,3 +187,13 @@ def test_a_council_that_was_there_before_the_plan_keeps_its_name(county, officer
         give(made, council, takes_rest=True, name="Another name", by=county.officer)
 
     assert LocalAuthority.objects.get(code="993").name == "Real Council"
+
+
+def test_a_new_council_that_has_got_a_school_keeps_its_name(county, officer, plan):
+    press(officer, add(officer, **new_council("East Wood", "991", which="rest")))
+    council = LocalAuthority.objects.get(code="991")
+    factories.school(area=council)
+
+    give(Reorganisation.objects.get(), council, takes_rest=True, name="Another name", by=county.officer)
+
+    assert LocalAuthority.objects.get(code="991").name == "East Wood"

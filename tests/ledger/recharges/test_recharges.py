@@ -294,6 +294,7 @@ def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, emails_to):
     fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.first()
     assert "Ask the organisers of East cluster how to pay." in on_paper(fee)
 
+    seven.schools[1].memberships.update(ends_on=timezone.localdate())
     set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
 
     assert "Sort code 12-34-56" in on_paper(fee)
@@ -306,8 +307,18 @@ def test_a_page_that_was_open_puts_no_old_bank_details_back(seven, sign_in):
     opened = client.get(page("terms", seven.cluster))
     set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
 
-    assert "Someone has changed how members pay" in words(press(client, opened))
-    assert PaymentTerms.objects.get().pay_to == "Sort code 12-34-56"
+    press(client, opened, days_to_pay=14)
+
+    assert PaymentTerms.objects.values_list("days_to_pay", "pay_to").get() == (14, "Sort code 12-34-56")
+
+
+def test_whoever_owes_a_school_is_told_when_its_bank_details_change(seven, invoiced, sign_in, emails_to):
+    client = sign_in(seven.organiser)
+
+    press(client, client.get(page("finance", seven.schools[0])), pay_to="Sort code 12-34-56")
+
+    told = [any("has changed how you pay it" in each.subject for each in emails_to(head)) for head in seven.heads[:3]]
+    assert told == [True, True, False]  # the third pays by journal
 
 
 def test_a_reminder_lists_all_that_is_late(seven, emails_to, time_machine):

@@ -13,8 +13,8 @@ from documents.models import Document
 from meetings.minutes.actions import write_confidential_part
 from meetings.models import CalendarAddress, ConfidentialPart, Minutes
 from outbox.models import Email, News
+from tests.pages import press, text
 from tests.pages import send as fill_in
-from tests.pages import text
 
 SECRET = "Complaint about Mr Grey"
 
@@ -99,9 +99,12 @@ def test_the_writer_stays_a_reader_and_the_form_offers_those_who_were_there(cast
 
 
 def test_a_reader_can_be_removed_after_the_minutes_are_agreed(cast, sign_in, part):
+    client, page = sign_in(cast.of_cluster.chair), reverse("meetings:confidential_part", args=[part.pk])
+    opened = client.get(page)
     Minutes.objects.update(agreed_at=timezone.now())
 
-    fill_in(sign_in(cast.of_cluster.chair), reverse("meetings:confidential_part", args=[part.pk]), title="Another")
+    assert "have been agreed" in text(press(client, opened, title="Another"))
+    fill_in(client, page)
 
     assert list(part.readers.all()) == [cast.of_cluster.chair]
     assert ConfidentialPart.objects.get().title == SECRET

@@ -60,5 +60,6 @@ def test_a_page_that_was_open_does_not_remove_a_colleagues_tick(cast, move, sign
     opened = sbm.get(at("move", move))
     send(sign_in(cast.member), at("move", move), steps=step.pk)
 
-    assert "A colleague has changed this since" in text(press(sbm, opened))
-    assert move.ticks.filter(school_ticked=True).get() == step
+    press(sbm, opened, steps=move.ticks.last().pk)
+
+    assert set(move.ticks.filter(school_ticked=True)) == {step, move.ticks.last()}

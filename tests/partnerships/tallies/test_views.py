@@ -96,7 +96,7 @@ def test_two_colleagues_enter_different_numbers(cast, counted, sign_in):
     assert dict(stored) == {"autumn": 3, "spring": 12, "summer": 5}
 
 
-@pytest.mark.parametrize(("title", "keeps"), [("Suspension", True), ("Exclusions", False), ("Suspensions 2", False)])
+@pytest.mark.parametrize(("title", "keeps"), [("Suspension", True), ("Unsuspensions", False), ("Suspensions 2", False)])
 def test_a_title_whose_spelling_is_corrected_keeps_its_numbers(cast, counted, sign_in, title, keeps):
     send(sign_in(cast.organiser), at("choose_tallies", cast.cluster), titles=title)
 

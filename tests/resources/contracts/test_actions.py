@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from clusters.models import School
 from common.editing import Overtaken
@@ -228,14 +229,16 @@ def test_whoever_leaves_owes_no_day_twice(member, invoices):
     assert member.owed_after(date(2027, 3, 31)) == 0
 
 
-def test_a_school_that_has_closed_pays_until_then_and_no_more(cast, member, invoices):
+def test_a_school_that_has_closed_pays_until_then_and_no_more(cast, contract, member, join, third, invoices):
+    join(contract, cast.ferndale, third, starts_on=contract.starts_on)
     School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=date(2026, 10, 31))
     Contract.objects.update(ends_on=date(2029, 9, 1))
 
-    (invoice,) = invoices("2026-11-23", "2027-09-01")
+    first, second = invoices("2026-11-23", "2027-09-01")
 
-    assert shares_of(invoice) == {cast.moss_bank: (10_027, 2_005)}  # 61 of 365 days of £600
-    assert ContractMember.objects.get().last_day == date(2026, 10, 31)
+    assert shares_of(first)[cast.moss_bank] == (10_027, 2_005)  # 61 of 365 days of £600
+    assert list(shares_of(second)) == [cast.ferndale]
+    assert contract.members.get(school=cast.moss_bank).owed_for_leaving == 0
 
 
 def test_an_invoice_that_a_partner_cannot_agree_stays_a_draft_and_its_managers_are_told(
@@ -249,3 +252,25 @@ def test_an_invoice_that_a_partner_cannot_agree_stays_a_draft_and_its_managers_a
 
     assert not invoice.is_asked
     assert "the schools haven’t been asked" in news_to(cast.organiser)[-1]
+
+
+def test_a_school_that_converts_after_it_was_invoiced_leaves_and_the_managers_are_told(cast, member, invoices, news_to):
+    invoices("2026-11-23")
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.PROPOSED_TO_CLOSE, closes_on="2027-02-28")
+    invoices("2027-03-01")
+    assert ContractMember.objects.get().ends_on is None
+
+    cast.moss_bank.successions.create(successor_urn=140_000, confirmed_at=timezone.now())
+    invoices("2027-03-02")
+
+    assert ContractMember.objects.get().last_day == date(2027, 2, 28)
+    assert sum("It was invoiced for longer" in line for line in news_to(cast.organiser)) == 1
+
+
+def test_nobody_is_asked_to_pay_a_school_that_has_closed(cast, member, invoices, news_to):
+    School.objects.filter(pk=cast.brook_lane.pk).update(status="closed", closes_on="2026-10-31")
+
+    (invoice,) = invoices("2026-11-23")
+
+    assert not invoice.is_asked
+    assert "Brook Lane Primary School has closed" in news_to(cast.organiser)[-1]

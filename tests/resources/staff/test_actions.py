@@ -296,9 +296,11 @@ def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist,
     assert Absence.objects.get().last_day == date(2027, 1, 10)
 
 
-def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now):
+@pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])
+@pytest.mark.parametrize(("status", "visits"), [(School.Status.CLOSED, 2), (School.Status.PROPOSED_TO_CLOSE, 4)])
+def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now, who, status, visits):
     add(cast.moss_bank)
     agree()
-    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2027-01-14")
+    School.objects.filter(pk=getattr(cast, who).pk).update(status=status, closes_on="2027-01-14")
 
-    assert charged_in(now, 2) == charged_in(now, 3) == {"Moss Bank Primary School": 2 * 3 * 3800}
+    assert charged_in(now, 2) == {"Moss Bank Primary School": visits * 3 * 3800}
