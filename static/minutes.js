@@ -38,8 +38,9 @@ form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
   }
 });
 
-// A decision or an action that is open, as the page showed it.
-const line = new Map([...form.querySelectorAll("[name^=line-]")].map((field) => [field, field.value]));
+// A decision or an action that is open, as the page showed it. Once the minutes have gone out a change tells people, so
+// only "Save" saves it.
+const line = new Map([...form.querySelectorAll("[data-is-draft] [name^=line-]")].map((field) => [field, field.value]));
 
 let isPressed = false;
 form.addEventListener("submit", () => (isPressed = true));

@@ -10,6 +10,8 @@ from ledger.models import FinanceSettings, PaymentTerms, Recharge
 from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
 
+BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
+
 
 def title_of(recharge):
     if recharge.route == Recharge.Route.JOURNAL:
@@ -40,14 +42,14 @@ def draw(recharge):
         ("Codes", _codes_for(recharge)),
         ("Decision", str(invoice.decision or "")),
     ]
-    notes = [_what_is_left(recharge, total), *_how_to_pay(recharge)]
-    if is_journal:
-        notes = ["The council moves the amount without VAT between the two budgets. It reclaims the VAT."]
+    notes = [_what_is_left(recharge, total), *([BY_JOURNAL] if is_journal else _how_to_pay(recharge))]
+    # An invoice comes from whoever is owed, but a journal moves money from whoever pays.
+    parties = (recharge.debtor, creditor) if is_journal else (creditor, recharge.debtor)
     return pdf.draw(
         "ledger/recharges/document.typ",
         title=f"{title_of(recharge)} {recharge.reference}",
         group=str(invoice.group),
-        parties=[_party("From", creditor), _party("To", recharge.debtor)],
+        parties=[_party("From", parties[0]), _party("To", parties[1])],
         facts=[(label, value) for label, value in facts if value],
         what=str(invoice),
         amounts=amounts,
@@ -83,6 +85,8 @@ def _total_label(recharge):
 
 
 def _when_paid(recharge):
+    if recharge.cancelled_at:
+        return "Status", "Cancelled"
     if recharge.included_in:
         return recharge.how_included, recharge.included_in.reference
     return "To be paid by", dates.day(recharge.due_on) if recharge.due_on else "With the next recharge"

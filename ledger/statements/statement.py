@@ -14,7 +14,12 @@ from ledger.vat import cost_of, is_maintained
 
 IN_ROWS = ["route", "net_pence", "vat_pence", "left_pence", "to_confirm_pence", "due_on", "cancelled_at"]
 IN_ROWS += ["included_in__net_pence", "invoice__title", "invoice__posting_on", "debtor_fund__name"]
-IN_ROWS += ["creditor_fund__name", *school_names("debtor_school", "creditor_school")]
+IN_ROWS += [
+    "invoice__cancels",
+    "invoice__corrects",
+    "creditor_fund__name",
+    *school_names("debtor_school", "creditor_school"),
+]
 YEARS_BACK = 4
 APRIL, AUGUST, SEPTEMBER = 4, 8, 9
 

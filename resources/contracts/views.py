@@ -158,7 +158,7 @@ def leave_contract(request, member):
             "title": "Check before you leave",
             "rows": [
                 ("Your school’s last day", dates.day(last_day) if last_day else "It won’t start"),
-                ("Still owed", pounds(actions.owed(member, last_day))),
+                ("Still owed for days not yet invoiced", pounds(actions.owed(member, last_day))),
             ],
             "happens": [
                 "Invoices that your school has already been sent stay as they are",

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
+from meetings.decisions.actions import record
 from meetings.minutes.actions import send, suggest_correction, write_confidential_part
 from meetings.models import ConfidentialPart, Note
 from tests import factories
@@ -89,3 +90,17 @@ def test_the_pages_of_minutes(cast, page, sign_in_page, meeting):
     page.goto(minutes.get_absolute_url())
     expect(page.get_by_role("heading", name="A complaint")).to_be_visible()
     look(page)
+
+
+def test_a_half_typed_correction_of_a_decision_is_not_saved_on_leaving(cast, page, sign_in_page, meeting):
+    decision = record(meeting, text="We share a therapist.", item=meeting.agenda.get(), by=cast.organiser)
+    send(meeting, by=cast.organiser)
+    address = reverse("meetings:write_minutes", args=[meeting.pk])
+    sign_in_page(page, cast.organiser).goto(f"{address}?line=decision-{decision.item_id}-{decision.pk}")
+
+    page.get_by_label("Decision", exact=True).fill("We don’t")
+    page.get_by_role("textbox", name="Speech and language").fill("Tom spoke.")
+    page.goto(meeting.get_absolute_url())
+
+    expect_soon(Note.objects.exists)
+    assert meeting.decisions.get().text == "We share a therapist."

@@ -111,7 +111,7 @@ def test_nobody_prolongs_a_contract_that_others_are_in(here, organiser, sign_in)
 
     organiser.post(change, typed)
 
-    owed = re.compile(r"Still owed (£[\d,.]+)")
+    owed = re.compile(r"Still owed for days not yet invoiced (£[\d,.]+)")
     assert owed.search(words(browser.post(leave, leaving)))[1] == owed.search(before)[1]
 
 

@@ -330,3 +330,13 @@ def test_a_reminder_lists_all_that_is_late(seven, emails_to, time_machine):
     remind_of_late_payments()
 
     assert emails_to(seven.heads[2])[-1].text.count("School 101 for") == 2
+
+
+def test_a_journal_sheet_says_who_pays_and_that_it_was_cancelled(seven):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+
+    actions.cancel(recharge.invoice, reason="Twice", by=seven.organiser)
+
+    assert "From School 102" in on_paper(recharge)
+    assert "Nothing is to be paid." in on_paper(recharge)
+    assert "To be paid by" not in on_paper(recharge)
