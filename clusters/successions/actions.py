@@ -101,7 +101,8 @@ def confirm(succession, *, on=None, people=(), by):
         if not is_own:
             emails.school_left(membership, successors=days, by=by)
     _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
-    _leave_time_to_finish(school, first)
+    if school.closes_on:
+        _leave_time_to_finish(school, max(first, school.closes_on))
     _decide(
         succession, "confirmed_at", f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by
     )
@@ -154,7 +155,7 @@ def _join(successor, old, day, *, by):
 
 def _invite(held, days, *, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
-    ones on the first of them, but for those of budget holders."""
+    ones on the first of them, but for those who have a closed school's business to finish."""
     for post in held if days else ():
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
@@ -164,7 +165,7 @@ def _invite(held, days, *, by):
             if not has_it:
                 term = {"starts_on": max(day, post.starts_on), "ends_on": post.ends_on}
                 posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
-        if post.job not in BUDGET_HOLDERS:
+        if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
             post.ends_on = first
             post.save(update_fields=["ends_on"])
 

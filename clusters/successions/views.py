@@ -38,8 +38,8 @@ def succession(request, succession):
         happens=[
             "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then",
             "A new school of another council is invited instead. Other councils’ groups decide who they invite",
-            "Recharges and staff qualifications stay with the old school. Its head teacher and business manager keep "
-            "their roles there for about 4 months, to finish its business",
+            "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
+            "manager keep their roles there for about 4 months, to finish its business",
             "Contracts and shared staff stop when it closes, and the new school can agree to them itself",
             "Places on courses and panels, and awards, don’t move. Please tell the groups’ organisers",
             "If you dismiss it, nothing moves, and a closed school leaves its groups",

@@ -52,7 +52,7 @@ def _asking(request):
     to which its money was moved."""
     schools = request.schools
     if request.awarded_pence and not request.decided_at:
-        schools += [each.school for each in request.instalments.unpaid().select_related("school")]
+        schools += [each.school for each in request.instalments.select_related("school")]
     closing = [school for school in schools if school.closes_on]
     following = School.objects.filter(predecessions__predecessor__in=closing, predecessions__dismissed_at=None)
     return [*schools, *(following if closing else [])]

@@ -43,7 +43,7 @@ def draw(recharge):
         ("Decision", str(invoice.decision or "")),
     ]
     notes = [_what_is_left(recharge, total), *([BY_JOURNAL] if is_journal else _how_to_pay(recharge))]
-    # An invoice comes from whoever is owed, but a journal moves money from whoever pays.
+    # An invoice comes from whoever is owed, but a journal moves money to them.
     parties = (recharge.debtor, creditor) if is_journal else (creditor, recharge.debtor)
     return pdf.draw(
         "ledger/recharges/document.typ",
@@ -62,6 +62,10 @@ def draw(recharge):
 def _what_is_left(recharge, total):
     if recharge.cancelled_at:
         return f"This was cancelled on {dates.day(recharge.cancelled_at)}. Nothing is to be paid."
+    if recharge.invoice.is_cancelled:
+        return "This has been cancelled and credited. Anything that was paid is refunded."
+    if recharge.route == Recharge.Route.JOURNAL and total < 0:
+        return "The minus sign means that the money goes back the other way."
     if recharge.included_in_id or recharge.left_pence == total:
         return ""
     today = dates.short_day(timezone.localdate())
@@ -85,7 +89,7 @@ def _total_label(recharge):
 
 
 def _when_paid(recharge):
-    if recharge.cancelled_at:
+    if recharge.cancelled_at or recharge.invoice.is_cancelled:
         return "Status", "Cancelled"
     if recharge.included_in:
         return recharge.how_included, recharge.included_in.reference

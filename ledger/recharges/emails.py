@@ -31,20 +31,20 @@ def late(recharges, *, by):
 
 def group_pay_to_changed(terms, before, *, by):
     """Its members and those who manage its money hear of it, and former members that still owe a fee."""
-    owed = Recharge.objects.of_group(terms.group).filter(creditor_fund__isnull=False)
+    owed = Recharge.objects.of_group(terms.group).filter(creditor_fund__isnull=False, left_pence__gt=0)
     to = people_with({Role.BUDGET_HOLDER, *MONEY_MANAGERS}, on=terms.group)
     _pay_to_changed(terms.group, before, terms.pay_to, owed=owed, to=to, by=by)
 
 
 def school_pay_to_changed(settings, before, *, by):
-    """Its other leaders hear of it, and the schools that have one of its invoices to pay."""
-    owed = Recharge.objects.filter(creditor_school=settings.school, route=Recharge.Route.INVOICE)
+    """Its other leaders hear of it, and the schools that have to pay it an invoice or a refund."""
+    owed = Recharge.objects.payable_to([settings.school]).filter(route=Recharge.Route.INVOICE)
     to = members.budget_holders([settings.school])
     _pay_to_changed(settings.school, before, settings.pay_to, owed=owed, to=to, by=by)
 
 
 def _pay_to_changed(payee, before, now, *, owed, to, by):
     """New bank details are the usual fraud, so this doesn't wait for the daily summary."""
-    debtors = School.objects.filter(pk__in=owed.filter(left_pence__gt=0).values("debtor_school"))
+    debtors = School.objects.filter(pk__in=owed.paying_schools())
     to = [*to, *members.budget_holders(debtors)]
     outbox.send("ledger/recharges/emails/pay_to", to=to, about=payee, by=by, payee=payee, before=before, now=now)

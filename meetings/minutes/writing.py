@@ -41,6 +41,11 @@ class DraftLine:
     def _actions(self):
         return decisions if isinstance(self.form, DecisionForm) else followups
 
+    @property
+    def is_a_correction(self):
+        """Whether it changes minutes that have gone out. People are told of that, so only "Save" saves it."""
+        return bool(self.row and self.item.meeting.minutes.sent_at and self.form.has_changed())
+
     def save(self, *, by):
         """Keep it, and say whether it could be; if not, its form says why."""
         if not self.form.is_valid():

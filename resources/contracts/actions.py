@@ -193,8 +193,11 @@ def end_with_school(member):
     """Take a school that has closed out of its contract, and tell those who look after it. Once."""
     contract = Contract.objects.locked(member.contract)
     if member := ContractMember.objects.of_closed_schools().for_guard().filter(pk=member.pk).first():
-        member.ends_on = max(member.school.closes_on, member.starts_on) + DAY
-        member.save()
+        member.ends_on = member.school.closes_on + DAY
+        if member.starts_on < member.ends_on:
+            member.save()
+        else:
+            member.delete()
         _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
         emails.closed(member)
 

@@ -215,10 +215,11 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.select_related("school").order_by("school__name", "school__urn", "starts_on")
 
     def of_closed_schools(self):
-        """Those without an end, of contracts that haven't ended, whose school is gone."""
+        """Those of contracts that haven't ended whose school is gone, and that would go on after its last day."""
         today = timezone.localdate()
         gone = School.objects.gone().filter(pk=OuterRef("school"), closes_on__lt=today)
-        return self.filter(Exists(gone), ends_on=None, contract__ends_on__gt=today)
+        goes_on = Q(ends_on=None) | Q(ends_on__gt=F("school__closes_on") + DAY)
+        return self.filter(Exists(gone), goes_on, contract__ends_on__gt=today)
 
     def begun(self):
         return self.filter(starts_on__lte=timezone.localdate())

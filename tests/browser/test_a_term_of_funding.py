@@ -219,6 +219,9 @@ def decide(chair, cluster, asked):
             chair.get_by_label("If only part, how much?").fill("1,000.01")
         chair.get_by_label("Why?").fill("We talked about it.")
         press(chair, "Save the decision")
+        if "part" in outcome:
+            expect(chair.get_by_role("heading", level=1)).to_have_text("Check the amount")
+            press(chair, "Save the decision")
         expect(chair.get_by_role("main")).to_contain_text("will get an email.")
     for request in FundingRequest.objects.undecided().exclude(round=None):
         panel.decide(request, outcome="all", reason="A clear plan", by=cluster.heads[0])

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from clusters import actions as groups
-from clusters.models import HistoryLine, Membership, Post, Succession
+from clusters.models import HistoryLine, Membership, Post, School, Succession
 from clusters.successions import actions
 from tests import factories
 from tests.clusters.conftest import AUTUMN, SUMMER
@@ -170,3 +170,11 @@ def test_those_who_led_the_old_school_have_time_to_finish_its_business(old, acad
     ends = dict(old.posts.values_list("user", "ends_on"))
     assert ends[cast.governor.pk] == AUTUMN
     assert ends[cast.member.pk] == ends[cast.sbm.pk] == max(AUTUMN, timezone.localdate()) + timedelta(days=120)
+
+
+def test_those_who_lead_a_school_that_stays_open_keep_their_posts(old, academy, cast):
+    School.objects.filter(pk=old.pk).update(status=School.Status.OPEN, closes_on=None)
+
+    actions.confirm(follows(academy, old), by=cast.officer)
+
+    assert cast.member.posts.get(school=old).ends_on is None

@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from clusters.models import School
 from funding.models import Budget, Disagreement
 from funding.panel.actions import vote
-from funding.payments.actions import move
+from funding.payments.actions import move, pay
 from funding.results import actions as results
 from tests import factories
 from tests.pages import confirm, press, queries, send, text
@@ -144,3 +144,15 @@ def test_an_award_that_is_decided_again_stays_in_view_and_goes_where_it_was_move
     assert "We’ll look again" in page
     assert {each.school for each in request.instalments.all()} == {cast.brook_lane}
     assert emails_to(cast.organiser)[-1].subject.startswith("£1,000 awarded")
+
+
+def test_nobody_decides_again_for_the_school_that_was_paid_the_last_part(money, cast):
+    chair = cast.of_cluster.chair
+    request = money.award(money.request(), by=cast.organiser, outcome="part", pence=20_000)
+    results.disagree(request, text="Too little", by=cast.member)
+    results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=chair)
+    move(request, school=cast.brook_lane, by=chair)
+    pay(money.budget, by=chair)
+
+    with pytest.raises(ValidationError, match="You work at Brook Lane"):
+        money.award(request, by=cast.organiser)

@@ -340,3 +340,13 @@ def test_a_journal_sheet_says_who_pays_and_that_it_was_cancelled(seven):
     assert "From School 102" in on_paper(recharge)
     assert "Nothing is to be paid." in on_paper(recharge)
     assert "To be paid by" not in on_paper(recharge)
+
+
+def test_the_sheets_of_a_paid_recharge_that_was_cancelled_say_what_goes_back(seven):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    seven.pay(recharge)
+
+    refund = actions.cancel(recharge.invoice, reason="Twice", by=seven.organiser).recharges.unpaid().get()
+
+    assert "Anything that was paid is refunded." in on_paper(recharge)
+    assert "goes back the other way" in on_paper(refund)

@@ -191,3 +191,15 @@ def test_a_decision_points_to_corrections_of_agreed_minutes(cast, sent, decision
     assert "were corrected after they were agreed" in text(client.get(decision.get_absolute_url()))
     with pytest.raises(ValidationError, match="have been agreed"):
         actions.change(decision, text="We share two therapists.", by=cast.organiser)
+
+
+def test_no_other_button_than_save_sends_a_correction(cast, sent, decision, sign_in):
+    client, page = sign_in(cast.organiser), reverse("meetings:write_minutes", args=[sent.pk])
+    typed = {"line": f"decision-{sent.agenda.first().pk}-{decision.pk}", "line-text": "We don’t"}
+
+    refused = text(client.post(page, typed | {"do": f"here-{cast.moss_bank.pk}"}))
+
+    assert "Save your correction first" in refused
+    assert sent.decisions.get().text == THERAPIST
+    client.post(page, typed | {"do": "save"})
+    assert sent.decisions.get().text == "We don’t"

@@ -274,3 +274,16 @@ def test_nobody_is_asked_to_pay_a_school_that_has_closed(cast, member, invoices,
 
     assert not invoice.is_asked
     assert "Brook Lane Primary School has closed" in news_to(cast.organiser)[-1]
+
+
+def test_a_closed_school_leaves_even_if_it_gave_notice_or_had_not_begun(
+    cast, contract, member, join, third, invoices, news_to
+):
+    actions.leave(member, last_day=date(2027, 7, 31), by=cast.sbm)
+    join(contract, cast.ferndale, third, starts_on=date(2027, 4, 1))
+    School.objects.filter(pk__in=[cast.moss_bank.pk, cast.ferndale.pk]).update(status="closed", closes_on="2026-12-31")
+
+    invoices("2027-01-04", "2027-01-05")
+
+    assert ContractMember.objects.get().last_day == date(2026, 12, 31)
+    assert sum("has closed" in line for line in news_to(cast.organiser)) == 2
