@@ -360,11 +360,11 @@ def why_not_cancelled(invoice, recharges, *, by):
     others = [recharge for recharge in recharges if not _may_end(recharge, by)]
     if schools := dict.fromkeys(str(recharge.payee) for recharge in others if not isinstance(recharge.payee, Fund)):
         is_paid = any(recharge.paid_pence for recharge in others)
-        instead = ", or to return the money so that the payments can be undone" if is_paid else ""
         if len(schools) > 1 and not is_paid:
             return (
                 "Other schools would lose money by this. Ask someone at another school who manages the group’s money."
             )
+        instead = ", or to return the money so that the payments can be undone" if is_paid else ""
         return f"Ask the business manager of {wording.listed(schools)} to cancel it{instead}."
     if others or not (recharges or manages_money(invoice.group_id, by)):
         return "Ask an organiser or the business manager of the group to cancel it."

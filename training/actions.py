@@ -101,7 +101,7 @@ def change(course, *, seen, by):
     course.full_clean()
     with constraints.checked(Course):
         course.save()
-    qualifications.follow_change(before, course, by=by)
+    qualifications.update_from_course(before, course, by=by)
     _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
     if course.opened_at:
         emails.changed(course, describe_changes(changed), by=by)

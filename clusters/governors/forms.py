@@ -40,7 +40,7 @@ MOST_PROBLEMS = 5
 
 class GovernorsForm(ListForm):
     """What is new of people who are governors or clerks here already. Once it is valid, `terms` and `certificates` are
-    what `actions.keep` takes, and `left_out` has a sentence about each day that was of no use."""
+    what `actions.keep` takes, and `left_out` has a sentence about each date that was ignored."""
 
     COLUMNS = {
         **{kind: label for kind, label in people.COLUMNS.items() if kind},
@@ -171,8 +171,9 @@ def _new_in(post, category, days):
     ends_on = days["ends"] + timedelta(days=1) if "ends" in days else post.ends_on
     if ends_on != post.ends_on and today < ends_on:
         new["ends_on"] = ends_on
-    if "starts" in days and post.starts_on != days["starts"] <= post.latest_start:
-        new["starts_on"] = days["starts"]
+    starts_on = days.get("starts", post.starts_on)
+    if starts_on != post.starts_on and starts_on <= post.latest_start:
+        new["starts_on"] = starts_on
     known = next((each for each, words in TYPES.items() if re.search(words, category.lower())), post.category)
     if known != post.category and post.job in BOARD:
         new["category"] = known

@@ -92,7 +92,8 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     part.schools.set(schools)
     if officer:
         _withdraw_invitations([authority], by=by)
-        people.offer(authority, job=Job.OFFICER, name=officer[0], email=officer[1], by=by)
+        officer_name, email = officer
+        people.offer(authority, job=Job.OFFICER, name=officer_name, email=email, by=by)
     _record(f"planned what {authority} takes over", plan, by=by)
     _ask_again(plan, by=by)
     return plan

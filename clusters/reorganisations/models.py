@@ -154,7 +154,7 @@ class ReorganisationPart(models.Model):
         return reverse("reorganisation_part", kwargs={"pk": self.pk})
 
     def can_be_corrected(self):
-        """Whether its authority is still only an idea of this plan, so that the planner may rename it and invite
+        """Whether its authority exists only in this plan, so that the planner may rename it and invite
         another officer. Up to three queries."""
         council = self.authority
         others = council.parts.to_come().exclude(pk=self.pk)

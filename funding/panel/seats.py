@@ -40,14 +40,16 @@ def seats_of(request):
     """The Seats of those who accepted to be on the panel. Three queries."""
     panel = list(request.budget.panel.accepted().for_listing())
     votes = {vote.person_id: vote for vote in request.votes.all()}
-    staff = set(Post.objects.current().filter(school__in=_asking(request)).values_list("user", flat=True))
+    staff = set(
+        Post.objects.current().filter(school__in=_schools_with_an_interest(request)).values_list("user", flat=True)
+    )
     return [
         Seat(member, vote, OWN_SCHOOL if member.person_id in staff else vote.interest if vote else "")
         for member, vote in ((member, votes.get(member.person_id)) for member in panel)
     ]
 
 
-def _asking(request):
+def _schools_with_an_interest(request):
     """The schools of `request`, the academies that any of them has become since and, where it is decided again, those
     to which its money was moved."""
     schools = request.schools
@@ -55,7 +57,7 @@ def _asking(request):
         schools += [each.school for each in request.instalments.select_related("school")]
     closing = [school for school in schools if school.closes_on]
     following = School.objects.filter(predecessions__predecessor__in=closing, predecessions__dismissed_at=None)
-    return [*schools, *(following if closing else [])]
+    return [*schools, *following]
 
 
 def count_votes(seats):
@@ -71,7 +73,7 @@ def average_score(seats):
 
 def why_no_part(user, request):
     """Why `user` takes no part in decisions about `request`; empty if they may."""
-    if own := [school.short_name for school in _asking(request) if school.pk in roles_of(user).jobs]:
+    if own := [school.short_name for school in _schools_with_an_interest(request) if school.pk in roles_of(user).jobs]:
         return f"You work at {own[0]}, which would get the money, so someone else must record this."
     if any(vote.interest for vote in request.votes.all() if vote.person_id == user.pk):
         return "You have an interest in this request, so someone else must record this."

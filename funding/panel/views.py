@@ -74,7 +74,7 @@ def decide(request, asks):
         if not pence:
             return names
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
-        return {"title": "Check the amount", **(names or {}), "rows": [*rows, *(names or {}).get("rows", [])]}
+        return {"title": "Check the amount", "rows": rows} | (names or {})
 
     return form_page(
         request,

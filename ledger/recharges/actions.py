@@ -45,7 +45,7 @@ def issue(invoice, recharges, terms):
     for recharge in recharges:
         earlier = open_.get(recharge.pair, [])
         for row in earlier:
-            if original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.restores):
+            if original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.cancels_correction_of):
                 _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
@@ -61,7 +61,7 @@ def _open_between(recharges, original):
         open_ones |= Q(invoice=original) | Q(invoice__corrects=original) | Q(invoice__cancels__corrects=original)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
     rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
-    rows = rows.annotate(is_part_paid=Exists(paid), restores=F("invoice__cancels__corrects"))
+    rows = rows.annotate(is_part_paid=Exists(paid), cancels_correction_of=F("invoice__cancels__corrects"))
     rows = rows.select_related("invoice").order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):

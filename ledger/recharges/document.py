@@ -76,9 +76,9 @@ def _how_to_pay(recharge):
     if is_member(recharge.creditor):
         finance = FinanceSettings.of_school(recharge.creditor)
         return [finance.pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
-    group = recharge.invoice.group
     if recharge.payable_pence < 0:
         return []
+    group = recharge.invoice.group
     return [PaymentTerms.of_group(group).pay_to or f"Ask the organisers of {group} how to pay."]
 
 

@@ -44,7 +44,7 @@ def school_pay_to_changed(settings, before, *, by):
 
 
 def _pay_to_changed(payee, before, now, *, owed, to, by):
-    """New bank details are the usual fraud, so this doesn't wait for the daily summary."""
+    """Changing bank details is a common fraud, so this doesn't wait for the daily summary."""
     debtors = School.objects.filter(pk__in=owed.paying_schools())
     to = [*to, *members.budget_holders(debtors)]
     outbox.send("ledger/recharges/emails/pay_to", to=to, about=payee, by=by, payee=payee, before=before, now=now)

@@ -14,12 +14,8 @@ from ledger.vat import cost_of, is_maintained
 
 IN_ROWS = ["route", "net_pence", "vat_pence", "left_pence", "to_confirm_pence", "due_on", "cancelled_at"]
 IN_ROWS += ["included_in__net_pence", "invoice__title", "invoice__posting_on", "debtor_fund__name"]
-IN_ROWS += [
-    "invoice__cancels",
-    "invoice__corrects",
-    "creditor_fund__name",
-    *school_names("debtor_school", "creditor_school"),
-]
+IN_ROWS += ["invoice__cancels", "invoice__corrects", "creditor_fund__name"]
+IN_ROWS += school_names("debtor_school", "creditor_school")
 YEARS_BACK = 4
 APRIL, AUGUST, SEPTEMBER = 4, 8, 9
 
@@ -84,10 +80,10 @@ class Statement:
         cancellation counts in its own year, and a year that is closed stays as it was."""
         sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get"), 0)
         school, journal = self.school.pk, Recharge.Route.JOURNAL.value
-        for _, leading_net, debtor, route, net, vat, left in self._amounts:
+        for _, net_for_side, debtor, route, net, vat, left in self._amounts:
             sign = 1 if debtor == school else -1
             pays, still_pays = sign * (net if route == journal else net + vat), sign * left
-            is_ours = (debtor == school) != (leading_net < 0)
+            is_ours = (debtor == school) != (net_for_side < 0)
             sums["we_pay" if is_ours else "they_pay"] += pays if is_ours else -pays
             sums["to_pay" if still_pays > 0 else "to_get"] += abs(still_pays)
         return sums

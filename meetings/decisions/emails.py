@@ -18,8 +18,8 @@ def what_you_missed(meeting, decisions, schools, *, by):
         asked.setdefault(followup.owner_id, []).append(followup)
     missed = _schools_by_person(invited, schools)
     told = [person for person in missed if decisions or person.pk in asked]
-
-    only = f" for school {schools[0].pk}" if len(schools) == 1 else ""  # which may be told late, and by itself
+    # A school that is marked as away later gets its own email, even if its head has had one for another school.
+    only = f" for school {schools[0].pk}" if len(schools) == 1 else ""
 
     def each(person):
         theirs = missed[person]

@@ -264,7 +264,8 @@ def confidential_part(request, part):
 
 
 def _confidential_part(request, part):
-    only_readers = bool(part.pk and part.meeting.minutes.agreed_at) and "text" not in request.POST  # typed before that
+    # Text from a page opened before the minutes were agreed is refused by the action, not dropped.
+    only_readers = bool(part.pk and part.meeting.minutes.agreed_at) and "text" not in request.POST
     people = actions.possible_readers(part, by=request.user)
 
     def act(form):

@@ -109,9 +109,10 @@ def choose_date(request, date):
     warnings = [] if poll.meeting else clashes.warnings(meeting, invited, by=request.user)
     # The button on the poll's page chooses at once, unless there is something to read first.
     typed = request.POST if "form_key" in request.POST else None
+    form_class = ReasonForm if no else Form
     return form_page(
         request,
-        ReasonForm(typed) if no else Form(typed) if warnings else None,
+        form_class(typed) if no or warnings else None,
         lambda form: actions.choose(date, reason=form.cleaned_data.get("reason", ""), by=request.user),
         title=f"Choose {date.day}?",
         lead=f"{listed(no)} can’t come then." if no else "",

@@ -118,7 +118,7 @@ def _invoice(fee, bill, decision, *, by):
     fund = fee.group.funds.order_by("pk").first()
     starts_on = date(fee.year, 9, 1)
     return SharedInvoice(
-        delivered_on=starts_on if starts_on > timezone.localdate() else None,  # next year's fee is no cost of this one
+        delivered_on=starts_on if starts_on > timezone.localdate() else None,  # so it counts in the year it is for
         group=fee.group,
         title=str(fee),
         net_pence=bill.total_pence,

@@ -175,11 +175,11 @@ def invoice(contract):
     )
     by = contract.recorded_by if contract.recorded_by in managers else managers[0]
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
+    if School.objects.gone().filter(pk=contract.payer_id, closes_on__lt=timezone.localdate()).exists():
+        why = f"{contract.payer} has closed. Change who pays the supplier, here and in the contract."
+        emails.not_asked(shared, managers, why=why)
+        return shared
     try:
-        if School.objects.gone().filter(pk=contract.payer_id, closes_on__lt=timezone.localdate()).exists():
-            raise ValidationError(
-                f"{contract.payer} has closed. Change who pays the supplier, here and in the contract."
-            )
         shared = ledger.ask(shared, by=None)
     except ValidationError as refusal:
         emails.not_asked(shared, managers, why=refusal.messages[0])
@@ -190,7 +190,7 @@ def invoice(contract):
 
 @transaction.atomic
 def end_with_school(member):
-    """Take a school that has closed out of its contract, and tell those who look after it. Once."""
+    """Take a school that has closed out of its contract, and tell its managers. A second run does nothing."""
     contract = Contract.objects.locked(member.contract)
     if member := ContractMember.objects.of_closed_schools().for_guard().filter(pk=member.pk).first():
         member.ends_on = member.school.closes_on + DAY

@@ -41,14 +41,14 @@ def change_price(shared, *, rate_pence, vat_percent, by):
     """Correct the price of an hour. Schools that were asked must be asked again. Raises ValidationError once one has
     agreed."""
     shared = SharedPerson.objects.locked(shared)
-    others = shared.schools.exclude(school=shared.employer)
-    if others.filter(agreed_at__isnull=False).exists():
+    if shared.has_agreed_price():
         raise ValidationError(PRICE_IS_AGREED)
     if (rate_pence, vat_percent) == (shared.rate_pence, shared.vat_percent):
         return
     shared.rate_pence, shared.rate_unit = rate_pence, Unit.HOUR if rate_pence else ""
     shared.vat_percent = vat_percent
     constraints.save(shared)
+    others = shared.schools.exclude(school=shared.employer)
     for sharing in others:
         outbox.withdraw(about=sharing)
     others.update(asked_at=None, declined_at=None)

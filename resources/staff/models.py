@@ -125,6 +125,10 @@ class SharedPerson(Dated, Priced):
     def get_absolute_url(self):
         return reverse("resources:shared_person", args=[self.pk])
 
+    def has_agreed_price(self):
+        """Whether a school other than the employer has agreed to the price."""
+        return any(each.agreed_at and not each.is_employer for each in self.schools.all())
+
     @property
     def name(self):
         """Needs the person."""

@@ -91,7 +91,7 @@ def shared_person(request, shared):
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
         "led": led,
         "runs": runs,
-        "may_change_price": runs and not shared.is_over and not _is_agreed(shared),
+        "may_change_price": runs and not shared.is_over and not shared.has_agreed_price(),
     }
     return render(request, "resources/staff/detail.html", context)
 
@@ -110,13 +110,9 @@ def change_price(request, shared):
         lambda form: actions.change_price(shared, **form.cleaned_data, by=request.user),
         title=f"Change the price for {shared.name}",
         happens=["If you’ve already asked the schools, you’ll need to ask them again"],
-        refusal=actions.PRICE_IS_AGREED if _is_agreed(shared) else "",
+        refusal=actions.PRICE_IS_AGREED if shared.has_agreed_price() else "",
         back=shared,
     )
-
-
-def _is_agreed(shared):
-    return any(each.agreed_at and not each.is_employer for each in shared.schools.all())
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)

@@ -20,7 +20,7 @@ from training.qualifications.models import EARLY, LAST, Certificate, RenewalRemi
 
 OWN = "You can’t enter your own qualification. Ask another head teacher or business manager at your school."
 OWN_RESULT = "You can’t enter your own result. Ask someone else who runs the course."
-OF_THE_AWARD = ["award", "provider", "renew_after_months", "pass_mark"]
+AWARD_FIELDS = ["award", "provider", "renew_after_months", "pass_mark"]
 """The fields of a course that decide who gets which qualification."""
 
 
@@ -48,10 +48,10 @@ def _award_at(place):
     return {"title": course.award, "awarded_by": course.provider, "awarded_on": awarded_on, "renew_by": renew_by}
 
 
-def follow_change(before, course, *, by):
-    """Let the qualifications that `course` awarded say what it says now, in the caller's transaction. Raises
+def update_from_course(before, course, *, by):
+    """Update the qualifications that `course` awarded to match it, in the caller's transaction. Raises
     ValidationError for a change that would take any away, and for whoever attended it themselves."""
-    if all(getattr(before, name) == getattr(course, name) for name in OF_THE_AWARD):
+    if all(getattr(before, name) == getattr(course, name) for name in AWARD_FIELDS):
         return
     places = list(course.places.attended().for_listing())
     awarded = awarded_at(places)

@@ -28,7 +28,7 @@ def failed(place, *, by):
 
 
 def name_corrected(place, before, *, by):
-    """The school knows best what its people are called."""
+    """Tell the school's leaders, who can check the new spelling."""
     line = f"{by} corrected the name {before} to {place.typed_name}"
     outbox.tell(line, to=members.budget_holders([place.school]), about=place.course, by=by)
 

@@ -93,7 +93,8 @@ def guests(request, event):
         return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
     typed = request.GET.get("q", "").strip()
     prefetch_related_objects(everyone, Prefetch("choices", Choice.objects.for_listing()))
-    places = [each.place for each in everyone] or event.session.places.all()  # which stay when tickets are deleted
+    # Tickets are deleted some weeks after the event, but their places stay.
+    places = [each.place for each in everyone] or event.session.places.all()
     context = {
         "event": event,
         "typed": typed,
