@@ -27,7 +27,8 @@ keepalive = 5
 os.environ.setdefault("PGOPTIONS", "-c statement_timeout=10s -c lock_timeout=5s -c jit=off")
 
 # Where the processes count requests together, for /metrics.
-os.environ.setdefault("PROMETHEUS_MULTIPROC_DIR", tempfile.mkdtemp(prefix="portal-metrics-"))
+if "PROMETHEUS_MULTIPROC_DIR" not in os.environ:  # this file is read again at each reload
+    os.environ["PROMETHEUS_MULTIPROC_DIR"] = tempfile.mkdtemp(prefix="portal-metrics-")
 
 # A worker that has grown is replaced after a while, and not all of them at once.
 max_requests = 20_000

@@ -22,6 +22,8 @@ LISTED = 10
 """So many groups of a kind are listed. The others have a page of their own."""
 SOON = timedelta(weeks=6)
 """So long before a meeting someone must be found who writes its minutes."""
+TERMS_AHEAD = timedelta(weeks=13)
+"""People book the autumn's meetings in the summer term, so the next year's dates are needed by then."""
 
 
 class Area:
@@ -98,7 +100,7 @@ def areas_of(user):
     authorities = roles_of(user).places_with("authority", WHO_MAY[Permission.AREA_RUN])
     if not authorities:
         return []
-    terms = Term.objects.not_over().filter(authority=OuterRef("pk"))
+    terms = Term.objects.filter(authority=OuterRef("pk"), last_day__gte=timezone.localdate() + TERMS_AHEAD)
     successors = Succession.objects.undecided().that_move_memberships().filter(predecessor__authority=OuterRef("pk"))
     found = LocalAuthority.objects.filter(pk__in=authorities)
     found = found.annotate(has_terms=Exists(terms), has_successors=Exists(successors))

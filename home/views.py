@@ -319,7 +319,7 @@ def leave_group(request, membership):
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[
             f"Nobody at {school} is invited to its meetings from that day",
-            "Contracts and shared staff carry on, and you go on paying. Leave those first if they should stop",
+            "Contracts and shared staff carry on, and you go on paying until you leave those too",
             "Its organisers get an email",
         ],
         refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",

@@ -8,6 +8,11 @@ for (const failure of ["htmx:responseError", "htmx:sendError"]) {
   });
 }
 
+// A part that refreshes itself waits while someone chooses from one of its lists.
+document.addEventListener("htmx:beforeRequest", (event) => {
+  if (event.target.matches("[hx-trigger^=every]:has(select:focus)")) event.preventDefault();
+});
+
 // Buttons that save in place and aren't drawn again show at once which of them was pressed.
 document.addEventListener("click", ({ target }) => {
   const pressed = target.closest("[data-one-pressed] button");

@@ -339,7 +339,7 @@ WHO_MAY = {
     Permission.STAFF_VIEW: {Role.SELF, Role.HEAD, Role.SBM, Role.LENDER},
     Permission.STAFF_RUN: {Role.LENDER},
     Permission.STAFF_ANSWER: {Role.HEAD, Role.SBM, Role.LENDER},
-    Permission.CONTRACT_VIEW: {Role.BUDGET_HOLDER, Role.CHAIR, Role.AUDITOR} | MONEY_MANAGERS,
+    Permission.CONTRACT_VIEW: {Role.HEAD, Role.SBM, Role.BUDGET_HOLDER, Role.CHAIR, Role.AUDITOR} | MONEY_MANAGERS,
     Permission.CONTRACT_RECORD: MONEY_MANAGERS,
     Permission.CONTRACT_JOIN: {Role.BUDGET_HOLDER},
     Permission.CONTRACT_LEAVE: {Role.HEAD, Role.SBM},

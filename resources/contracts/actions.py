@@ -149,9 +149,10 @@ def invoice(contract):
     contract = Contract.objects.locked(contract)
     first, after = contract.year_of(timezone.localdate())
     nets, due = Counter(), []
+    closing = School.objects.gone().filter(contracts__contract=contract)
     for member in contract.members.begun().for_listing():
         begins = max(first, member.starts_on, member.invoiced_until or first)
-        ends = min(after, member.ends_on or after)
+        ends = min(after, member.ends_on or after, member.school.closes_on + DAY if member.school in closing else after)
         if begins < ends:
             nets[member.school] += member.price_of((ends - begins).days, (a_year_after(first) - first).days)
             member.invoiced_until = ends

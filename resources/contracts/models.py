@@ -6,7 +6,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import Count, Exists, F, OuterRef, Q, Sum
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Sum
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -43,7 +43,8 @@ def starts_before_it_ends(name):
 
 class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
     def for_guard(self):
-        return super().for_guard().select_related("group", "recorded_by", "payer")
+        members = Prefetch("members", ContractMember.objects.for_listing())
+        return self.select_related("group", "recorded_by", "payer").prefetch_related(members)
 
     def locked(self, contract):
         """`contract` as it is now, locked until the transaction ends."""
@@ -102,7 +103,7 @@ class Contract(Dated, models.Model):
     FACTS = ["title", "supplier", "starts_on", "last_day", "notice_on", "renews_on", "usual_price", "reference"]
     FACTS += ["signed_by", "who_pays", "note"]
 
-    SCOPE = Scope(group="group_id")
+    SCOPE = Scope(group="group_id", shared_by="members")
     MAY_SEE = Permission.CONTRACT_VIEW
 
     group = models.ForeignKey("clusters.Group", on_delete=models.PROTECT, related_name="contracts")

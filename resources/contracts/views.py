@@ -36,7 +36,7 @@ def contracts(request, group):
 @requires(Permission.CONTRACT_VIEW, on=Contract)
 def contract(request, contract):
     """One contract: its days, its schools and what each saves."""
-    schools = list(contract.members.for_listing())
+    schools = _members_seen_by(request.user, contract)
     inside = [member for member in schools if not member.is_over]
     alone, together = (sum(getattr(member, name) for member in inside) for name in ("alone_pence", "together_pence"))
     invoices = SharedInvoice.objects.about(label_of(contract)).latest_first()
@@ -66,9 +66,14 @@ def contract_csv(request, contract):
             member.last_day,
             *map(amount, (member.alone_pence, member.together_pence, member.saving_pence)),
         ]
-        for member in contract.members.for_listing()
+        for member in _members_seen_by(request.user, contract)
     ]
     return csv_response(f"contract-{contract.pk}", header, rows)
+
+
+def _members_seen_by(user, contract):
+    """A school that has left the group sees only its own prices."""
+    return [member for member in contract.members.all() if user.has_perm(Permission.CONTRACT_VIEW, member)]
 
 
 @requires(Permission.CONTRACT_RECORD, on=Group)

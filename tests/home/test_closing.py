@@ -48,6 +48,18 @@ def test_meetings_that_have_not_begun_are_cancelled(cast, sign_in, book, page):
     assert "North cluster is closed" in text(closed)
 
 
+def test_nothing_leads_to_what_a_closed_group_no_longer_has(cast, sign_in, book, emails_to):
+    meeting = book()
+
+    close_group(cast.cluster, reason="No longer needed", by=cast.officer)
+
+    cancellation = emails_to(cast.member)[-1]
+    assert cancellation.subject.startswith("Cancelled: Spring meeting")
+    assert "See the meeting" not in cancellation.body
+    remove = reverse("clusters:take_out", args=[meeting.group.memberships.first().pk])
+    assert remove not in text(sign_in(cast.officer).get(cast.cluster.get_absolute_url()))
+
+
 def test_the_page_asks_for_the_reason(cast, sign_in, page):
     assert "Enter a reason for closing the group" in text(send(sign_in(cast.officer), page, reason=""))
 

@@ -164,6 +164,13 @@ def test_a_new_council_is_told_its_first_steps_in_order(cast):
     assert steps() == ["Set up your first cluster", "Invite your 1 head teacher", "Add the term dates"]
 
 
+@pytest.mark.parametrize(("last_day", "is_asked"), [("2026-12-18", True), ("2027-07-21", False)])
+def test_an_officer_is_asked_for_term_dates_before_they_run_out(cast, sign_in, last_day, is_asked):
+    cast.cluster.authority.terms.create(first_day="2026-11-02", last_day=last_day)
+
+    assert ("Add the term dates" in text(sign_in(cast.officer).get("/"))) == is_asked
+
+
 def test_an_officer_reads_first_what_keeps_a_group_from_meeting_well(cast, sign_in):
     factories.meeting(cast.governors, cast.officer, cast.moss_bank, day="2026-12-10")
 

@@ -287,3 +287,12 @@ def test_a_closed_school_leaves_even_if_it_gave_notice_or_had_not_begun(
 
     assert ContractMember.objects.get().last_day == date(2026, 12, 31)
     assert sum("has closed" in line for line in news_to(cast.organiser)) == 2
+
+
+def test_a_school_that_is_sure_to_close_is_invoiced_until_then(cast, member, invoices):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.PROPOSED_TO_CLOSE, closes_on="2026-12-31")
+    cast.moss_bank.successions.create(successor_urn=140_000, confirmed_at=timezone.now())
+
+    (invoice,) = invoices("2026-11-23", "2027-01-04")
+
+    assert shares_of(invoice) == {cast.moss_bank: (20_055, 4_011)}  # 122 of 365 days of £600

@@ -88,6 +88,20 @@ def test_joining_is_offered_to_whoever_leads_a_school_that_is_not_in_it(cast, co
     assert not is_offered(cast.of_cluster.chair)
 
 
+def test_a_school_that_left_the_group_sees_only_its_own_part_and_can_leave(cast, contract, member, join, sign_in):
+    join(contract, cast.brook_lane, cast.lender, together_pence=77_700)
+    cast.moss_bank.memberships.update(ends_on="2026-11-01")
+    client = sign_in(cast.sbm)
+
+    for name in ("contract", "contract_csv"):
+        shown = text(client.get(page(name, contract)))
+        assert "600.00" in shown
+        assert "777.00" not in shown
+    checked = send(client, page("leave_contract", member), **boxes("last_day", "31 12 2026"))
+    assert "until Thursday 31 December 2026" in text(confirm(client, checked))
+    assert client.get(page("contracts", cast.cluster)).status_code in {403, 404}
+
+
 def test_the_file_has_each_schools_prices(cast, contract, member, sign_in):
     response = sign_in(cast.sbm).get(page("contract_csv", contract))
 
@@ -108,4 +122,4 @@ def test_the_pages_take_few_queries(cast, contract, member, draft, join, sign_in
     theirs += [page(name, contract) for name in ("change_contract", "join_contract")]
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 7, 4]
-    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 4, 4]
+    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 5, 5]
