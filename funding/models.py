@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from common import dates
 from common.money import pounds
 from funding.panel.models import PanelMember, Remark, Vote
 from funding.payments.models import Instalment, unpaid
@@ -162,6 +163,13 @@ class Budget(models.Model):
     @property
     def is_current(self):
         return self.first_day <= timezone.localdate() <= self.last_day
+
+    @property
+    def why_closed(self):
+        """Why schools can't ask for its money any more; empty while they can."""
+        if self.last_day < timezone.localdate():
+            return f"{self} ended on {dates.day(self.last_day)}, so schools can’t ask for it any more."
+        return self.group.why_closed
 
     @property
     def held_by(self):

@@ -326,8 +326,12 @@ def _cancelling(invoice):
         happens = [
             "Anything unpaid is no longer owed",
             "Anything already paid must be refunded",
-            "You can’t undo this, but you can add it again, starting from what was entered",
+            "You can’t undo this",
         ]
+        if invoice.can_be_added_again:
+            happens[-1] += ", but you can add it again, starting from what was entered"
+        elif invoice.is_payout and invoice.about:
+            happens.insert(-1, "The awards stand, so this money is due to be paid again")
     return {"title": title, "happens": happens, "button": button}
 
 

@@ -20,24 +20,28 @@ from outbox.models import label_of
 
 
 def promise(request, pence):
-    """Let `request` get `pence` in equal parts, one each term, with what it was paid already. The money of a project
-    goes to its first school at once. The caller has locked the budget, and saves `request`.
+    """Let `request` get `pence` in equal parts, one each term once its budget has begun. The money of a project goes to
+    its first school at once. The caller has locked the budget, and saves `request`.
 
-    An award that is decided again goes where it was moved to."""
-    today = timezone.localdate()
-    terms = terms_from(request.budget.group.authority, today, request.terms)
+    An award that is decided again goes where it was moved to, and what was paid comes off its first parts."""
+    first = max(timezone.localdate(), request.budget.first_day)
+    terms = terms_from(request.budget.group.authority, first, request.terms)
     request.review_on = terms[-1].last_day if pence else None
-    last = request.instalments.order_by("due_on", "pk").last()
-    school = last.school if last else request.school
+    school = school_paid_for(request)
     request.instalments.unpaid().delete()
     paid = request.instalments.aggregate(paid=Sum("pence", default=0))["paid"]
     request.awarded_pence = max(pence, paid)
-    days = [today] if request.kind == request.Kind.PROJECT else [max(term.first_day, today) for term in terms]
-    Instalment.objects.bulk_create(
-        Instalment(request=request, school=school, due_on=day, pence=part)
-        for day, part in zip(days, parts(request.awarded_pence - paid, len(days)), strict=True)
-        if part
-    )
+    days = [first] if request.kind == request.Kind.PROJECT else [max(term.first_day, first) for term in terms]
+    for day, part in zip(days, parts(request.awarded_pence, len(days)), strict=True):
+        if part > paid:
+            request.instalments.create(school=school, due_on=day, pence=part - paid)
+        paid = max(paid - part, 0)
+
+
+def school_paid_for(request):
+    """The school that asked, or the one to which the award was last moved."""
+    last = request.instalments.order_by("due_on", "pk").last()
+    return last.school if last else request.school
 
 
 @transaction.atomic
@@ -76,18 +80,19 @@ def move(request, *, school, by):
     pence = left.aggregate(left=Sum("pence", default=0))["left"]
     if not pence:
         raise ValidationError("It’s all been paid.")
+    before = school_paid_for(request)
     if school:
         if school.pk in roles_of(by).jobs:
             problem = f"You work at {school}, which would get the money, so someone else must record this."
             raise ValidationError({"school": problem})
         members.refuse_outsiders(budget.group, [school], field="school")
         left.update(school=school)
-        text = f"{pounds(pence)} of an award now goes from {request.school} to {school}"
+        text = f"{pounds(pence)} of an award now goes from {before} to {school}"
     else:
         left.delete()
         request.awarded_pence -= pence
         request.save(update_fields=["awarded_pence"])
-        text = f"{pounds(pence)} awarded to {request.school} is no longer needed"
+        text = f"{pounds(pence)} awarded to {before} is no longer needed"
     history.record(f"changed an award: {text}", by=by, group=budget.group, about=request)
-    emails.award_changed(request, {request.school, school} - {None}, text, by=by)
+    emails.award_changed(request, {request.school, before, school} - {None}, text, by=by)
     return request

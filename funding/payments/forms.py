@@ -4,6 +4,7 @@ from django import forms
 
 from clusters import members
 from clusters.models import School
+from funding.payments.actions import school_paid_for
 
 
 class MoveForm(forms.Form):
@@ -17,4 +18,5 @@ class MoveForm(forms.Form):
 
     def __init__(self, *args, request, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["school"].queryset = members.member_schools(request.budget.group).other_than(request.school)
+        schools = members.member_schools(request.budget.group)
+        self.fields["school"].queryset = schools.other_than(school_paid_for(request))

@@ -13,21 +13,32 @@ from funding.payments.forms import MoveForm
 def pay(request, budget):
     """Let the fund pay all that is due to the schools."""
     due = Instalment.objects.of_budget(budget).due().for_listing()
+    records = request.user.has_perm(Permission.RECHARGE_RECORD, budget.group)
+    who = "you record" if records else "the group’s organiser or business manager records"
+
+    def act(_):
+        invoice = actions.pay(budget, by=request.user)
+        return invoice if request.user.has_perm(Permission.INVOICE_VIEW, invoice) else budget
+
     return form_page(
         request,
         None,
-        lambda _: actions.pay(budget, by=request.user),
+        act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead=f"{budget.held_by} holds the money.",
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",
-            "Once the money has gone, record it there. It counts when the school confirms it",
-            "You can’t undo this, but you can cancel and credit it",
+            f"Once the money has gone, {who} it. It counts when the school confirms it",
+            "It can’t be undone, only cancelled and credited",
         ],
+        shows=(
+            " ".join(str(each) for each in due),
+            "What’s due has changed since you opened this page. Check it again.",
+        ),
         refusal="" if due else "Nothing is due now.",
         button="Pay it",
-        done="We’re telling the schools. Record each payment once the money has gone.",
+        done=f"We’re telling the schools. Once the money has gone, {who} each payment.",
         back=budget,
     )
 
@@ -42,7 +53,7 @@ def move_award(request, asks):
         lambda form: actions.move(asks, **form.cleaned_data, by=request.user),
         title="Has something changed?",
         lead=f"{pounds(left)} of “{asks}” isn’t paid yet.",
-        happens=["Both schools get an email", "Money already paid isn’t affected"],
+        happens=["The schools concerned get an email", "Money already paid isn’t affected"],
         refusal="" if left else "It’s all been paid.",
         done="The award has been changed.",
         back=asks,

@@ -36,7 +36,8 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     """Save `request` with its new cost `lines` and the `partners` that take part. With `sends`, the panel gets it: the
     next one or, if it `is_urgent`, whoever awards from the reserve.
 
-    Raises ValidationError if it was decided meanwhile, and when it is sent with something missing.
+    Raises ValidationError if it was decided meanwhile, and when it is sent with something missing or after the end of
+    its budget. The panel can still finish with what it has.
     """
     if request.pk:
         before = FundingRequest.objects.locked(request)
@@ -50,6 +51,8 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     members.refuse_outsiders(request.budget.group, [request.school, *partners], field="partners")
     _fit(request, lines)
     is_new = request.sent_at is None
+    if sends and is_new and not request.panel_asks and request.budget.why_closed:
+        raise ValidationError(request.budget.why_closed)
     if sends or request.sent_at:
         _check(request, lines)
         _choose_round(request, is_urgent=is_urgent)

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group
@@ -65,7 +66,7 @@ def ask(request, budget):
         initial={"partners": partners},
         title="Ask for money",
         schools=own,
-        refusal=budget.group.why_closed,
+        refusal=budget.why_closed,
         back=budget,
     )
 
@@ -133,7 +134,7 @@ def _later(request):
 def _day(budget):
     """From which day a new award would be paid."""
     following = budget.rounds.open().first()
-    return following.panel_on if following else budget.first_day
+    return max(following.panel_on if following else timezone.localdate(), budget.first_day)
 
 
 def _answered(sent):

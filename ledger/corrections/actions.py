@@ -13,11 +13,15 @@ from django.db import transaction
 
 from clusters import history
 from clusters.models import Group, School
+from common.money import pounds
 from ledger.actions import ask, follow_up
 from ledger.allocation import allocate, place_of
 from ledger.models import PaidLine, Share, SharedInvoice
+from ledger.recharges.calculation import new_recharges
 from ledger.shares.lines import new_shares, save_lines
 from ledger.vat import cost_of
+
+ADD_AGAIN = "Cancel and credit it instead, then add it again."
 
 
 @dataclass
@@ -62,7 +66,10 @@ def totals_now(invoice):
 
 def differences(invoice, totals, parts, before):
     """The Shares, not saved, that turn those `before` into `totals`, (net, VAT), shared by `parts`: one for each school
-    that shares or shared something. Raises ValidationError if nothing would change."""
+    that shares or shared something. Raises ValidationError if nothing would change, or a fund pays more than that."""
+    if invoice.from_fund_id and (totals[0] < invoice.subsidy_net_pence or totals[1] < invoice.subsidy_vat_pence):
+        part = f"{pounds(invoice.subsidy_net_pence)} plus {pounds(invoice.subsidy_vat_pence)} VAT"
+        raise ValidationError(f"{invoice.from_fund} pays {part} of this, so it can’t be less. {ADD_AGAIN}")
     corrected = copy.copy(invoice)
     corrected.net_pence, corrected.vat_pence = totals
     nothing = (0, 0) if any(isinstance(part, tuple) for part in parts.values()) else 0
@@ -107,7 +114,10 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
     correction = follow_up(invoice, reason=reason, by=by, corrects=invoice, net_pence=net, vat_pence=vat)
     for line in lines:
         line.invoice = correction
-    save_lines(correction, lines, _paid_differences(correction))
+    paid = _paid_differences(correction)
+    if any(recharge.debtor_fund for recharge in new_recharges(correction, lines, paid)):
+        raise ValidationError(f"This would change whom {invoice.from_fund} pays. {ADD_AGAIN}")
+    save_lines(correction, lines, paid)
     text = f"drafted a correction of “{invoice}”: {correction.reason}"
     history.record(text, by=by, about=correction)
     return correction

@@ -53,11 +53,11 @@ class Row:
 
     @property
     def tax_type(self):
-        """Xero's name for the rate that is nearest to the VAT. A journal has none."""
+        """Xero's name for the rate: the standard one, unless the VAT is nearer to 5%. A journal has none."""
         net, vat = self.recharge.net_pence, self.recharge.payable_pence - self.recharge.net_pence
         if not vat:
             return "No VAT"
-        return f"{min(5, 20, key=lambda rate: abs(net * rate - vat * 100))}% (VAT on Income)"
+        return f"{5 if net and 0 < vat / net < 0.125 else 20}% (VAT on Income)"
 
     def signed(self, pence):
         """`pence` as an amount: what the school pays is positive, what it gets negative."""
@@ -130,7 +130,7 @@ LAYOUTS = {
             "*DueDate": lambda row: f"{row.recharge.due_on or row.invoice.posting_on:%d/%m/%Y}",
             "Description": lambda row: row.invoice.title,
             "*Quantity": lambda _: 1,
-            "*UnitAmount": lambda row: amount(abs(row.recharge.net_pence)),
+            "*UnitAmount": lambda row: amount(row.recharge.net_pence),
             "*AccountCode": lambda row: row.code,
             "*TaxType": lambda row: row.tax_type,
             "TaxAmount": lambda row: amount(row.recharge.payable_pence - row.recharge.net_pence),
@@ -154,7 +154,7 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     earlier = earlier_of(recharges)
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
     if layout == "xero":
-        rows = [row for row in rows if row.is_creditor and not row.is_payer]
+        rows = [row for row in rows if row.is_creditor and row.recharge.payable_pence > 0]
     known = columns_for(school)
     cells = dict(known[name] for name in columns or USUAL if name in known)
     cells = LAYOUTS[layout][1] if layout in LAYOUTS else cells

@@ -77,7 +77,7 @@ def _take_off(credit, earlier):
     is_part_used = earlier.is_part_paid or earlier.payable_pence < earlier.left_pence < 0  # or deducted elsewhere
     earlier.left_pence -= moved
     credit.left_pence += moved
-    if not earlier.left_pence and not is_part_used:
+    if not earlier.left_pence and (not is_part_used or credit.invoice.cancels_id == earlier.invoice_id):
         earlier.cancelled_at = timezone.now()
     if not credit.left_pence:
         credit.included_in = earlier

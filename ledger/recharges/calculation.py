@@ -23,7 +23,7 @@ def new_recharges(invoice, shares=None, paid=None):
         shares_before = list(Share.objects.with_corrections(invoice.corrects).by_member())
         paid_before = list(PaidLine.objects.with_corrections(invoice.corrects).by_member())
     parties = {line.place: line.school for line in [*shares_before, *shares, *paid_before, *paid]}
-    parties[FUND] = invoice.into_fund or invoice.from_fund
+    parties[FUND] = invoice.into_fund or (invoice.corrects or invoice).from_fund
     owed = {}
     for amount in ("net_pence", "vat_pence"):
         after = _owed(invoice, [*shares_before, *shares], [*paid_before, *paid], amount)
@@ -31,7 +31,15 @@ def new_recharges(invoice, shares=None, paid=None):
         for pair, pence in after.items():
             if pence:
                 owed.setdefault(pair, {"net_pence": 0, "vat_pence": 0})[amount] = pence
-    return [_recharge(invoice, *map(parties.get, pair), owed[pair]) for pair in sorted(owed)]
+    routes = _routes_so_far(invoice.corrects) if invoice.corrects_id else {}
+    return [_recharge(invoice, *map(parties.get, pair), owed[pair], routes) for pair in sorted(owed)]
+
+
+def _routes_so_far(invoice):
+    """{(debtor, creditor): route} of `invoice` and its corrections. A later one keeps it, even if a school has changed
+    council or become an academy since: nobody is refunded VAT that they weren't charged."""
+    recharges = Recharge.objects.filter(invoice__in=[invoice, *invoice.corrections.issued()]).select_related(*PARTIES)
+    return {(each.debtor, each.creditor): each.route for each in recharges}
 
 
 def _owed(invoice, shares, paid, amount):
@@ -74,9 +82,10 @@ def pair_up(owed, paid):
     return pairs
 
 
-def _recharge(invoice, debtor, creditor, amounts):
+def _recharge(invoice, debtor, creditor, amounts, routes):
     parties = {f"debtor_{side_of(debtor)}": debtor, f"creditor_{side_of(creditor)}": creditor}
-    recharge = Recharge(invoice=invoice, route=route_between(debtor, creditor), **parties, **amounts)
+    route = routes.get((debtor, creditor)) or route_between(debtor, creditor)
+    recharge = Recharge(invoice=invoice, route=route, **parties, **amounts)
     recharge.left_pence = recharge.payable_pence
     return recharge
 
@@ -95,7 +104,6 @@ def earlier_of(recharges):
     """{recharge: the one between the same two that it credits or corrects} of those `recharges` that do so."""
     of = {each: each.invoice.cancels_id or each.invoice.corrects_id for each in recharges}
     rows = Recharge.objects.filter(invoice__in=set(of.values()) - {None}).select_related("invoice", *PARTIES)
-    # Not how it is paid: that changes when a school becomes an academy.
     found = {(each.invoice_id, each.debtor, each.creditor): each for each in rows}
     keys = {each: (invoice, each.debtor, each.creditor) for each, invoice in of.items()}
     return {each: found[key] for each, key in keys.items() if key in found}

@@ -11,6 +11,7 @@ from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
 
 BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
+GOES_BACK = "The minus sign means that the money goes back the other way."
 
 
 def title_of(recharge):
@@ -25,13 +26,14 @@ def draw(recharge):
     """The PDF of `recharge`, from for_document()."""
     invoice, creditor = recharge.invoice, recharge.creditor
     is_journal = recharge.route == Recharge.Route.JOURNAL
-    amounts = [(item["text"], pounds(item["net_pence"])) for item in invoice.items]
-    amounts.append(("Without VAT", pounds(recharge.net_pence)))
+    sign = -1 if invoice.is_payout else 1  # the ledger keeps what a fund pays out as a negative fee
+    amounts = [(item["text"], item["net_pence"]) for item in invoice.items]
+    amounts.append(("Without VAT", recharge.net_pence))
     if not is_journal:
-        amounts.append(("VAT", pounds(recharge.vat_pence)))
+        amounts.append(("VAT", recharge.vat_pence))
     included = [each for each in recharge.includes.all() if each.is_in_other_total]
     total = sum(each.payable_pence for each in [recharge, *included])
-    amounts += [(f"From {each.reference}", pounds(each.payable_pence)) for each in included]
+    amounts += [(f"From {each.reference}", each.payable_pence) for each in included]
     earlier = earlier_of([recharge]).get(recharge)
     facts = [
         ("Number", recharge.reference),
@@ -42,7 +44,8 @@ def draw(recharge):
         ("Codes", _codes_for(recharge)),
         ("Decision", str(invoice.decision or "")),
     ]
-    notes = [_what_is_left(recharge, total), *([BY_JOURNAL] if is_journal else _how_to_pay(recharge))]
+    notes = [GOES_BACK if is_journal and total < 0 else "", _what_is_left(recharge, total)]
+    notes += [_how_to_move(recharge)] if is_journal else _how_to_pay(recharge)
     # An invoice comes from whoever is owed, but a journal moves money to them.
     parties = (recharge.debtor, creditor) if is_journal else (creditor, recharge.debtor)
     return pdf.draw(
@@ -52,9 +55,9 @@ def draw(recharge):
         parties=[_party("From", parties[0]), _party("To", parties[1])],
         facts=[(label, value) for label, value in facts if value],
         what=str(invoice),
-        amounts=amounts,
+        amounts=[(label, pounds(sign * pence)) for label, pence in amounts],
         total_label=_total_label(recharge),
-        total=pounds(total),
+        total=pounds(sign * total),
         notes=[note for note in notes if note],
     )
 
@@ -64,12 +67,17 @@ def _what_is_left(recharge, total):
         return f"This was cancelled on {dates.day(recharge.cancelled_at)}. Nothing is to be paid."
     if recharge.invoice.is_cancelled:
         return "This has been cancelled and credited. Anything that was paid is refunded."
-    if recharge.route == Recharge.Route.JOURNAL and total < 0:
-        return "The minus sign means that the money goes back the other way."
     if recharge.included_in_id or recharge.left_pence == total:
         return ""
     today = dates.short_day(timezone.localdate())
     return f"After credits and payments, {pounds(abs(recharge.left_pence))} is left to pay on {today}."
+
+
+def _how_to_move(journal):
+    councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
+    if len(councils) > 1:
+        return "The schools had the same council when this was issued. Ask both councils how to move the amount now."
+    return BY_JOURNAL
 
 
 def _how_to_pay(recharge):

@@ -271,9 +271,10 @@ class Recharge(models.Model):
 
     @property
     def how_it_is_paid(self):
-        """ "Journal transfer (no VAT)", "Invoice with VAT" or, if there is none, "Invoice"."""
-        is_plain = self.route == self.Route.INVOICE and not self.vat_pence
-        return "Invoice" if is_plain else self.get_route_display()
+        """Such as "Journal transfer (no VAT)" or "Invoice". Nobody sends an invoice for what a fund pays out."""
+        if self.route == self.Route.JOURNAL or self.vat_pence:
+            return self.get_route_display()
+        return "Bank transfer" if self.invoice.is_payout else "Invoice"
 
     @property
     def payable_pence(self):

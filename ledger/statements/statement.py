@@ -105,7 +105,8 @@ class Statement:
 
     def _with_cost(self, shares):
         shares = shares.select_related("invoice__group")
-        of_invoice = ("invoice__title", "invoice__asked_at", "invoice__issued_at", "invoice__group__name")
+        of_invoice = ("invoice__title", "invoice__asked_at", "invoice__issued_at", "invoice__corrects")
+        of_invoice += ("invoice__group__name",)
         found = list(shares.only("school", "net_pence", "vat_pence", *of_invoice))
         for share in found:
             share.school = self.school

@@ -1,14 +1,20 @@
 """Awards are paid through the ledger, term by term."""
 
+import io
+from datetime import date
+
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
+from pypdf import PdfReader
 
 from funding.payments import actions
 from ledger import actions as ledger
 from ledger.models import Recharge
 from ledger.payments import actions as payments
-from tests.pages import text
+from ledger.recharges.document import draw
+from tests.pages import press, send, text
 
 
 def test_half_is_paid_now_and_counts_once_the_school_confirms_it(money, cast, emails_to, sign_in):
@@ -69,3 +75,55 @@ def test_nobody_moves_an_award_to_their_own_school(money, cast):
 
     with pytest.raises(ValidationError, match="You work at Brook Lane Primary School, which would get the money"):
         actions.move(request, school=cast.brook_lane, by=cast.organiser)
+
+
+def test_an_award_that_was_moved_can_go_back_and_the_school_that_loses_it_is_told(money, cast, sign_in, emails_to):
+    request, chair = money.award(money.request(), by=cast.organiser), cast.of_cluster.chair
+    actions.move(request, school=cast.brook_lane, by=chair)
+
+    send(sign_in(chair), reverse("funding:move_award", args=[request.pk]), school=cast.moss_bank.pk)
+
+    assert request.instalments.get().school == cast.moss_bank
+    assert "now goes from Brook Lane Primary School to Moss Bank" in emails_to(cast.organiser)[-1].text
+
+
+def test_only_what_was_shown_is_paid(money, cast, sign_in):
+    money.award(money.request(), by=cast.organiser)
+    client = sign_in(cast.officer)
+    opened = client.get(reverse("funding:pay", args=[money.budget.pk]))
+    money.award(money.request(500_000), by=cast.organiser)
+
+    again = press(client, opened)
+
+    assert "What’s due has changed" in text(again)
+    assert not Recharge.objects.exists()
+    assert press(client, again).redirect_chain == [(money.budget.get_absolute_url(), 302)]
+    assert Recharge.objects.get().payable_pence == -600_000
+
+
+def test_nothing_is_due_before_the_budget_begins(money, cast):
+    money.budget.first_day = date(2027, 4, 20)
+    money.budget.save()
+
+    request = money.award(money.request(), by=cast.organiser)
+
+    assert request.instalments.get().due_on == date(2027, 4, 20)
+
+
+def test_an_award_that_is_raised_is_still_paid_in_equal_parts(money, cast):
+    request = money.award(money.request(terms=3), outcome="part", pence=150_000, by=cast.organiser)
+    actions.pay(money.budget, by=cast.organiser)
+
+    actions.promise(request, 300_000)
+
+    assert [each.pence for each in request.instalments.for_listing()] == [50_000, 50_000, 100_000, 100_000]
+
+
+def test_a_remittance_advice_has_no_minus_sign(money, cast):
+    money.award(money.request(), by=cast.organiser)
+    actions.pay(money.budget, by=cast.organiser)
+    recharge = Recharge.objects.get()
+
+    paper = PdfReader(io.BytesIO(draw(recharge))).pages[0].extract_text()
+
+    assert ("Total £1,000.00" in paper, recharge.how_it_is_paid) == (True, "Bank transfer")

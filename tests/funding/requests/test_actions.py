@@ -1,6 +1,9 @@
 """What a school can do with its request, and what it can't do to others by it."""
 
+from datetime import date
+
 import pytest
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from clusters.models import Post
@@ -9,6 +12,7 @@ from funding.requests import actions
 from funding.results import actions as results
 from tests import factories
 from tests.funding.conftest import WORDS
+from tests.pages import text
 
 
 @pytest.mark.parametrize("is_urgent", [True, False])
@@ -59,3 +63,13 @@ def test_a_copy_shows_no_draft_that_one_may_not_read(money, cast, sign_in):
     assert WORDS["plan"] in client.get(f"{page}{money.request().pk}").content.decode()
     assert client.get(f"{page}{money.draft().pk}").status_code == 404
     assert client.get(f"{page}last").status_code == 404
+
+
+def test_nobody_asks_once_the_budget_has_ended(money, cast, sign_in):
+    money.budget.last_day = date(2027, 1, 8)
+    money.budget.save()
+
+    with pytest.raises(ValidationError, match="SEND money ended on Friday 8 January 2027"):
+        money.request(is_urgent=True)
+
+    assert "Ask for money" not in text(sign_in(cast.member).get(money.budget.get_absolute_url()))

@@ -9,6 +9,7 @@ from django.urls import reverse
 from accounts.models import User
 from ledger import actions
 from ledger.corrections.actions import correct, last_correction, shares_now
+from ledger.funds.actions import enter
 from ledger.models import Recharge, SharedInvoice
 from ledger.payments.actions import record
 from tests import factories
@@ -188,3 +189,44 @@ def test_the_statement_adds_up_when_a_credit_that_was_partly_deducted_is_cancell
 
     sides = [each.sides(school) for each in Recharge.objects.filter(debtor_school=school)]
     assert sum((pays or 0) - (gets or 0) for pays, gets in sides) == 17_858
+
+
+@pytest.fixture
+def fund(seven):
+    fund = seven.fund()
+    enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
+    return fund
+
+
+@pytest.mark.parametrize("totals", [(30_000, 25_000), (125_000, 0)])
+def test_a_correction_does_not_go_below_what_a_fund_pays(seven, fund, totals):
+    invoice = seven.issued(from_fund=fund, subsidy_net_pence=60_000)
+
+    with pytest.raises(ValidationError, match=r"Training fund pays £600\.00 plus £120\.00 VAT of this"):
+        correct(invoice, totals=totals, parts=seven.parts, reason="Too much", by=seven.organiser)
+
+
+def test_a_correction_does_not_move_a_funds_money_between_two_schools_that_paid_the_supplier(seven, fund):
+    payers = {seven.schools[0]: (100_000, 20_000), seven.schools[1]: (25_000, 5_000)}
+    invoice = seven.issued(from_fund=fund, subsidy_net_pence=60_000, payers=payers)
+
+    with pytest.raises(ValidationError, match="This would change whom Training fund pays"):
+        correct(invoice, totals=(75_000, 15_000), parts=seven.parts, reason="Less", by=seven.organiser)
+
+
+def test_schools_read_that_only_the_correction_is_cancelled(seven, invoice, late, changed, steward, emails_to):
+    actions.cancel(changed(invoice, {**seven.parts, late: 2}), reason="It never came", by=steward)
+
+    email = emails_to(seven.heads[1])[-1]
+    assert email.subject == "Correction cancelled: IOSH Managing Safely"
+    assert "The shared invoice itself still stands" in email.text
+
+
+def test_a_school_that_has_changed_council_is_not_refunded_vat_that_it_never_paid(seven):
+    invoice, school = seven.issued(net_pence=70_000, vat_pence=14_000), seven.schools[1]
+    school.authority = factories.authority("803", "Another council")
+    school.save()
+
+    seven.issued(correct(invoice, totals=(63_000, 12_600), parts=seven.parts, reason="Less", by=seven.organiser))
+
+    assert Recharge.objects.unpaid().get(debtor_school=school).left_pence == 9_000

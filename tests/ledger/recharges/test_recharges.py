@@ -350,3 +350,28 @@ def test_the_sheets_of_a_paid_recharge_that_was_cancelled_say_what_goes_back(sev
 
     assert "Anything that was paid is refunded." in on_paper(recharge)
     assert "goes back the other way" in on_paper(refund)
+
+
+def test_a_part_payment_shows_before_it_is_confirmed_and_does_not_make_a_cancelled_recharge_paid(seven, sign_in):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    payment = record(recharge, pence=10_000, reference="J1", by=seven.heads[1])
+    assert "£100.00 of it is paid, not yet confirmed" in words(sign_in(seven.heads[1]).get(reverse("ledger:owed")))
+    confirm_payment(payment, by=seven.heads[0])
+
+    actions.cancel(recharge.invoice, reason="Twice", by=seven.heads[0])
+
+    recharge.refresh_from_db()
+    assert (recharge.status, Recharge.objects.unpaid().get().left_pence) == ("Cancelled", -10_000)
+
+
+def test_a_journal_that_gives_money_back_says_how_much_is_left_of_it(seven):
+    invoice = seven.issued(net_pence=210_000, vat_pence=0)
+    payment = record(
+        invoice.recharges.get(debtor_school=seven.schools[1]), pence=25_000, reference="J1", by=seven.heads[1]
+    )
+    confirm_payment(payment, by=seven.heads[0])
+    change = seven.issued(correct(invoice, totals=(140_000, 0), parts=seven.parts, reason="Less", by=seven.organiser))
+
+    paper = PdfReader(io.BytesIO(draw(change.recharges.get(debtor_school=seven.schools[1])))).pages[0].extract_text()
+
+    assert "£50.00 is left to pay" in paper

@@ -178,3 +178,18 @@ def test_xero_gets_the_vat_that_was_charged(seven, vat, rate):
 
     said = dict(zip(header, row, strict=True))
     assert (said["*UnitAmount"], said["*TaxType"], said["TaxAmount"] * 700) == (100, rate, vat)
+
+
+@pytest.mark.parametrize(
+    ("totals", "lines"), [((56_000, 14_000), []), ((70_000, 14_000), [(0, 20)]), ((63_000, 14_000), [(-10, 20)])]
+)
+def test_xero_gets_a_correction_of_vat_as_it_is(seven, totals, lines):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    invoice = seven.issued(net_pence=70_000, vat_pence=0)
+    change = seven.issued(correct(invoice, totals=totals, parts=seven.parts, reason="VAT", by=seven.organiser))
+
+    header, rows = file_of(seven.schools[0], change.recharges.of_school(seven.schools[1]), layout="xero")
+
+    said = [dict(zip(header, row, strict=True)) for row in rows]
+    assert [(row["*UnitAmount"], row["TaxAmount"]) for row in said] == lines
+    assert all(row["*TaxType"] == "20% (VAT on Income)" for row in said)
