@@ -11,6 +11,8 @@ from django.http import HttpResponseRedirect
 from django.shortcuts import redirect, render, resolve_url
 
 MINUTE, DAY = 60, 24 * 60 * 60
+ANSWERED_SINCE = "This has changed since you opened the page, so nothing was done. Here’s how things are now."
+"""The warning of `shows` on a page whose button does the opposite once it has been pressed."""
 
 
 def form_page(

@@ -14,10 +14,11 @@ from common.facts import Change, changes, describe_changes
 from outbox import actions as outbox
 from resources.bookings import rooms
 from training import emails
-from training.models import Course, Session
+from training.models import Course, Session, Swap
 from training.places import actions as places
 from training.places.models import Place
 from training.qualifications import actions as qualifications
+from training.swaps import actions as swaps
 
 
 @transaction.atomic
@@ -142,11 +143,8 @@ def cancel(course, *, reason, seen=None, by):
     if seen not in (None, course.version):
         what = "confirmed" if course.confirmed_at else "changed"
         raise ValidationError(f"Someone {what} this course while you had this page open. Open it again to cancel it.")
-    if begun := course.sessions.not_cancelled().begun().first():
-        raise ValidationError(
-            f"The session on {dates.moment(begun.starts_at)} has begun, so the course can no longer be cancelled. "
-            "Cancel the remaining sessions instead."
-        )
+    if refusal := why_not_cancelled(course):
+        raise ValidationError(refusal)
     course.cancelled_at, course.cancel_reason, course.version = timezone.now(), reason, course.version + 1
     course.save()
     outbox.withdraw(about=course)
@@ -155,6 +153,16 @@ def cancel(course, *, reason, seen=None, by):
     if course.opened_at:
         emails.cancelled(course, by=by)
     return course
+
+
+def why_not_cancelled(course):
+    """Why `course` can't be cancelled any more; empty while it can."""
+    if begun := course.sessions.not_cancelled().begun().first():
+        return (
+            f"The session on {dates.moment(begun.starts_at)} has begun, so the course can no longer be cancelled. "
+            "You can still change its remaining days, and cancel sessions that haven’t begun."
+        )
+    return ""
 
 
 @transaction.atomic
@@ -205,6 +213,8 @@ def change_session(session, *, seen, by):
     if changed:
         text = f"changed the session of “{course}” on {dates.moment(before.starts_at)}: {describe_changes(changed)}"
         _record(text, course, by=by)
+        if "when" in changed:
+            _end_swaps(session)
         dropped = list(before.each_day())[len(session.times) :]
         emails.session_changed(session, changed, dropped=dropped, by=by)
         rooms.follow(session, by=by)
@@ -222,6 +232,7 @@ def cancel_session(session, *, reason, by):
     if session.why_closed:
         raise ValidationError(session.why_closed)
     taken = list(session.places.for_listing())
+    _end_swaps(session)
     session.places.update(session=None)
     session.cancelled_at, session.cancel_reason = timezone.now(), reason
     session.sequence, session.version = session.sequence + 1, session.version + 1
@@ -230,6 +241,12 @@ def cancel_session(session, *, reason, by):
     emails.session_cancelled(session, taken, by=by)
     rooms.release(session, reason=reason, by=by)
     return session
+
+
+def _end_swaps(session):
+    """Schools offered them for the days that `session` had before."""
+    for swap in Swap.objects.open().of_session(session).for_guard():
+        swaps.end(swap, by=None)
 
 
 @transaction.atomic

@@ -8,6 +8,7 @@ from clusters.permissions.table import Role
 from common import calendars
 from common.facts import facts
 from outbox import actions as outbox
+from training.helpers.emails import who_books
 from training.places.emails import events_of, invite, uninvite
 
 
@@ -86,8 +87,9 @@ def session_changed(session, changes, *, dropped=(), by):
 def session_cancelled(session, places, *, by):
     """The schools that had `places` in the session choose another. Whoever was to come is told not to."""
     course, why = session.course, session.cancel_reason
-    to = members.budget_holders({place.school for place in places})
-    _send("session_cancelled", course, to, by=by, attachments=_notes(course, places, why=why), session=session)
+    to, files = who_books({place.school for place in places}), _notes(course, places, why=why)
+    has_others = course.sessions.open().exists()
+    _send("session_cancelled", course, to, by=by, attachments=files, session=session, has_others=has_others)
     if course.confirmed_at:
         for place in places:
             uninvite(place, why=why, by=by)
@@ -109,5 +111,5 @@ def _notes(course, places, *, why=""):
 
 
 def _leaders_with(places):
-    """The head teachers and business managers of the schools that have any of `places`."""
-    return members.budget_holders(School.objects.filter(pk__in=places.order_by().values("school")))
+    """Whoever books training for the schools that have any of `places`."""
+    return who_books(School.objects.filter(pk__in=places.order_by().values("school")))

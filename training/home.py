@@ -7,8 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Membership
-from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
-from clusters.permissions.table import Permission
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_for, roles_of
+from clusters.permissions.table import WHO_MAY, Permission
 from clusters.schools.models import school_names
 from common.diary import Entry
 from common.todo import AT_MOST, ToDo, soonest
@@ -84,7 +84,8 @@ def _places(user):
 
 def _swaps(user):
     """Places that other schools offer to the person's."""
-    schools = roles_of(user).places_with("school", BUDGET_HOLDERS)
+    books = WHO_MAY[Permission.PLACE_RESERVE]
+    schools = roles_for(user, books).places_with("school", books)
     for swap in Swap.objects.open().filter(to_school__in=schools).for_listing()[:AT_MOST]:
         text = f"{swap.place.course}: {'swap days' if swap.session_id else 'take a place'}?"
         yield ToDo(

@@ -243,7 +243,7 @@ def cancel(request, course):
         ],
         button="Cancel the course",
         stops=True,
-        refusal=course.why_closed,
+        refusal=course.why_closed or actions.why_not_cancelled(course),
         done="The course is cancelled.",
         back=course,
     )
@@ -322,7 +322,7 @@ def cancel_session(request, session):
         title="Cancel a session",
         lead=f"{session}, {session.where}. To hold it at another time, change it instead.",
         happens=[
-            f"Schools keep the {places} in it, and choose another session"
+            f"Schools keep the {places} in it, and choose another session. If there’s none, they can cancel for free"
             if session.taken
             else "Nobody is told, because nobody is booked on it"
         ],

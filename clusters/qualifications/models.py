@@ -49,7 +49,7 @@ class QualificationQuerySet(models.QuerySet):
         newer = Q(until__gt=OuterRef("until")) | Q(until=OuterRef("until"), pk__gt=OuterRef("pk"))
         newer = Qualification.objects.annotate(until=until).filter(newer, title__iexact=OuterRef("title"))
         of_user = newer.filter(user=OuterRef("user"))
-        of_name = newer.filter(user=None, school=OuterRef("school"), name=OuterRef("name"))
+        of_name = newer.filter(user=None, school=OuterRef("school"), name__iexact=OuterRef("name"))
         return self.annotate(until=until).exclude(Exists(of_user) | Exists(of_name))
 
 

@@ -7,11 +7,11 @@ from django.utils import timezone
 from clusters import history
 from clusters.models import Group
 from common import constraints, dates, editing
-from common.facts import changes, describe_changes
+from common.facts import Change, changes, describe_changes
 from outbox import actions as outbox
 from training import actions as courses
 from training.events import emails
-from training.models import Choice, Course, Place
+from training.models import Choice, Course, Event, Place
 from training.tickets import actions as tickets
 from training.tickets import emails as ticket_emails
 
@@ -68,7 +68,7 @@ def invite(event, groups, *, by):
 @transaction.atomic
 def change(event, items, *, seen, by):
     """Save what `event`, its course and its session carry, with the `items` of its programme. Whoever has a ticket is
-    told of another time or place, and of what they chose and is no more. Return whether anyone was.
+    told of another time, place or price, and if what they chose has moved or gone. Return whether anyone was.
 
     Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError once it has begun or for
     fewer places than people have.
@@ -86,16 +86,24 @@ def change(event, items, *, seen, by):
     constraints.save(course)
     changed = changes(before, session)
     session.sequence += bool(changed)
+    price = Event.objects.get(pk=event.pk).price
+    if price != event.price:
+        changed["price"] = Change("Price", price or "Free", event.price or "Free")
+    if dates.in_london(before.starts_at).date() != event.day:
+        session.places.update(attendance="", marked_at=None, marked_by=None)
     # Whoever has other training at the new time keeps the place, but not their name on it: see `tickets`.
     elsewhere = Place.objects.during(session).exclude(session=session).filter(person__isnull=False)
     session.places.filter(person__in=elsewhere.values("person")).update(person=None)
     with constraints.checked(Place):
         session.save()
     event.save()
+    programme = {item.pk: (item.at, item.detail) for item in event.items.all()}
     lost = _set_programme(event, items)
+    moved = [item for item in items if programme.get(item.pk) != (item.at, item.detail)]
+    chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
     _record(f"changed “{course}”{': ' if changed else ''}{describe_changes(changed)}", course, by=by)
     told = event.tickets.confirmed().for_page()
-    told = [ticket for ticket in told if changed or ticket in lost]
+    told = [ticket for ticket in told if changed or ticket in lost or ticket.pk in chose_moved]
     ticket_emails.changed(event, told, changed, lost)
     tickets.fill(event)
     return bool(told)

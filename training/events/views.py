@@ -23,7 +23,7 @@ from training.models import Course, Event, Feedback, Session, Ticket
 from training.tickets import actions as tickets
 from training.tickets.forms import GuestForm, TicketForm
 
-CONFIRM = "You have a place once you’ve confirmed it by email."
+CONFIRM = "We’ve sent you an email. Your booking counts once you’ve confirmed it there."
 
 
 def _open_to(user, pk):

@@ -16,7 +16,8 @@ class FeedbackQuerySet(models.QuerySet):
 
 
 class Feedback(models.Model):
-    """Of whoever had the place. Those who run the course read it without the name."""
+    """Of whoever had the place. Those who run the course read it without the name, and the group's report quotes
+    what has `changed`."""
 
     class Worth(models.TextChoices):
         YES = "yes", "Yes"

@@ -17,13 +17,19 @@ def feedback(request, token):
     place = place_of(token)
     if place is None:
         return render(request, "training/feedback/gone.html", status=404)
-    form = WhatChangedForm if place.session.change_asked_at else HowItWasForm
+    form, lead = HowItWasForm, "The organiser will see this without your name, and may quote it."
+    if place.session.change_asked_at:
+        form = WhatChangedForm
+        lead = (
+            f"Your words may appear in the yearly report of {place.course.group}, without your name. "
+            "Its head teachers, business managers and the council’s officers can read that."
+        )
     return form_page(
         request,
         form(request.POST or None, instance=getattr(place, "feedback", None)),
         lambda form: actions.answer(place, **form.cleaned_data),
         title=str(place.course),
-        lead="The organiser will see this without your name, and may quote it.",
+        lead=lead,
         button="Send",
         done="Thank you. You can use the same link to change your answers.",
         back=request.path,

@@ -3,14 +3,22 @@
 from django.urls import reverse
 
 from clusters import members
+from clusters.models import Membership, Post
 from clusters.permissions.people import people_with
-from clusters.permissions.table import Role
+from clusters.permissions.table import Job, Role
 from outbox import actions as outbox
 
 
 def managers(group):
     """The business managers of `group` who joined."""
     return people_with({Role.CLUSTER_SBM}, on=group)
+
+
+def who_books(schools):
+    """The head teachers and business managers of `schools`, and whoever they let book their training."""
+    groups = Membership.objects.with_training_help().filter(school__in=schools).values("group")
+    posts = Post.objects.current().filter(group__in=groups, job=Job.CLUSTER_SBM).accepted().by_name()
+    return list(dict.fromkeys([*members.budget_holders(schools), *(post.user for post in posts)]))
 
 
 def asked(membership, to, *, by):

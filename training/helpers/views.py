@@ -3,7 +3,7 @@
 from clusters.models import Membership, Post, School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import form_page
+from common.pages import ANSWERED_SINCE, form_page
 from training.helpers import actions
 from training.helpers.forms import AskForm
 
@@ -20,8 +20,10 @@ THEY_MAY = [
 def let_book(request, school):
     """Ask a business manager to book the school's training; once someone was asked, end it."""
     memberships = school.memberships
-    if membership := memberships.with_training_help().first() or memberships.asking_for_training_help().first():
+    if membership := memberships.with_training_help().first():
         return _end(request, membership, f"The business manager of {membership.group} books your training", school)
+    if membership := memberships.asking_for_training_help().first():
+        return _end(request, membership, f"The business manager of {membership.group} hasn’t answered yet", school)
     posts = Post.objects.business_managers_for(school, but=request.user)
     return form_page(
         request,
@@ -31,6 +33,7 @@ def let_book(request, school):
         lead="For schools where nobody has the time: the business manager of your cluster can do it for you.",
         happens=["They get an email and agree or decline", *THEY_MAY],
         button="Ask them",
+        shows=("ask", ANSWERED_SINCE),
         refusal="" if posts else "None of your groups has a business manager yet.",
         done="We’re asking them.",
         back=school,
@@ -56,6 +59,7 @@ def book_for(request, membership):
             "Either of you can end it at any time",
         ],
         button="Agree",
+        shows=("agree", ANSWERED_SINCE),
         instead=("Decline", lambda _: actions.end(membership, by=request.user), "You declined."),
         refusal="" if is_asked else f"{school} no longer needs this.",
         done=f"You can now book training for {school}: go to any course’s page.",
@@ -72,6 +76,7 @@ def _end(request, membership, title, back):
         title=title,
         lead="You can end this. Existing bookings aren’t affected.",
         button="End it",
+        shows=("end", ANSWERED_SINCE),
         stops=True,
         done="It has ended.",
         back=back,

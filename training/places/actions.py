@@ -149,7 +149,7 @@ def cancel(place, *, by):
     if before.why_closed:
         raise ValidationError(before.why_closed)
     place = copy.copy(before)
-    place.cancelled_at, place.still_pays = timezone.now(), not before.is_free_to_cancel
+    place.cancelled_at, place.still_pays = timezone.now(), not (before.is_free_to_cancel or is_stranded(before))
     place.session, place.person, place.typed_name, place.job = None, None, "", ""
     place.version += 1
     place.save()
@@ -161,6 +161,12 @@ def cancel(place, *, by):
     return place
 
 
+def is_stranded(place):
+    """Whether the organisers cancelled a session and left none for `place`. Its school can then cancel it free."""
+    sessions = place.course.sessions
+    return not place.session_id and sessions.exclude(cancelled_at=None).exists() and not sessions.open().exists()
+
+
 def fill_from_waiting_list(course, *, by):
     """Move schools up while places are left, in the caller's transaction with the course locked. Return the places."""
     if not _takes_people(course):
@@ -169,6 +175,8 @@ def fill_from_waiting_list(course, *, by):
     for place in moved_up:
         place.course, place.session = course, _only_session(course, 1)
         place.reserved_at, place.version = timezone.now(), place.version + 1
+        if course.places.of_school(place.school).filter(still_pays=True).exists():
+            place.asked_at = place.reserved_at  # it takes back what it cancelled too late, and gets no more time
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
     _stop_charging(course, len(moved_up))

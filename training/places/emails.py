@@ -4,6 +4,7 @@ from clusters import members
 from common import calendars, dates
 from common.facts import facts
 from outbox import actions as outbox
+from training.helpers.emails import who_books
 
 
 def reserved(course, school, what, *, by):
@@ -13,11 +14,10 @@ def reserved(course, school, what, *, by):
 
 def moved_up(course, places, *, by):
     """Schools that waited and have a place now. They can still cancel free."""
-    schools = dict.fromkeys(place.school for place in places)
-    for school, leaders in members.budget_holders_by_school(schools):
+    for school in dict.fromkeys(place.school for place in places):
         outbox.send(
             "training/places/emails/moved_up",
-            to=leaders,
+            to=who_books([school]),
             about=course,
             by=by,
             include_by=True,

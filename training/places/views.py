@@ -8,6 +8,7 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.pages import form_page
 from common.wording import count
+from training.costs.actions import invoice_of
 from training.models import Course, Session
 from training.places import actions
 from training.places.forms import AttendanceForm, NamesForm, ReserveForm
@@ -129,6 +130,10 @@ def cancel(request, place):
     pays = f"{place.school.short_name} pays" if place.school else "You pay"
     if place.is_waiting:
         follows = "You’ll lose your place in the queue"
+    elif invoice_of(place.course):
+        follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
+    elif actions.is_stranded(place):
+        follows = "It costs nothing, because a session was cancelled and no other is left"
     elif place.course.places.waiting().exists():
         follows = "The first school on the waiting list gets it and pays for it"
     elif place.is_free_to_cancel:
@@ -175,7 +180,7 @@ def attendance(request, session):
         title="Who came?",
         lead=f"{course}, {session}",
         about="training/places/_everyone.html",
-        happens=[awards, "You can correct this later, and the qualifications with it"]
+        happens=[awards, "You can correct this later. Anyone who didn’t attend loses the qualification and its file"]
         if course.award
         else ["Nobody is told"],
         refusal=_why_no_attendance(session, places),

@@ -8,6 +8,7 @@ from clusters import members
 from clusters.models import School
 from common import dates
 from outbox import actions as outbox
+from training.helpers.emails import who_books
 
 
 def awarded(qualification, place, *, by):
@@ -42,7 +43,7 @@ def renewal(qualification):
         schools = School.objects.filter(posts__in=holder.posts.current()).distinct()
     outbox.send(
         "training/qualifications/emails/renewal",
-        to=[*filter(None, [holder]), *members.budget_holders(schools)],
+        to=[*filter(None, [holder]), *who_books(schools)],
         about=qualification,
         each=lambda person: {"is_own": person == holder},
         expires_at=datetime.combine(qualification.renew_by, time(), dates.LONDON),

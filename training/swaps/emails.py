@@ -1,8 +1,8 @@
-"""Who is told what about swapped places: the head teachers and business managers of both schools."""
+"""Who is told what about swapped places: whoever books training for either school."""
 
-from clusters import members
 from common import dates
 from outbox import actions as outbox
+from training.helpers.emails import who_books
 
 
 def offered(swap, *, by):
@@ -10,7 +10,7 @@ def offered(swap, *, by):
     course, place = swap.place.course, swap.place
     outbox.send(
         "training/swaps/emails/offered",
-        to=members.budget_holders([swap.to_school]),
+        to=who_books([swap.to_school]),
         about=swap,
         by=by,
         expires_at=place.session and place.session.starts_at,
@@ -25,7 +25,7 @@ def accepted(swap, day, *, by):
     """Both schools. `day` is the session that the offered place was in."""
     outbox.send(
         "training/swaps/emails/accepted",
-        to=members.budget_holders([swap.from_school, swap.to_school]),
+        to=who_books([swap.from_school, swap.to_school]),
         about=swap.place.course,
         by=by,
         swap=swap,
@@ -36,5 +36,5 @@ def accepted(swap, day, *, by):
 
 def ended(swap, *, by):
     """Both schools, in their summary."""
-    to = members.budget_holders([swap.from_school, swap.to_school])
+    to = who_books([swap.from_school, swap.to_school])
     outbox.tell(f"No swap between {swap.from_school} and {swap.to_school}", to=to, about=swap.place.course, by=by)

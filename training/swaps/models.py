@@ -24,6 +24,10 @@ class SwapQuerySet(ScopedQuerySet):
         days = Q(session__starts_at__gt=now, session__cancelled_at=None, place__session__starts_at__gt=now)
         return unanswered.filter(for_good | days, place__course__cancelled_at=None)
 
+    def of_session(self, session):
+        """Those to it and from it."""
+        return self.filter(Q(session=session) | Q(place__session=session))
+
     def of_course(self, course):
         return self.filter(place__course=course)
 
@@ -76,7 +80,9 @@ class Swap(models.Model):
         if self.accepted_at:
             return f"{self.to_school} accepted this on {dates.day(self.accepted_at)}."
         if self.ended_at:
-            return f"This offer was declined or withdrawn on {dates.day(self.ended_at)}."
+            return (
+                f"This offer ended on {dates.day(self.ended_at)}: it was declined or withdrawn, or a session changed."
+            )
         is_changed = self.place.version != self.place_version or (self.session and not self.place.session)
         if is_changed:
             return f"{self.from_school} has changed or cancelled this place since, so it’s no longer offered."

@@ -4,7 +4,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
 from common.money import pounds
-from common.pages import form_page
+from common.pages import ANSWERED_SINCE, form_page
 from training.costs.actions import invoice_of
 from training.models import Course, Place, Swap
 from training.swaps import actions
@@ -78,6 +78,18 @@ def swap(request, swap):
             done="The offer has been withdrawn.",
             back=course,
         )
+    if swap.session and not swap.why_closed and not swap.places_in_return().exists():
+        return form_page(
+            request,
+            None,
+            lambda _: actions.end(swap, by=request.user),
+            title=f"{swap}",
+            lead=f"{swap.to_school} no longer has a place on {dates.near_day(swap.session.starts_at)}.",
+            button="Decline",
+            shows=("decline", ANSWERED_SINCE),
+            done="You declined.",
+            back=course,
+        )
     form, happens = None, [f"{swap.to_school} says who goes", _who_pays(place, swap.from_school, swap.to_school)]
     if swap.session and not swap.why_closed:
         day = dates.near_day(place.session.starts_at)
@@ -98,6 +110,7 @@ def swap(request, swap):
         happens=happens,
         button="Swap days" if swap.session else "Take the place",
         instead=("Decline", lambda _: actions.end(swap, by=request.user), "You declined."),
+        shows=("accept", ANSWERED_SINCE),
         refusal=swap.why_closed,
         done="Done. We’re telling both schools.",
         back=course,

@@ -14,6 +14,7 @@ from tests.training.changing import fresh
 from training import home
 from training.helpers import actions
 from training.places import actions as places
+from training.swaps import actions as swaps
 
 
 @pytest.fixture
@@ -150,3 +151,22 @@ def test_the_choice_names_every_business_manager_of_the_group(cast, ferndale, ma
     ((_, label),) = form.fields["post"].choices
     assert str(manager) in label
     assert str(cast.lender) in label
+
+
+def test_agreeing_in_a_second_tab_does_not_end_it(cast, ferndale, manager, sign_in):
+    actions.ask(ferndale, by=cast.third)
+    client, page = sign_in(manager), reverse("training:book_for", args=[ferndale.pk])
+
+    _, second = (press(client, tab) for tab in [client.get(page), client.get(page)])
+
+    assert "This has changed since you opened the page" in text(second)
+    assert again(manager).has_perm(Permission.PLACE_RESERVE, cast.ferndale)
+
+
+def test_they_hear_of_offers_to_the_school(cast, helped, manager, reserve, emails_to):
+    (place,) = reserve(cast.moss_bank)
+
+    swap = swaps.offer(place, helped, by=cast.sbm)
+
+    assert swap.get_absolute_url() in emails_to(manager)[-1].text
+    assert swap.get_absolute_url() in [each.url for each in home.waiting_for(again(manager))]

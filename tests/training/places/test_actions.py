@@ -362,3 +362,26 @@ def test_the_database_gives_the_last_place_to_one_of_many(cast, course, more_sch
     outcomes = at_once(*[lambda school=school: write(course, school, cast.sbm) for school in schools])
 
     assert outcomes.count(None) == 1
+
+
+def test_a_late_cancellation_does_not_become_free_by_the_schools_own_waiting_place(cast, course, reserve, now):
+    reserve(cast.brook_lane, 2)
+    held, waiting = reserve(cast.moss_bank, 2)
+    now.move_to("2027-01-12T09:00Z")
+
+    places.cancel(held, by=cast.sbm)
+    places.cancel(waiting, by=cast.sbm)
+
+    assert course.places.paid().of_school(cast.moss_bank).count() == 1
+
+
+def test_nobody_has_to_pay_for_the_last_session_if_it_is_cancelled(cast, opened, on, now, emails_to):
+    course = opened(on(14), on(21))
+    second = course.sessions.latest("starts_at")
+    (place,) = places.reserve(course, cast.moss_bank, session=second, by=cast.sbm)
+    now.move_to("2027-01-15T09:00Z")
+
+    actions.cancel_session(second, reason="The trainer is ill", by=cast.organiser)
+
+    assert "cancel them for free" in emails_to(cast.sbm)[-1].text
+    assert not places.cancel(place, by=cast.sbm).still_pays

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from tests.pages import send, text
 from tests.together import at_once
-from tests.training.changing import fresh, name, numbers
+from tests.training.changing import change_session, fresh, name, numbers
 from training import actions as courses
 from training import home
 from training.models import Place, Swap
@@ -164,3 +164,20 @@ def test_an_offer_waits_on_the_other_schools_home_page(cast, ours):
         return swap.get_absolute_url() in [thing.url for thing in home.waiting_for(user)]
 
     assert (waits_for(cast.organiser), waits_for(cast.sbm)) == (True, False)
+
+
+def test_an_offer_ends_when_one_of_its_days_moves(cast, days, ours, theirs, on):
+    swap, later = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm), on(28)
+
+    change_session(days[1], starts_at=later.starts_at, ends_at=later.ends_at, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="or a session changed"):
+        actions.accept(swap, own=theirs, by=cast.organiser)
+
+
+def test_a_school_that_has_cancelled_its_own_place_can_still_decline(cast, days, ours, theirs, sign_in):
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+    places.cancel(theirs, by=cast.organiser)
+
+    assert "You declined." in text(send(sign_in(cast.organiser), swap.get_absolute_url()))
+    assert not Swap.objects.open().exists()

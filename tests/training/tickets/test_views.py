@@ -7,6 +7,8 @@ from django.urls import reverse
 
 from outbox.models import Email
 from tests.pages import press, send, text
+from tests.training.events.typed import PROGRAMME
+from training.events import actions as events
 from training.models import Place, Ticket
 from training.tickets import actions
 
@@ -150,7 +152,7 @@ def test_whoever_confirms_sees_whose_name_others_will_read(book, client):
     """Anyone can type someone else's address, and another name with it."""
     book()
 
-    assert "The place is for Someone Else." in text(client.get(book(name="Someone Else")))
+    assert "This is for Someone Else." in text(client.get(book(name="Someone Else")))
 
 
 def test_who_waits_for_a_workshop_reads_so_and_organisers_see_who_chose_what(cast, event, choices, sign_in):
@@ -191,3 +193,38 @@ def test_how_many_came_is_known_after_the_names_are_deleted(cast, event, sign_in
     Ticket.objects.all().delete()
 
     assert "<b>1</b> of 1 came" in text(sign_in(cast.organiser).get(reverse("training:guests", args=[event.pk])))
+
+
+@pytest.mark.parametrize(
+    ("typed", "said"),
+    [
+        ({"price": "£45"}, "Price: £45. Before: Free"),
+        ({"programme": PROGRAMME.replace("room 4", "room 9")}, "Something that you chose has a new time or room"),
+    ],
+)
+def test_people_are_told_of_a_new_price_and_of_a_part_that_moves(cast, event, choices, sign_in, emails_to, typed, said):
+    actions.book(event, choices[:1], by=cast.member)
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(reverse("training:change_event", args=[event.pk])), **typed)
+
+    assert said in emails_to(cast.member)[-1].text
+
+
+def test_nobody_is_checked_in_on_the_day_to_which_an_event_moves(cast, event, sign_in):
+    actions.check_in(actions.book(event, [], by=cast.member), has_come=True, by=cast.organiser)
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(reverse("training:change_event", args=[event.pk])), date_day="18")
+
+    assert not event.session.places.attended().exists()
+
+
+def test_a_cancelled_event_tells_nobody_that_they_have_a_place(cast, event, sign_in):
+    ticket, client = actions.book(event, [], by=cast.member), sign_in(cast.member)
+
+    events.cancel(event, reason="Snow", by=cast.organiser)
+
+    for page in (text(client.get(each.get_absolute_url())) for each in (event, ticket)):
+        assert "Snow" in page
+        assert "You have a place" not in page
