@@ -43,7 +43,8 @@ class AccountAdapter(DefaultAccountAdapter):
         "incorrect_code": "The code is wrong. Check it, or ask for a new one",
         "incorrect_password": "The password is wrong. Check it and try again",
         "rate_limited": "Too many attempts. Wait a minute and try again",
-        "too_many_login_attempts": "Too many wrong attempts. Wait ten minutes, or sign in with a code sent by email",
+        "too_many_login_attempts": "Too many wrong attempts, so nothing was done. Wait a few minutes and start again",
+        "too_many_passwords": "Too many wrong attempts. Wait ten minutes, or sign in with a code sent by email",
     }
 
     def is_open_for_signup(self, request):
@@ -81,7 +82,7 @@ class AccountAdapter(DefaultAccountAdapter):
         """Refuse after too many wrong passwords."""
         if not attempts.allow(request, "password", credentials["email"]):
             log_refusal(credentials["email"], "after too many wrong passwords")
-            raise self.validation_error("too_many_login_attempts")
+            raise self.validation_error("too_many_passwords")
 
     def authenticate(self, request, **credentials):
         """Whose password it is, or None."""
@@ -121,7 +122,13 @@ class TwoStepAdapter(DefaultMFAAdapter):
 
     error_messages = DefaultMFAAdapter.error_messages | {
         "incorrect_code": "The code is wrong. Wait for the next one in your app, or use a recovery code",
+        "incorrect_key": "This key doesn’t work here. It may have been removed from your account. Try another way",
     }
+
+    def validation_error(self, code, *args):
+        """allauth has one error for a wrong code and a key that isn't accepted."""
+        is_key = code == "incorrect_code" and self.request.POST.get("credential")
+        return super().validation_error("incorrect_key" if is_key else code, *args)
 
     def get_public_key_credential_rp_entity(self):
         """The portal, under its own name."""

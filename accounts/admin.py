@@ -57,18 +57,22 @@ class UserAdmin(admin.ModelAdmin):
                 actions.close_account(user, by=request.user)
             except ValidationError as refusal:
                 self.message_user(request, refusal.messages[0], messages.ERROR)
+            else:
+                self.message_user(request, f"The account of {user} is closed.")
 
     @admin.action(description="Open the accounts again", permissions=["change"])
     def reopen_accounts(self, request, chosen):
         """Reopen each chosen account that was closed."""
         for user in chosen.who_joined_once():
             actions.reopen_account(user)
+            self.message_user(request, f"The account of {user} is open.")
 
     @admin.action(description="Sign out everywhere (lost computer)", permissions=["change"])
     def sign_out_everywhere(self, request, chosen):
         """End the sessions of each chosen person."""
         for user in chosen:
             actions.sign_out_everywhere(user)
+            self.message_user(request, f"{user} is signed out everywhere.")
 
     @admin.action(description="Turn off two-step verification (lost phone or key)", permissions=["change"])
     def turn_off_two_step(self, request, chosen):
@@ -76,6 +80,7 @@ class UserAdmin(admin.ModelAdmin):
         for user in chosen:
             if actions.turn_off_two_step(user):
                 get_adapter(request).send_notification_mail("mfa/email/totp_deactivated", user)
+            self.message_user(request, f"Two-step verification is off for {user}.")
 
 
 @admin.register(Invitation)

@@ -3,6 +3,7 @@
 from allauth.account.adapter import get_adapter
 from allauth.account.forms import RequestLoginCodeForm, ResetPasswordForm
 from allauth.mfa.totp.forms import ActivateTOTPForm
+from allauth.mfa.webauthn.forms import AddWebAuthnForm
 from django import forms
 from django.contrib.auth.password_validation import validate_password
 
@@ -72,6 +73,14 @@ class ActivateAppForm(ActivateTOTPForm):
             return super().clean_code()
         except forms.ValidationError as error:
             raise forms.ValidationError(WRONG_FIRST_CODE if error.code == "incorrect_code" else error) from error
+
+
+class AddKeyForm(AddWebAuthnForm):
+    """Most people want a passkey, with which they sign in without a password."""
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.initial["passwordless"] = True
 
 
 class LimitedEmails:

@@ -10,7 +10,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import Group, Membership, Post, School
+from clusters.models import Group, Membership, Post, ReorganisationPart, School
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
@@ -246,11 +246,12 @@ def groups_that_tell(users):
 
 
 def groups_joined_since(day):
-    """The groups that a person or a school came into on `day` or later."""
+    """The groups that a person or a school came into on `day` or later, also as officer of a new council."""
     since = Q(starts_on__gte=day) | Q(accepted_at__date__gte=day)
     schools = Membership.objects.current().filter(since)
     of_people = groups_that_tell(Post.objects.current().filter(since).values("user"))
-    return Group.objects.filter(Q(pk__in=of_people) | Q(pk__in=schools.values("group")))
+    councils = ReorganisationPart.objects.filter(reorganisation__done_at__date__gte=day).values("authority")
+    return Group.objects.filter(Q(pk__in=of_people) | Q(pk__in=schools.values("group")) | Q(authority__in=councils))
 
 
 def job_titles(people, schools=()):

@@ -2,6 +2,7 @@
 
 import tomllib
 from datetime import timedelta
+from email.utils import formataddr
 from pathlib import Path
 from urllib.parse import urljoin
 
@@ -90,6 +91,7 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "clusters.permissions.two_step.RequireTwoStepVerification",
+    "accounts.middleware.RequireRecentSignIn",
     "accounts.middleware.CacheAwayMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "config.middleware.NotFoundPageInDebug",
@@ -222,7 +224,7 @@ USE_TZ = True
 
 # --- emails ----------------------------------------------------------------------------------------
 
-DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default=f"{PORTAL_NAME} <portal@localhost>")
+DEFAULT_FROM_EMAIL = env.str("DEFAULT_FROM_EMAIL", default=formataddr((PORTAL_NAME, "portal@localhost")))
 SERVER_EMAIL = DEFAULT_FROM_EMAIL
 INBOX_FOLDER = BASE_DIR / ".local" / "inbox"
 # How django-anymail sends through a provider's own interface, if EMAIL_BACKEND names it. What a provider can't take,
@@ -315,7 +317,7 @@ ACCOUNT_RATE_LIMITS = {
     "book_event": "100/h/ip,3/h/key",
 }
 MFA_ADAPTER = "accounts.adapter.TwoStepAdapter"
-MFA_FORMS = {"activate_totp": "accounts.forms.ActivateAppForm"}
+MFA_FORMS = {"activate_totp": "accounts.forms.ActivateAppForm", "add_webauthn": "accounts.forms.AddKeyForm"}
 MFA_RATE_LIMITS = {"webauthn_login": "3000/m/ip"}
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True

@@ -81,14 +81,14 @@ class SchoolRow:
 
 
 def rows_of(meeting, posts=None):
-    """A row for every school that is in the group on the day, and any other that answered or came. `posts`: those that
-    sit for each school, where they are known already."""
+    """A row for every school that is in the group on the day, and any other that came. `posts`: those that sit
+    for each school, where they are known already."""
     day = dates.in_london(meeting.starts_at).date() if meeting.has_begun else None
     posts = posts or members.seated_posts(meeting.group, day)
     answers = _by_school(meeting.answers.select_related("given_by"), posts)
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
     rows = []
-    for school in dict.fromkeys([*posts, *answers, *attendance]):
+    for school in dict.fromkeys([*posts, *attendance]):
         answer = answers.get(school)
         current = answer if answer and answer.schedule_version == meeting.schedule_version else None
         is_host = school.pk == meeting.host_school_id

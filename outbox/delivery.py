@@ -140,7 +140,7 @@ def message_of(email):
         reply_to=[email.reply_to] if email.reply_to else None,
         headers=headers,
     )
-    frame |= {"html": rendering.html_of(body), "council_name": settings.COUNCIL["name"]}
+    frame |= {"html": rendering.html_of(body), "council": settings.COUNCIL}
     html = render_to_string("outbox/email.html", frame)
     message.attach_alternative(html, "text/html")
     for name, content_type, content in email.attachments:

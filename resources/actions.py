@@ -52,6 +52,13 @@ def withdraw(resource, *, reason, by):
     return len(to_cancel)
 
 
+@transaction.atomic
+def withdraw_with_school(resource):
+    """Stop sharing what belongs to a school that has closed. A second run does nothing."""
+    if not Resource.objects.locked(resource).withdrawn_at:
+        withdraw(resource, reason=f"{resource.owner} has closed", by=None)
+
+
 def _save(resource, groups, gates):
     if not set(groups) <= set(groups_of(resource.owner)):
         raise ValidationError(f"Choose groups that {resource.owner} is in.")

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 from django.conf import settings
 from django.core.validators import MaxValueValidator
 from django.db import models
-from django.db.models import F, FloatField, Q, Value
+from django.db.models import Exists, F, FloatField, OuterRef, Q, Value
 from django.db.models.functions import Cast, Power, Sqrt
 from django.urls import reverse
 from django.utils import timezone
@@ -42,6 +42,11 @@ class ResourceQuerySet(ScopedQuerySet):
 
     def lent_by(self, *schools):
         return self.filter(owner__in=schools)
+
+    def of_closed_schools(self):
+        """Those that are still shared though their school is gone."""
+        gone = School.objects.gone().filter(pk=OuterRef("owner"), closes_on__lt=timezone.localdate())
+        return self.shared().filter(Exists(gone))
 
     def free_from(self, start, end):
         """Those that nobody has between these moments."""

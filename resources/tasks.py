@@ -4,9 +4,10 @@ from celery import shared_task
 
 from clusters.models import School
 from common import tasks
+from resources.actions import withdraw_with_school
 from resources.contracts import actions
 from resources.cover.actions import widen
-from resources.models import Booking, Contract, ContractMember, CoverRequest, SharedPerson
+from resources.models import Booking, Contract, ContractMember, CoverRequest, Resource, SharedPerson
 from resources.staff.actions import charge as charge_for_staff
 from resources.uses.actions import charge
 
@@ -24,6 +25,13 @@ def invoice_contracts():
     if tasks.is_daytime():
         tasks.for_each(ContractMember.objects.of_closed_schools().for_guard(), actions.end_with_school)
         tasks.for_each(Contract.objects.to_invoice(), actions.invoice)
+
+
+@shared_task(expires=3600)
+def withdraw_from_closed_schools():
+    """Stop sharing what belonged to a school that has closed."""
+    if tasks.is_daytime():
+        tasks.for_each(Resource.objects.of_closed_schools().for_guard(), withdraw_with_school)
 
 
 @shared_task(expires=240)

@@ -21,6 +21,12 @@ document.addEventListener("click", ({ target }) => {
   }
 });
 
+document.addEventListener("allauth.error", () => {
+  const error = document.getElementById("key-error");
+  error.hidden = false;
+  error.scrollIntoView({ block: "center" });
+});
+
 for (const button of document.querySelectorAll("[data-copy]")) {
   button.hidden = !navigator.clipboard;
   button.addEventListener("click", async () => {

@@ -158,6 +158,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """Terms of office that end within TERM_NOTICE, of people who joined, about which nobody was told yet."""
         today = timezone.localdate()
         soon = self.filter(job__in=GOVERNORS, ends_on__gt=today, ends_on__lte=today + TERM_NOTICE)
+        soon = soon.exclude(school__closes_on__lt=F("ends_on"))  # nobody is elected again there
         return soon.filter(Q(term_told_on=None) | ~Q(term_told_on=F("ends_on"))).accepted()
 
 

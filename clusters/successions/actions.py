@@ -157,17 +157,25 @@ def _invite(held, days, *, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
     ones on the first of them, but for those who have a closed school's business to finish."""
     for post in held if days else ():
-        first = max(min(days.values()), post.starts_on)
-        if post.ends_on and post.ends_on <= first:
+        first, ends_on = max(min(days.values()), post.starts_on), _planned_end(post)
+        if ends_on and ends_on <= first:
             continue
         for school, day in days.items():
             has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
             if not has_it:
-                term = {"starts_on": max(day, post.starts_on), "ends_on": post.ends_on}
+                term = {"starts_on": max(day, post.starts_on), "ends_on": ends_on}
                 posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
         if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
-            post.ends_on = first
+            post.ends_on = min(first, post.ends_on or first)
             post.save(update_fields=["ends_on"])
+
+
+def _planned_end(post):
+    """When `post` was to end. Where its school splits, confirming the first new school has already cut it short."""
+    followers = list(post.school.successions.exclude(confirmed_at=None).values_list("successor", flat=True))
+    if moved := Post.objects.filter(school__in=followers, user=post.user_id, job=post.job).order_by("pk").last():
+        return moved.ends_on
+    return None if followers and post.job in BUDGET_HOLDERS else post.ends_on
 
 
 def _leave_time_to_finish(school, first):

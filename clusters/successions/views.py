@@ -40,7 +40,7 @@ def succession(request, succession):
             "A new school of another council is invited instead. Other councils’ groups decide who they invite",
             "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
             "manager keep their roles there for about 4 months, to finish its business",
-            "Contracts and shared staff stop when it closes, and the new school can agree to them itself",
+            "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
             "Places on courses and panels, and awards, don’t move. Please tell the groups’ organisers",
             "If you dismiss it, nothing moves, and a closed school leaves its groups",
         ],

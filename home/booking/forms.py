@@ -120,6 +120,8 @@ class MeetingForm(forms.ModelForm):
         words = {times_as_text(each): self.fields["time"].say(each) for each in times}
         self.fields["time"].choices = [*words.items(), (OTHER, "Another time")]
         self.initial["where"] = ("both" if meeting.where else "online") if meeting.join_link else "school"
+        if meeting.host_school and meeting.host_school not in schools:  # it has left the group, or closed
+            self.initial["place"] = ", ".join(filter(None, [meeting.where, meeting.host_school.postcode]))
         host = self.fields["host_school"]
         host.queryset = School.objects.filter(pk__in=[school.pk for school in schools])
         host.choices = [("", "Somewhere else"), *((school.pk, school.short_name) for school in schools)]
@@ -180,6 +182,8 @@ class MeetingForm(forms.ModelForm):
         meeting = self.instance
         if meeting.ends_at <= meeting.starts_at:
             self.add_error("end", "The end time must be after the start time")
+        elif not all(dates.instants(self.chosen_day, each) for each in self.times):
+            self.add_error("start", "The clocks go forward that night. Enter times before 1am or from 2am")
         elif meeting.has_begun:
             self.add_error("start" if cleaned["time"] == OTHER else "time", MUST_BE_AHEAD)
 

@@ -2,6 +2,7 @@
 
 import hashlib
 
+from django.conf import settings
 from django.db.models import Exists, OuterRef
 from django.http import HttpResponse, HttpResponseNotFound
 from django.utils.cache import get_conditional_response
@@ -32,7 +33,7 @@ def feed(request, token):
     response = get_conditional_response(request, etag=etag)
     if response is None:
         events, remind = [*map(event_of, meetings), *work], RemindForm(request.GET).minutes
-        file = calendars.published(events, name="School clusters", remind=remind)
+        file = calendars.published(events, name=settings.PORTAL_NAME, remind=remind)
         response = HttpResponse(file, content_type=TEXT_CALENDAR)
     response["ETag"], response["Cache-Control"] = etag, "private"
     return response

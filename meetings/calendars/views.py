@@ -2,6 +2,7 @@
 
 from urllib.parse import urlencode
 
+from django import conf
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpResponse
@@ -57,13 +58,13 @@ def settings(request):
     if request.method == "POST":
         url = absolute(reverse("calendar_feed", args=[addresses.add(request.user)]))
         url += f"?remind={form.minutes}" if form.minutes else ""
-        page |= {"url": url, "programs": programs(url)}
+        page |= {"url": url, "programs": programs(url, conf.settings.PORTAL_NAME)}
     else:
         page["has_address"] = addresses.exists()
     return render(request, "meetings/calendars/settings.html", page)
 
 
-def programs(url, name="School clusters"):
+def programs(url, name):
     """{what it is: the link that subscribes to the calendar at `url` there, called `name`}."""
     webcal = f"webcal:{url.partition(':')[2]}"
     return {

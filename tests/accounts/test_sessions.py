@@ -1,15 +1,18 @@
 """How long a session lasts, and its cookies."""
 
+import re
 from datetime import timedelta
 
 import pytest
 import time_machine
 from django.contrib.sessions.models import Session
+from django.core import mail
 from django.core.cache import caches
 from django.utils import timezone
 
 from accounts import tasks
 from tests.factories import PASSWORD
+from tests.pages import hidden, text
 
 
 @pytest.fixture
@@ -63,3 +66,19 @@ def test_ended_sessions_are_forgotten(browser):
         tasks.forget_ended_sessions()
 
     assert not Session.objects.exists()
+
+
+def test_someone_without_a_password_signs_in_again_before_changing_their_address(client, head):
+    head.set_unusable_password()
+    head.save()
+    client.post("/account/login/code/", {"email": head.email})
+    code = re.search(r"\b[A-Z0-9]{4}-[A-Z0-9]{4}\b", mail.outbox[-1].body)[0]
+    client.post("/account/login/code/confirm/", {"code": code})
+    assert "Use another address" in text(client.get("/account/email/"))
+
+    with time_machine.travel(timezone.now() + timedelta(minutes=21)):
+        asked = client.post("/account/email/", {"email": "thief@elsewhere.example", "action_add": ""})
+
+    assert "Sign in again first" in text(asked)
+    assert mail.outbox[-1].to == [head.email]
+    assert client.post("/account/logout/", hidden(asked)).url == "/account/login/?next=/account/email/"

@@ -96,7 +96,6 @@ def test_a_passkey_is_added_and_signs_in_without_a_password(page, head):
 
     page.goto("/account/2fa/webauthn/add/")
     page.get_by_label("Name").fill("My phone")
-    page.get_by_role("checkbox").check()
     press(page, "Add the key")
     expect(page.get_by_role("heading", name="Your recovery codes")).to_be_visible()
     sign_out(page)
@@ -105,6 +104,25 @@ def test_a_passkey_is_added_and_signs_in_without_a_password(page, head):
 
     expect(page).to_have_url(re.compile("/account/settings/$"))
     expect(page.get_by_text(f"Signed in as {head}")).to_be_visible()
+
+
+def test_a_key_that_fails_says_so(page, head):
+    phone = page.context.new_cdp_session(page)
+    phone.send("WebAuthn.enable")
+    phone.send("WebAuthn.addVirtualAuthenticator", {"options": PHONE})
+    sign_in_by_form(page, head)
+    page.goto("/account/2fa/webauthn/add/")
+    press(page, "Add the key")
+
+    page.goto("/account/2fa/webauthn/add/")
+    page.get_by_role("button", name="Add the key").press("Enter")
+    expect(page.get_by_text("this key is already on your account")).to_be_visible()
+
+    head.authenticator_set.all().delete()
+    sign_out(page)
+    page.goto("/account/login/")
+    press(page, "Passkey")
+    expect(page.get_by_text("It may have been removed from your account").first).to_be_visible()
 
 
 def test_a_passkey_opens_the_administration_pages(page, head, settings):
@@ -118,7 +136,6 @@ def test_a_passkey_opens_the_administration_pages(page, head, settings):
     page.goto("/admin/accounts/user/")
     follow(page, "Add a passkey or security key")
     page.get_by_label("Name").fill("My phone")
-    page.get_by_role("checkbox").check()
     press(page, "Add the key")
     press(page, "Continue to the page you wanted")
 
@@ -132,6 +149,7 @@ def test_a_security_key_is_the_second_step(page, head):
     sign_in_by_form(page, head)
     page.goto("/account/2fa/webauthn/add/")
     expect(page.get_by_label("Name")).to_have_value("My key")
+    page.get_by_role("checkbox").uncheck()
     press(page, "Add the key")
     expect(page.get_by_role("heading", name="Your recovery codes")).to_be_visible()
     sign_out(page)

@@ -32,6 +32,17 @@ def send(template, cast):
     return put
 
 
+def test_an_email_has_the_councils_name_and_colour(send, reader, settings):
+    settings.COUNCIL = {"name": "Ashworth Council", "colours": ["#c8102e", "#5a0b3c", "#fdeef0"], "contact": ""}
+    send([reader])
+
+    deliver()
+
+    html = mail.outbox[0].alternatives[0].content
+    assert "Ashworth Council" in html
+    assert "background:#c8102e" in html
+
+
 def test_an_email_arrives_as_text_and_html_and_its_secret_is_forgotten(send, reader):
     event = {"UID": ":17", "STATUS": ":CONFIRMED", "ORGANIZER": ":mailto:portal@localhost"}
     invitation = calendars.invitation(event, to=reader)

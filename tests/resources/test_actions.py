@@ -3,10 +3,11 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, School
 from common.editing import Overtaken
-from resources import actions
+from resources import actions, tasks
 from resources.bookings import actions as bookings
+from resources.models import Resource
 
 
 def last_line():
@@ -64,3 +65,14 @@ def test_when_it_is_no_longer_shared_its_bookings_are_cancelled(cast, booking, d
         with pytest.raises(ValidationError, match="Brook Lane Primary School stopped sharing Minibus"):
             again()
     assert share().pk  # the name is free again
+
+
+def test_what_a_closed_school_lent_is_withdrawn_with_its_bookings(cast, booking, emails_to):
+    School.objects.filter(pk=cast.brook_lane.pk).update(status="closed", closes_on="2026-10-31")
+
+    for _ in range(2):
+        tasks.withdraw_from_closed_schools()
+
+    assert not Resource.objects.shared().exists()
+    (told,) = [email.text for email in emails_to(cast.sbm) if "has closed" in email.text]
+    assert "None" not in told

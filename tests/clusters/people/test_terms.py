@@ -103,6 +103,16 @@ def test_a_renewed_term_is_told_of_again_in_its_time(post, cast):
     assert Email.objects.to(cast.governor).count() == 2
 
 
+def test_nobody_is_asked_to_renew_a_term_at_a_school_that_closes(cast, post):
+    ends(post, 30)
+    cast.moss_bank.closes_on = in_days(29)
+    cast.moss_bank.save()
+
+    tasks.tell_of_terms()
+
+    assert not Email.objects.exists()
+
+
 def test_no_email_for_heads_for_who_resigned_and_for_who_never_joined(cast, post):
     actions.end(post, ends_on=in_days(20), by=cast.officer)
     ends(cast.member.posts.get())

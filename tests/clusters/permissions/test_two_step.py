@@ -183,7 +183,7 @@ def test_five_wrong_codes_stop_the_guessing(client, officer, secret):
 
     response = client.post("/account/2fa/authenticate/", {"code": code(secret)})
 
-    assert "Too many wrong attempts." in response.content.decode()
+    assert "Too many wrong attempts, so nothing was done." in response.content.decode()
 
 
 def test_a_password_alone_turns_nothing_off(sign_in, officer, secret):

@@ -227,6 +227,22 @@ def test_a_meeting_is_moved_or_changed_with_one_press(cast, sign_in, meeting, ty
     assert Meeting.objects.get().version == 2
 
 
+def test_a_meeting_keeps_its_address_when_its_host_has_left_the_group(cast, sign_in, meeting):
+    Meeting.objects.update(host_school=cast.ferndale, place="Hall")
+    cast.ferndale.memberships.update(ends_on="2026-11-01")
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(moving(meeting)), "save", title="Another title")
+
+    assert Meeting.objects.get().where.startswith("Hall, Ferndale Primary School")
+
+
+def test_a_time_that_the_clocks_leave_out_is_refused(cast, sign_in, booking):
+    client, typed = sign_in(cast.organiser), {"day": "2027-03-28", "time": "other", "start": "1:30am", "end": "3am"}
+
+    assert "The clocks go forward that night" in text(press(client, client.get(booking), "save", **typed))
+
+
 def test_a_change_of_nothing_is_not_sent(cast, sign_in, meeting):
     client = sign_in(cast.organiser)
 

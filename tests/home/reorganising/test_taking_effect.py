@@ -1,16 +1,20 @@
 """A county of 400 schools becomes two councils, at midnight and once."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
-from clusters.models import Group, HistoryLine, ImportRun, LocalAuthority, Reorganisation, School, Transfer
+from clusters.models import Group, HistoryLine, ImportRun, LocalAuthority, Post, Reorganisation, School, Transfer
+from clusters.permissions.table import Job
 from clusters.register import actions as register
 from clusters.reorganisations import actions
 from config.tasks import reorganise
 from meetings.models import Term
+from meetings.tasks import invite_newcomers
 from outbox.models import Email
 from partnerships.models import Notice
 from tests import factories
@@ -191,3 +195,16 @@ def test_what_a_council_takes_over_goes_no_further_before_everyone_agrees_again(
     midnight()
 
     assert set(School.objects.values_list("authority__name", flat=True)) == {"Elsewhere"}
+
+
+def test_the_new_officer_is_invited_to_governors_meetings_that_are_booked(cast, tomorrow, emails_to):
+    factories.meeting(cast.governors, cast.officer, cast.moss_bank, day=str(tomorrow + timedelta(days=9)))
+    officer = factories.person()
+    factories.post(officer, cast.elsewhere, Job.OFFICER)
+    Post.objects.update(accepted_at="2026-09-01T09:00Z")
+    merge(cast, tomorrow)
+
+    midnight()
+    invite_newcomers()
+
+    assert [email for email in emails_to(officer) if email.template == "meetings/emails/invitation"]

@@ -36,6 +36,14 @@ def test_one_press_keeps_what_the_others_answered(cast, answered):
     ]
 
 
+def test_a_school_that_answered_and_then_left_the_group_did_not_come(cast, answered):
+    cast.moss_bank.memberships.update(ends_on="2027-01-10")
+
+    record(answered, cast.ferndale, is_here=True, by=cast.organiser)
+
+    assert [school for school, _, _ in came(answered)] == [str(cast.brook_lane), str(cast.ferndale)]
+
+
 def test_pressed_again_it_is_put_right_and_someone_else_may_have_come(cast, answered):
     record(answered, cast.moss_bank, is_here=False, by=cast.organiser)
     record(answered, cast.moss_bank, is_here=True, by=cast.organiser)
