@@ -18,6 +18,7 @@ class RequireRecentSignIn:
     who have neither. They sign in again instead, so that nobody takes over an account at a computer that was left."""
 
     PAGES = {"account_email", "account_set_password", "mfa_activate_totp", "mfa_add_webauthn"}
+    PAGES |= {"socialaccount_connections", "openid_connect_login"}
     SECONDS = 20 * 60
     """Long enough to install an authenticator app."""
 

@@ -96,7 +96,7 @@ def form_page(
     if request.method == "POST" and form.is_valid() and not refusal and not is_stale and step != "edit":
         try:
             if check and step != "save" and (checked := check(form)):
-                return render(request, template, page | {"typed": typed(form)} | checked)
+                return render(request, checked.get("template", template), page | {"typed": typed(form)} | checked)
             return _lead_on(request, _once(request, answer))
         except ValidationError as error:
             _refuse(form, error)

@@ -42,7 +42,7 @@ def _own(user):
     for asks in own.waiting().select_related("school"):
         if asks.sent_at:
             url = reverse("funding:review", args=[asks.pk])
-            yield ToDo(f"What came of “{asks}”?", "Others can learn from it", "Say", url, asks.review_on, asks.school)
+            yield ToDo(f"What came of “{asks}”?", "Others can learn from it", "Write", url, asks.review_on, asks.school)
         else:
             yield ToDo(f"The panel has a question about “{asks}”", str(asks.school), "Answer", asks.get_absolute_url())
 

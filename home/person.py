@@ -58,7 +58,7 @@ def _officer(user, areas):
 def _member(user, areas):
     ahead = meetings.home.next_meetings(user)
     questions = meetings.home.questions(user, ahead)
-    polls = list(meetings.polls.home.waiting_for(user))
+    polls = list(meetings.polls.home.cards_for(user))
     groups = list(Group.objects.where(user, may=Permission.GROUP_SEE_PEOPLE).active()[: GROUPS + 1])
     # The clusters of their own schools first: there they most often start something.
     groups.sort(key=lambda group: (not group.is_cluster, group.pk not in roles_of(user).budgets))
@@ -72,7 +72,7 @@ def _member(user, areas):
         "today": timezone.localdate(),
         "questions": questions,
         "polls": polls,
-        "waiting": waiting + len(polls),
+        "waiting": waiting + sum(each.press != "undo" for each in polls),
         "also_waiting": max(waiting - meetings.home.CARDS, 0),
         "starts": {
             name: next((group for group in groups if user.has_perm(permission, group)), None)

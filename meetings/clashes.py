@@ -6,7 +6,7 @@ from clusters import members
 from clusters.models import Membership
 from clusters.permissions.table import Permission
 from common import dates
-from common.wording import count
+from common.wording import count, listed
 from meetings.models import Meeting
 from meetings.terms import closures
 
@@ -40,7 +40,7 @@ def _about_clashes(meeting, invited, by):
     clashes = Meeting.objects.at_the_time_of(meeting).filter(group__in=members.groups_that_tell(list(invited)))
     for other in clashes.prefetch_related("group")[:CLASHES_NAMED]:
         busy = [invited[user.pk] for user in members.who_is_told(other.group) if user.pk in invited]
-        names = "; ".join(map(str, busy[:3])) + (f" and {len(busy) - 3} more" if len(busy) > 3 else "")
+        names = listed([*map(str, busy[:3]), *([f"{len(busy) - 3} more"] if len(busy) > 3 else [])])
         have = "has" if len(busy) == 1 else "have"
         # A meeting that `by` may not see isn't named to them.
         which = f": {other} ({other.group})" if by.has_perm(Permission.MEETING_VIEW, other) else ""

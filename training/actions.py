@@ -16,7 +16,7 @@ from resources.bookings import rooms
 from training import emails
 from training.models import Course, Session, Swap
 from training.places import actions as places
-from training.places.models import Place
+from training.places.models import TIME_TO_CANCEL, Place
 from training.qualifications import actions as qualifications
 from training.swaps import actions as swaps
 
@@ -223,7 +223,7 @@ def change_session(session, *, seen, by):
 
 @transaction.atomic
 def cancel_session(session, *, reason, by):
-    """Cancel `session`. Its schools keep their places on the course, and are told to choose another session.
+    """Cancel `session`. Its schools keep their places on the course, and choose another session or cancel free.
 
     Raises ValidationError once it has begun or was cancelled before.
     """
@@ -233,12 +233,13 @@ def cancel_session(session, *, reason, by):
         raise ValidationError(session.why_closed)
     taken = list(session.places.for_listing())
     _end_swaps(session)
-    session.places.update(session=None)
+    free_until = max(session.course.free_until, timezone.localdate() + TIME_TO_CANCEL)
+    session.places.update(session=None, also_free_until=free_until)
     session.cancelled_at, session.cancel_reason = timezone.now(), reason
     session.sequence, session.version = session.sequence + 1, session.version + 1
     session.save()
     _record(f"cancelled the session of “{course}” on {dates.moment(session.starts_at)}: {reason}", course, by=by)
-    emails.session_cancelled(session, taken, by=by)
+    emails.session_cancelled(session, taken, free_until=free_until, by=by)
     rooms.release(session, reason=reason, by=by)
     return session
 

@@ -29,19 +29,19 @@ def told_of_opening(groups):
 
 def changed(course, news, *, by):
     """Schools with places, or waiting for one, in their summary."""
-    leaders = _leaders_with(course.places.not_cancelled())
-    outbox.tell(f"{by} changed the course: {news}", to=leaders, about=course, by=by)
+    to = _who_booked(course.places.not_cancelled())
+    outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
 def confirmed(course, *, by):
     """Each school is told its places and names who comes. The people named are told when and where."""
     places = course.places.not_cancelled().for_listing()
-    for school, leaders in members.budget_holders_by_school(dict.fromkeys(place.school for place in places)):
+    for school in dict.fromkeys(place.school for place in places):
         theirs = [place for place in places if place.school == school]
         _send(
             "confirmed",
             course,
-            leaders,
+            who_books([school]),
             by=by,
             include_by=True,
             attachments=_notes(course, theirs),
@@ -56,7 +56,7 @@ def confirmed(course, *, by):
 def cancelled(course, *, by):
     """The schools with places or waiting, those who run the course, and the people who were to come."""
     places = course.places.not_cancelled().for_listing()
-    to = [*_leaders_with(places), *course.organisers()]
+    to = [*_who_booked(places), *course.organisers()]
     _send("cancelled", course, to, by=by, attachments=_notes(course, places, why=course.cancel_reason))
     if course.confirmed_at:
         for place in places:
@@ -70,26 +70,26 @@ def decision_due(course):
 
 def session_added(session, *, by):
     """Schools whose places are in no session yet, in their summary."""
-    to = _leaders_with(session.course.places.held().without_session())
+    to = _who_booked(session.course.places.held().without_session())
     outbox.tell(f"New session: {session}. Choose a session for your places", to=to, about=session.course, by=by)
 
 
 def session_changed(session, changes, *, dropped=(), by):
     """The schools with places in the session, and the people who come. `dropped` are days that it had before."""
     course, places = session.course, session.places.for_listing()
-    to, files = _leaders_with(places), _notes(course, places)
+    to, files = _who_booked(places), _notes(course, places)
     _send("session_changed", course, to, by=by, attachments=files, session=session, changes=changes.values())
     if course.confirmed_at:
         for place in places:
             invite(place, by=by, changes=changes.values(), dropped=dropped)
 
 
-def session_cancelled(session, places, *, by):
+def session_cancelled(session, places, *, free_until, by):
     """The schools that had `places` in the session choose another. Whoever was to come is told not to."""
     course, why = session.course, session.cancel_reason
     to, files = who_books({place.school for place in places}), _notes(course, places, why=why)
-    has_others = course.sessions.open().exists()
-    _send("session_cancelled", course, to, by=by, attachments=files, session=session, has_others=has_others)
+    said = {"session": session, "free_until": free_until, "has_others": course.sessions.open().exists()}
+    _send("session_cancelled", course, to, by=by, attachments=files, **said)
     if course.confirmed_at:
         for place in places:
             uninvite(place, why=why, by=by)
@@ -110,6 +110,6 @@ def _notes(course, places, *, why=""):
     return [calendars.note(days)]
 
 
-def _leaders_with(places):
+def _who_booked(places):
     """Whoever books training for the schools that have any of `places`."""
     return who_books(School.objects.filter(pk__in=places.order_by().values("school")))

@@ -41,9 +41,11 @@ class Plan:
 
 
 def plan(succession, *, by):
-    """The Plan of `succession`, as `by` may confirm it. Closed schools on the way are passed over."""
+    """The Plan of `succession`, as `by` may confirm it. Where a school splits, it has all new schools that nobody has
+    decided about. Closed schools on the way are passed over."""
     school, successors, missing = succession.predecessor, [], []
-    links, met = [succession], {school.pk}
+    others = school.successions.undecided().exclude(pk=succession.pk).for_listing()
+    links, met = [succession, *others], {school.pk}
     while links:
         closed = []
         for link in links:
@@ -103,6 +105,8 @@ def confirm(succession, *, on=None, people=(), by):
     _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
     if school.closes_on:
         _leave_time_to_finish(school, max(first, school.closes_on))
+    others = school.successions.undecided().exclude(successor=None).exclude(pk=succession.pk)
+    others.update(confirmed_at=timezone.now(), decided_by=by)
     _decide(
         succession, "confirmed_at", f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by
     )
@@ -123,7 +127,8 @@ def dismiss(succession, *, by):
 
 def _locked(succession):
     """The succession as it is now, with the old school's groups locked. Raises ValidationError if it is decided."""
-    succession = Succession.objects.select_for_update(no_key=True, of=("self",)).for_listing().get(pk=succession.pk)
+    list(succession.predecessor.successions.order_by("pk").select_for_update(no_key=True))
+    succession = Succession.objects.for_listing().get(pk=succession.pk)
     if succession.confirmed_at or succession.dismissed_at:
         raise ValidationError("Someone else has already decided this. Nothing was changed.")
     _lock_groups_of([succession.predecessor])
@@ -157,25 +162,17 @@ def _invite(held, days, *, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
     ones on the first of them, but for those who have a closed school's business to finish."""
     for post in held if days else ():
-        first, ends_on = max(min(days.values()), post.starts_on), _planned_end(post)
-        if ends_on and ends_on <= first:
+        first = max(min(days.values()), post.starts_on)
+        if post.ends_on and post.ends_on <= first:
             continue
         for school, day in days.items():
             has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
             if not has_it:
-                term = {"starts_on": max(day, post.starts_on), "ends_on": ends_on}
+                term = {"starts_on": max(day, post.starts_on), "ends_on": post.ends_on}
                 posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
         if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
-            post.ends_on = min(first, post.ends_on or first)
+            post.ends_on = first
             post.save(update_fields=["ends_on"])
-
-
-def _planned_end(post):
-    """When `post` was to end. Where its school splits, confirming the first new school has already cut it short."""
-    followers = list(post.school.successions.exclude(confirmed_at=None).values_list("successor", flat=True))
-    if moved := Post.objects.filter(school__in=followers, user=post.user_id, job=post.job).order_by("pk").last():
-        return moved.ends_on
-    return None if followers and post.job in BUDGET_HOLDERS else post.ends_on
 
 
 def _leave_time_to_finish(school, first):

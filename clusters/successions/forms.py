@@ -19,7 +19,7 @@ class SuccessionForm(forms.Form):
         required=False,
         label="Who will also work at the new school?",
         widget=forms.CheckboxSelectMultiple({"class": "govuk-checkboxes--small"}),
-        help_text="Each person you tick is invited to the same role there",
+        help_text="Each person you tick is invited to the same role there. If there are several, they choose",
     )
 
     def __init__(self, *args, plan, **kwargs):

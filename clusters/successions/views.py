@@ -42,7 +42,9 @@ def succession(request, succession):
             "manager keep their roles there for about 4 months, to finish its business",
             "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
             "Places on courses and panels, and awards, don’t move. Please tell the groups’ organisers",
-            "If you dismiss it, nothing moves, and a closed school leaves its groups",
+            "If you dismiss it, nothing moves, and a closed school leaves its groups"
+            if len(plan.successors) < 2
+            else f"If you dismiss it, only {succession.successor or succession.successor_urn} is left out",
         ],
         refusal=refusal,
         button="Confirm",

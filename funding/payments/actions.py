@@ -4,7 +4,7 @@ from collections import Counter
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Sum
+from django.db.models import Min, Sum
 from django.utils import timezone
 
 from clusters import history, members
@@ -23,10 +23,11 @@ def promise(request, pence):
     """Let `request` get `pence` in equal parts, one each term once its budget has begun. The money of a project goes to
     its first school at once. The caller has locked the budget, and saves `request`.
 
-    An award that is decided again goes where it was moved to, and what was paid comes off its first parts."""
+    An award that is decided again keeps its terms and its school, and what was paid comes off its first parts."""
     first = max(timezone.localdate(), request.budget.first_day)
-    terms = terms_from(request.budget.group.authority, first, request.terms)
-    request.review_on = terms[-1].last_day if pence else None
+    began = request.instalments.aggregate(day=Min("due_on"))["day"] or first
+    terms = terms_from(request.budget.group.authority, began, request.terms)
+    request.review_on = max(terms[-1].last_day, first) if pence else None
     school = school_paid_for(request)
     request.instalments.unpaid().delete()
     paid = request.instalments.aggregate(paid=Sum("pence", default=0))["paid"]

@@ -1,5 +1,6 @@
 """Plan when panels meet."""
 
+from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
@@ -8,6 +9,7 @@ from funding.models import Budget, Round
 from funding.rounds import actions
 from funding.rounds.dates import suggested
 from funding.rounds.forms import PlanForm, RoundForm
+from meetings.terms import closures
 
 
 @requires(Permission.FUNDING_RUN, on=Budget)
@@ -46,6 +48,7 @@ def new_round(request, budget):
         RoundForm(request.POST or None, instance=Round(budget=budget)),
         lambda form: actions.plan([form.instance], by=request.user),
         title="Plan one more panel",
+        check=_closed_schools,
         button="Plan it",
         done="The panel is planned.",
         back=budget,
@@ -60,6 +63,12 @@ def change_round(request, round):
         RoundForm(request.POST or None, instance=round),
         lambda form: actions.change(form.instance, by=request.user),
         title="When does this panel meet?",
+        check=_closed_schools,
+        button="Save",
         instead=("Remove this panel", lambda _: actions.remove(round, by=request.user), "The panel has been removed."),
         back=round.budget,
     )
+
+
+def _closed_schools(form):
+    return closures.page_to_check(members.member_schools(form.instance.budget.group), form.instance.meets_on)

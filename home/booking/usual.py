@@ -41,14 +41,14 @@ class Usual:
 
     @property
     def whose_turn(self):
-        """ "Harrow Edge hasn’t hosted since March 2026"; empty while nobody has."""
+        """ "We suggest Harrow Edge, which last hosted in March 2026"; empty while nobody has."""
         if not self.next_host or not self.last:
             return ""
         before = self.hosted.get(self.next_host.pk)
         if not before:
-            return f"{self.next_host.short_name} hasn’t hosted yet"
+            return f"We suggest {self.next_host.short_name}, which hasn’t hosted yet"
         is_long_ago = before.has_begun and before.month != f"{timezone.localdate():%B %Y}"
-        return f"{self.next_host.short_name} hasn’t hosted since {before.month}" if is_long_ago else ""
+        return f"We suggest {self.next_host.short_name}, which last hosted in {before.month}" if is_long_ago else ""
 
     def form(self, sent=None, *, title="", by, kind=MeetingForm, **more):
         """The form for the next meeting, filled in as far as it can be guessed; its day isn't. `more` is what another

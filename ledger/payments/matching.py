@@ -74,6 +74,7 @@ def match(lines, recharges, *, own=(), recorded=None):
             if place in found:
                 continue
             paid, doubt = find(line, pence)
+            doubt = doubt or open_.why_another(line)
             back = went.get(-line.pence)
             if back and back >= line.day:
                 doubt = f"The same amount went back on {dates.short_day(back)}"
@@ -110,9 +111,7 @@ class _Open:
 
     def by_reference(self, line, pence):
         """Those whose reference the line says, with or without the hyphen."""
-        words = _words(line.text)
-        codes = [*words, *(one + two for one, two in pairwise(words))]
-        named = [self.by_code[code] for code in dict.fromkeys(codes) if code in self.by_code]
+        named = [self.by_code[code] for code in _codes(line) if code in self.by_code]
         paid = [recharge for recharge in named if self.left[recharge]]
         return paid, "It’s more than is left to pay" if pence > self._total(paid) else ""
 
@@ -147,6 +146,14 @@ class _Open:
             return "Money came in, but you owe this"
         return "It was paid before this was issued" if line.day < recharge.invoice.posting_on else ""
 
+    def why_another(self, line):
+        """Why `line` may be for a recharge that was paid before: it says a reference like the open ones, but none of
+        them. Empty otherwise."""
+        beginnings = {code[:-4] for code in self.by_code}
+        said = [code for code in _codes(line) if code[:-4] in beginnings and code[-4:].isdigit()]
+        is_other = said and not any(code in self.by_code for code in said)
+        return "Its reference is that of a recharge that isn’t waiting to be paid" if is_other else ""
+
     def take(self, recharges, pence):
         """Use up `pence` for `recharges`: (recharge, its part) each."""
         for recharge in recharges:
@@ -158,6 +165,12 @@ class _Open:
 
     def _total(self, recharges):
         return sum(self.left[recharge] for recharge in recharges)
+
+
+def _codes(line):
+    """What in `line` could be a reference without its hyphen, each once."""
+    words = _words(line.text)
+    return dict.fromkeys([*words, *(one + two for one, two in pairwise(words))])
 
 
 def _words(text):

@@ -39,13 +39,16 @@ def issue(invoice, recharges, terms):
         numbers[creditor] = recharge.number = 1 + (numbers.get(creditor) or Recharge.objects.last_number(creditor))
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
-    open_ = _open_between(recharges, original)
+    # A small amount of the original may have gone into a later recharge, to be paid with that.
+    carriers = set(original.recharges.values_list("included_in", flat=True)) - {None} if original else set()
+    open_ = _open_between(recharges, original, carriers)
     Recharge.objects.bulk_create(recharges)
     changed = []
     for recharge in recharges:
         earlier = open_.get(recharge.pair, [])
         for row in earlier:
-            if original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.cancels_correction_of):
+            is_same = original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.cancels_correction_of)
+            if is_same or row.pk in carriers:
                 _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
@@ -53,12 +56,13 @@ def issue(invoice, recharges, terms):
     Recharge.objects.bulk_update(changed, CHANGING)
 
 
-def _open_between(recharges, original):
+def _open_between(recharges, original, carriers):
     """{pair: recharges, locked} that the new `recharges` change: those of the `original` invoice, of its
-    corrections and of the credits that cancelled any of these, and small ones that wait for the next."""
+    corrections and of the credits that cancelled these, the `carriers`, and small ones that wait for the next."""
     debtors, open_ones = {recharge.debtor_school_id for recharge in recharges}, Q(due_on=None, to_confirm_pence=0)
     if original:
         open_ones |= Q(invoice=original) | Q(invoice__corrects=original) | Q(invoice__cancels__corrects=original)
+        open_ones |= Q(pk__in=carriers)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
     rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
     rows = rows.annotate(is_part_paid=Exists(paid), cancels_correction_of=F("invoice__cancels__corrects"))

@@ -136,10 +136,14 @@ def _what_is_left(correction, school):
 def _next_step(recharge, school):
     is_payer, back = recharge.payer == school, " back" if recharge.is_credit else ""
     other, amount = recharge.payee if is_payer else recharge.payer, pounds(abs(recharge.left_pence))
+    if recharge.pk and not recharge.due_on:
+        return f"Nothing to do now: {amount} is settled with the next recharge between you and {other}."
     if recharge.route == Recharge.Route.JOURNAL:
+        earlier = abs(recharge.left_pence) - abs(recharge.payable_pence)
+        more = f" That includes {pounds(earlier)} from earlier recharges." if earlier > 0 else ""
         if is_payer:
-            return f"Pay {amount}{back} to {other} by journal."
-        return f"{other} pays you {amount}{back} by journal."
+            return f"Pay {amount}{back} to {other} by journal.{more}"
+        return f"{other} pays you {amount}{back} by journal.{more}"
     # Part of it may have been set against what was unpaid. The document is still for all of it.
     whole = pounds(max(abs(recharge.payable_pence), abs(recharge.left_pence)))
     rest = f" {amount} of it is left to pay{back}." if whole != amount else ""

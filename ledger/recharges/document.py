@@ -19,14 +19,16 @@ def title_of(recharge):
         return "Journal transfer"
     if recharge.invoice.is_payout:
         return "Remittance advice"
+    if recharge.invoice.cancels and recharge.invoice.cancels.is_payout:
+        return "Cancelled remittance advice"
     return "Credit note" if recharge.payable_pence < 0 else "Invoice"
 
 
 def draw(recharge):
-    """The PDF of `recharge`, from for_document()."""
+    """The PDF of `recharge`."""
     invoice, creditor = recharge.invoice, recharge.creditor
     is_journal = recharge.route == Recharge.Route.JOURNAL
-    sign = -1 if invoice.is_payout else 1  # the ledger keeps what a fund pays out as a negative fee
+    sign = -1 if (invoice.cancels or invoice).is_payout else 1  # what a fund pays out is kept as a negative fee
     amounts = [(item["text"], item["net_pence"]) for item in invoice.items]
     amounts.append(("Without VAT", recharge.net_pence))
     if not is_journal:
@@ -64,7 +66,8 @@ def draw(recharge):
 
 def _what_is_left(recharge, total):
     if recharge.cancelled_at:
-        return f"This was cancelled on {dates.day(recharge.cancelled_at)}. Nothing is to be paid."
+        day = dates.day(recharge.cancelled_at)
+        return f"This was cancelled on {day}. Nothing is to be paid, and anything that was paid is refunded."
     if recharge.invoice.is_cancelled:
         return "This has been cancelled and credited. Anything that was paid is refunded."
     if recharge.included_in_id or recharge.left_pence == total:
@@ -76,7 +79,9 @@ def _what_is_left(recharge, total):
 def _how_to_move(journal):
     councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
     if len(councils) > 1:
-        return "The schools had the same council when this was issued. Ask both councils how to move the amount now."
+        return (
+            "The schools had the same council when the cost was shared. Ask both councils how to move the amount now."
+        )
     return BY_JOURNAL
 
 
@@ -84,7 +89,7 @@ def _how_to_pay(recharge):
     if is_member(recharge.creditor):
         finance = FinanceSettings.of_school(recharge.creditor)
         return [finance.pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
-    if recharge.payable_pence < 0:
+    if recharge.payable_pence < 0 or (recharge.invoice.cancels_id and not recharge.left_pence):
         return []
     group = recharge.invoice.group
     return [PaymentTerms.of_group(group).pay_to or f"Ask the organisers of {group} how to pay."]

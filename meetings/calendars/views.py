@@ -2,7 +2,7 @@
 
 from urllib.parse import urlencode
 
-from django import conf
+from django.conf import settings as portal
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpResponse
@@ -58,7 +58,7 @@ def settings(request):
     if request.method == "POST":
         url = absolute(reverse("calendar_feed", args=[addresses.add(request.user)]))
         url += f"?remind={form.minutes}" if form.minutes else ""
-        page |= {"url": url, "programs": programs(url, conf.settings.PORTAL_NAME)}
+        page |= {"url": url, "programs": programs(url, portal.PORTAL_NAME)}
     else:
         page["has_address"] = addresses.exists()
     return render(request, "meetings/calendars/settings.html", page)

@@ -13,6 +13,7 @@ from common import dates
 from common.facts import simple_fields
 from common.wording import listed
 from meetings import actions as meetings
+from meetings.answers.models import FRESH
 from meetings.models import Answer, Meeting, Poll, PollAnswer, PollDate
 from meetings.polls import emails
 from meetings.polls.grid import Grid
@@ -81,6 +82,13 @@ def answer(date, school, *, choice, by):
     PollAnswer.objects.update_or_create(date=date, school=school, defaults=given)
     if not poll.told_at and not Grid(poll).waiting:
         _tell(poll)
+
+
+@transaction.atomic
+def undo(poll, school, *, by):
+    """Take back what `by` has just answered for `school`. Raises ValidationError once the poll has closed."""
+    _locked_open(poll)
+    PollAnswer.objects.filter(date__poll=poll, school=school, given_by=by, given_at__gt=timezone.now() - FRESH).delete()
 
 
 @transaction.atomic

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from django.conf import settings
+from django.contrib.postgres.aggregates import ArrayAgg
 from django.contrib.postgres.fields import ArrayField
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
@@ -14,6 +15,7 @@ from clusters.models import Group
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
+from meetings.answers.models import FRESH
 
 
 class PollQuerySet(ScopedQuerySet):
@@ -136,6 +138,14 @@ class PollDateQuerySet(ScopedQuerySet):
     def offered(self):
         """The dates that all schools are asked about, the first one first."""
         return self.filter(offered_at__isnull=False).order_by("starts_at", "pk")
+
+    def with_schools(self, user):
+        """With the ids of the schools that have answered, `answered_by`, and of those for which `user` has
+        `just_said_yes`."""
+        fresh = Q(answers__given_by=user, answers__given_at__gt=timezone.now() - FRESH, answers__choice="yes")
+        return self.annotate(
+            answered_by=ArrayAgg("answers__school"), just_said_yes=ArrayAgg("answers__school", filter=fresh, default=[])
+        )
 
     def only_suggested(self):
         """Dates that a school suggested and nobody has offered to the others."""

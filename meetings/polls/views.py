@@ -10,6 +10,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from clusters.schools.models import in_number
+from common import dates
 from common.guards import public
 from common.pages import form_page, press
 from common.wording import listed
@@ -22,6 +23,7 @@ from meetings.polls import actions
 from meetings.polls.forms import ReasonForm, SuggestForm
 from meetings.polls.grid import Grid, ruled_out_before
 from meetings.polls.questions import Question
+from meetings.terms import closures
 
 
 @requires(Permission.MEETING_VIEW, on=Poll)
@@ -39,7 +41,10 @@ def poll(request, poll):
         and not poll.cancelled_at
         and request.user.has_perm(Permission.MEETING_MOVE, poll),
         "ruled_out_before": [] if poll.meeting else ruled_out_before(grid),
-        "suggested": [] if poll.meeting else poll.dates.only_suggested(),
+        "suggested": [
+            (date, closures.warnings(grid.posts, dates.in_london(date.starts_at).date()))
+            for date in ([] if poll.meeting else poll.dates.only_suggested())
+        ],
     }
     return render(request, "meetings/polls/poll.html", context)
 
@@ -53,7 +58,11 @@ def answer_poll(request, poll):
         return redirect(poll)
     school = members.one_of(schools, request.GET.get("school"))
     url = f"{reverse('meetings:answer_poll', args=[poll.pk])}?school={school.pk}"
-    return _answer(request, poll, school, request.user, url=url)
+    if "undo" in request.POST:
+        press(request, lambda: actions.undo(poll, school, by=request.user))
+        return redirect("home")
+    page = _answer(request, poll, school, request.user, url=url)
+    return redirect("home") if "home" in request.POST and not poll.why_closed else page
 
 
 @public
@@ -69,15 +78,15 @@ def answer_poll_by_email(request, token):
 def _answer(request, poll, school, person, *, url):
     """The page on which each press saves. It also takes a suggestion of another date."""
     if "answer" in request.POST and not poll.why_closed:
-        dates = [each for each in poll.dates.offered() if request.POST.get("date") in ("all", str(each.pk))]
+        chosen = [each for each in poll.dates.offered() if request.POST.get("date") in ("all", str(each.pk))]
 
         def save():
-            for date in dates:
+            for date in chosen:
                 actions.answer(date, school, choice=request.POST["answer"], by=person)
 
-        if not dates or not press(request, save):
+        if not chosen or not press(request, save):
             return redirect(url)
-        return redirect(f"{url}{'&' if '?' in url else '?'}saved={dates[-1].pk}#date-{dates[-1].pk}")
+        return redirect(f"{url}{'&' if '?' in url else '?'}saved={chosen[-1].pk}#date-{chosen[-1].pk}")
     question = Question(poll, school, person)
     times = [(slot.date.starts_at, slot.date.ends_at) for slot in question.slots]
     return form_page(
@@ -85,6 +94,7 @@ def _answer(request, poll, school, person, *, url):
         SuggestForm(request.POST or None),
         lambda form: actions.suggest(poll, school, starts_at=form.starts_at, by=person),
         title=f"Which dates suit {school.short_name}?",
+        check=lambda form: _check_day(poll, form.starts_at),
         refusal=poll.why_closed,
         done=f"{poll.asked_by} can now offer your date to everyone.",
         back=url,
@@ -94,6 +104,11 @@ def _answer(request, poll, school, person, *, url):
         url=url,
         saved=request.GET.get("saved"),
     )
+
+
+def _check_day(poll, starts_at):
+    page = closures.page_to_check(members.member_schools(poll.group), dates.in_london(starts_at).date())
+    return page and page | {"button": "Suggest it anyway", "template": "kit/form.html"}
 
 
 @requires(Permission.MEETING_MOVE, on=PollDate)

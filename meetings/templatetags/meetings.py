@@ -49,9 +49,15 @@ def question(context, question, on_its_meeting=False):
         "details_url": f"{reverse('meetings:answer_details', args=[meeting.pk])}?{urlencode(asked)}",
         "views_url": f"{reverse('meetings:views', args=[meeting.pk])}?{urlencode({'school': question.school.pk})}",
         "has_focus": bool(request.htmx) and not answer,  # the "Undo" button that had it is gone
-        "in_place": format_html(IN_PLACE, question.id),
+        "in_place": in_place(question.id),
         "form": SubstituteForm(instance=answer, auto_id=f"{question.id}-%s") if answer else None,
     }
+
+
+@register.simple_tag
+def in_place(id):
+    """The attributes of a form whose answer replaces the card with this `id`."""
+    return format_html(IN_PLACE, id)
 
 
 @register.inclusion_tag("meetings/terms/_closed_days.html", takes_context=True)

@@ -83,6 +83,12 @@ def warnings(schools, first, last=None, *, closed=None):
     return said
 
 
+def page_to_check(schools, day):
+    """For the `check` of a form page: a second page with the `warnings` about `day`; None if there are none."""
+    said = warnings(schools, day)
+    return {"title": "Check the date", "lead": f"{dates.day(day)}.", "warnings": said} if said else None
+
+
 def coming_up(school):
     """The next five Closures of `school`."""
     today = timezone.localdate()

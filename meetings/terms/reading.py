@@ -34,9 +34,9 @@ DAY = re.compile(
     (?:,?\ +(?P<year>20\d\d)(?!\d))?""",
     re.IGNORECASE | re.VERBOSE,
 )
-# The "13" of "Monday 13 to Friday 17 October", whose month stands with the "17".
+# The "13" of "Monday 13 to Friday 17 October", whose month stands with the "17". Not the "1" of "Term 1".
 WITHOUT_MONTH = re.compile(
-    rf"""(?<!term\ )(?<![\d/.])({NUMBER})
+    rf"""(?: (?<!term\ ) | (?<=half[\ -]term\ ) ) (?<![\d/.])({NUMBER})
     (?=(?: (?:\s*[,&-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )

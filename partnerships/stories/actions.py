@@ -11,6 +11,9 @@ from clusters.models import Group
 from common import constraints, editing
 from outbox import actions as outbox
 from partnerships.stories.models import Story, StoryPicture
+from partnerships.support.models import HelpOffer
+
+AGREED_BY_TWO = "Two schools agreed these words, so they can’t be changed. Withdraw the story, then write it again."
 
 
 @transaction.atomic
@@ -31,9 +34,11 @@ def share(story, *, picture=None, shows="", by):
 @transaction.atomic
 def change(story, *, seen, by):
     """Save what was changed on `story`; nobody is told. Raises common.editing.Overtaken if it was changed after
-    version `seen`, and ValidationError once it is withdrawn."""
+    version `seen`, and ValidationError once it is withdrawn, or if two schools wrote it together."""
     if editing.claim(story, seen=seen).withdrawn_at:
         raise ValidationError("This story is withdrawn, so it can no longer be changed.")
+    if hasattr(story, "help"):
+        raise ValidationError(AGREED_BY_TWO)
     constraints.save(story)
     _record("changed", story, by=by)
 
@@ -43,6 +48,7 @@ def withdraw(story, *, by):
     """Hide `story` from everyone but whoever shared it and those who lead the group."""
     if Story.objects.not_withdrawn().filter(pk=story.pk).update(withdrawn_at=timezone.now()):
         _forget_picture(story)
+        HelpOffer.objects.filter(story=story).update(story=None, written_for=None)  # they can write it again
         outbox.withdraw(about=story)
         _record("withdrew", story, by=by)
 

@@ -116,6 +116,7 @@ def change_story(request, story):
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change your story",
         lead="Nobody gets an email.",
+        refusal=actions.AGREED_BY_TWO if hasattr(story, "help") else "",
         back=story,
     )
 

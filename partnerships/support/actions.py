@@ -106,7 +106,7 @@ def write(offer, *, title, changed, figure, school, by):
     group; until then it is asked whether the text is right. Returns the offer."""
     offer = _locked_accepted(offer)
     if offer.story:
-        raise ValidationError("This has already been shared with the group. Change the story instead.")
+        raise ValidationError("This has already been shared with the group.")
     is_same = (offer.title, offer.changed, offer.figure) == (title, changed, figure)
     if is_same and offer.written_for == school:
         return offer  # a second press

@@ -149,6 +149,7 @@ def accept_help(request, offer):
         happens=[f"{offer.school.short_name} gets an email, and you agree on a day", "You can accept other offers too"],
         shows=(str(offer.offered_at), f"{offer.school.short_name} has changed its offer. Please read it again."),
         button="Accept",
+        refusal=f"{offer.school} can’t help this time." if offer.declined_at else "",
         done=f"We’re telling {offer.school.short_name}. Next, agree a date.",
         back=offer,
     )

@@ -67,7 +67,8 @@ def move(booking, *, seen, by):
 
 def times_of(booking):
     """When `booking` is, and the following weeks that are decided with it."""
-    return [each.when for each in [booking, *Booking.objects.later_weeks(booking)]]
+    later = [each for each in Booking.objects.later_weeks(booking) if each.is_asked or not booking.is_asked]
+    return [each.when for each in [booking, *later]]
 
 
 @transaction.atomic

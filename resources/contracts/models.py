@@ -222,6 +222,10 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         goes_on = Q(ends_on=None) | Q(ends_on__gt=F("school__closes_on") + DAY)
         return self.filter(Exists(gone), goes_on, contract__ends_on__gt=today)
 
+    def running(self):
+        """Those that haven't ended, of contracts that haven't, with these."""
+        return self.not_ended().filter(contract__ends_on__gt=timezone.localdate()).select_related("contract")
+
     def begun(self):
         return self.filter(starts_on__lte=timezone.localdate())
 

@@ -72,7 +72,7 @@ def contract_csv(request, contract):
 
 
 def _members_seen_by(user, contract):
-    """A school that has left the group sees only its own prices."""
+    """A school that has left the group sees no other school's prices."""
     return [member for member in contract.members.all() if user.has_perm(Permission.CONTRACT_VIEW, member)]
 
 

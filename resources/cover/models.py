@@ -325,7 +325,8 @@ class CoverRequest(Used):
             return "Nobody came, so there are no hours to confirm."
         if self.agreed_at:
             return f"Both schools agreed on {dates.day(self.agreed_at)} that it was {self.used}."
-        return "" if self.is_over else f"You can confirm the hours from {dates.moment(self.ends_at)}."
+        may_end_early = self.has_begun and self.first_day != self.last_day
+        return "" if self.is_over or may_end_early else f"You can confirm the hours from {dates.moment(self.ends_at)}."
 
     @property
     def status(self):

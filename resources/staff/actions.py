@@ -141,12 +141,13 @@ def day_after_notice():
 
 @transaction.atomic
 def leave(sharing, *, by):
-    """Take a school out once its notice is over."""
+    """Take a school out once its notice is over, from all the times that it has agreed to."""
     shared, sharing = _locked(sharing)
     if not sharing.agreed_at or sharing.ends_on:
         raise ValidationError(f"{sharing} is already leaving.")
     sharing.ends_on = min(day_after_notice(), shared.ends_on)
-    constraints.save(sharing)
+    staying = shared.schools.filter(school=sharing.school, agreed_at__isnull=False, ends_on=None)
+    staying.update(ends_on=sharing.ends_on)
     _record(f"stops sharing someone after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
     emails.answered(sharing, f"is leaving on {dates.day(sharing.last_day)}", by=by)
 
@@ -201,7 +202,9 @@ def be_away(absence, *, by):
     ValidationError for days that are charged already, and if a school other than the employer enters more than two
     weeks: to stop paying for longer, it must give notice."""
     shared = absence.shared = SharedPerson.objects.locked(absence.shared)
-    if not shared.charged_until <= absence.starts_on < absence.ends_on <= shared.ends_on:
+    if absence.ends_on > shared.ends_on:
+        raise ValidationError({"last_day": f"Choose a day up to {dates.day(shared.last_day)}, when the sharing ends"})
+    if not shared.charged_until <= absence.starts_on < absence.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
         raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
     if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ABSENCE:

@@ -87,7 +87,7 @@ def shared_person(request, shared):
             if not time.is_over
         ],
         "visits": coming[:COMING_UP],
-        "absences": [each for each in absences if not each.is_over],
+        "absences": [each for each in absences if each.ends_on > shared.charged_until],
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
         "led": led,
         "runs": runs,
@@ -180,7 +180,7 @@ def agree_to_share(request, sharing):
             "You pay nothing"
             if shared.is_free
             else f"{FREE_DAYS}. Recharges are issued a week after the end of each month",
-            f"You can leave at any time. Notice runs to the end of next month, currently {_last_day_of_notice()}",
+            f"You can leave at any time. Notice runs to the end of next month, currently {_last_day_of_notice(shared)}",
         ],
         button="Agree",
         instead=("No, thank you", lambda _: actions.decline(sharing, by=request.user), "You’ve said no."),
@@ -202,8 +202,8 @@ def _why(shared, sharing):
             yield str(time), text
 
 
-def _last_day_of_notice():
-    return dates.day(actions.day_after_notice() - timedelta(days=1))
+def _last_day_of_notice(shared):
+    return dates.day(min(actions.day_after_notice(), shared.ends_on) - timedelta(days=1))
 
 
 @requires(Permission.STAFF_ANSWER, on=SharingSchool)
@@ -215,7 +215,7 @@ def leave_shared_person(request, sharing):
         None,
         lambda _: actions.leave(sharing, by=request.user),
         title=f"Stop sharing {shared.name}",
-        rows=[("Last day", _last_day_of_notice())],
+        rows=[("Last day", _last_day_of_notice(shared))],
         happens=["You pay for the times until then", f"{shared.employer} will see this in its daily summary"],
         button="Stop sharing",
         stops=True,

@@ -27,7 +27,8 @@ def state(row, *, quantity, by):
     """Save that `quantity`, a Decimal in the unit of the price, was used of `row`, as the school of `by` says.
 
     If that is what the other school said, both have agreed; otherwise the other school is asked to confirm it. What is
-    free needs no second word. Raises ValidationError if `why_not_used` says so.
+    free needs no second word. Cover that is agreed before its last day ends then. Raises ValidationError if
+    `why_not_used` says so.
     """
     row = type(row).objects.locked(row)
     if row.used_quantity == quantity and by in (row.stated_by, row.agreed_by):
@@ -43,6 +44,7 @@ def state(row, *, quantity, by):
         row.used_quantity, row.stated_by, row.stated_for = quantity, by, school
     if is_agreed:
         row.agreed_by, row.agreed_at = by, timezone.now()
+        row.ends_at = min(row.ends_at, row.agreed_at) if isinstance(row, CoverRequest) else row.ends_at
     constraints.save(row)
     text = f"{'confirmed' if is_agreed else 'said'} that {row.used_amount} were used: {row}"
     for each in (row.school, row.lender):

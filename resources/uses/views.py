@@ -1,11 +1,14 @@
 """The page on which either school says how much was used, and the other confirms or corrects it."""
 
+from django.utils import timezone
+
 from common.pages import form_page
-from resources.prices import amount
+from resources.models import Booking
+from resources.prices import Unit, amount
 from resources.uses import actions
 from resources.uses.forms import UsedForm
 
-USUAL_MILES = 500
+USUAL_MILES, HOURS_A_DAY = 500, 10
 
 
 def used_page(request, row, *, title, rows):
@@ -19,14 +22,22 @@ def used_page(request, row, *, title, rows):
             "It goes on this month’s recharge between the two schools, which is issued on the 1st of next month",
             f"If you change it, {other} is asked to confirm that",
         ]
+    if row.is_free:
+        happens = ["Nothing is charged"]
+    if row.ends_at > timezone.now() and not isinstance(row, Booking):
+        happens.append("The cover then ends early, and nobody comes on the remaining days")
 
     def check(form):
-        quantity, planned = form.cleaned_data["quantity"], row.planned_quantity
-        if row.is_free or quantity <= (2 * planned if planned else USUAL_MILES) or quantity == row.used_quantity:
+        quantity, planned, is_far = form.cleaned_data["quantity"], row.planned_quantity, row.rate_unit == Unit.MILE
+        days = (min(row.ends_at, timezone.now()) - row.starts_at).days + 1
+        usual = 2 * planned if planned else USUAL_MILES if is_far else days * HOURS_A_DAY
+        if row.is_free or quantity <= usual or quantity == row.used_quantity:
             return None
         said = [("You entered", amount(quantity, row.rate_unit)), ("Cost", row.cost_in_text(quantity))]
-        if not planned:
+        if is_far:
             return {"title": "That’s a long way", "lead": "Enter the distance, not the odometer reading.", "rows": said}
+        if not planned:
+            return {"title": f"That’s more than {HOURS_A_DAY} hours a day", "rows": said}
         return {
             "title": "That’s far more than was planned",
             "rows": [("Planned", amount(planned, row.rate_unit)), *said],
@@ -40,7 +51,7 @@ def used_page(request, row, *, title, rows):
         lead=f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else "",
         shows=(row.used_amount if row.stated_for else "nothing", "Someone has entered another figure since. Check it."),
         rows=rows,
-        happens=["Nothing is charged"] if row.is_free else happens,
+        happens=happens,
         button="Confirm" if answers else "Save",
         check=check,
         refusal=row.why_not_used,

@@ -78,7 +78,9 @@ def test_someone_without_a_password_signs_in_again_before_changing_their_address
 
     with time_machine.travel(timezone.now() + timedelta(minutes=21)):
         asked = client.post("/account/email/", {"email": "thief@elsewhere.example", "action_add": ""})
+        connecting = client.post("/account/oidc/council/login/?process=connect")
 
     assert "Sign in again first" in text(asked)
+    assert "Sign in again first" in text(connecting)
     assert mail.outbox[-1].to == [head.email]
     assert client.post("/account/logout/", hidden(asked)).url == "/account/login/?next=/account/email/"

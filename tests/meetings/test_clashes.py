@@ -43,14 +43,14 @@ def test_free_days_and_odd_hours_are_pointed_out(draft, said, fields, sentences)
 
 def test_people_who_are_elsewhere_at_that_time_are_named(cast, draft, meeting, said):
     assert said(draft()) == [
-        "Head teacher, Brook Lane; Head teacher, Moss Bank have another meeting at that time: "
+        "Head teacher, Brook Lane and Head teacher, Moss Bank have another meeting at that time: "
         "Spring meeting (North cluster)."
     ]
     for name in ("A", "B", "C"):
         school = factories.school()
         factories.membership(cast.cluster, school)
         factories.post(factories.person(name=name), school)
-    assert said(draft())[0].startswith("A; B; C and 2 more have another meeting at that time")
+    assert said(draft())[0].startswith("A, B, C and 2 more have another meeting at that time")
 
 
 def test_a_meeting_that_one_may_not_see_is_not_named(cast, draft, said):

@@ -104,7 +104,7 @@ def change(event, items, *, seen, by):
     _record(f"changed “{course}”{': ' if changed else ''}{describe_changes(changed)}", course, by=by)
     told = event.tickets.confirmed().for_page()
     told = [ticket for ticket in told if changed or ticket in lost or ticket.pk in chose_moved]
-    ticket_emails.changed(event, told, changed, lost)
+    ticket_emails.changed(event, told, changed, lost, chose_moved)
     tickets.fill(event)
     return bool(told)
 

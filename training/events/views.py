@@ -5,6 +5,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 
 from accounts import attempts
+from clusters import members
 from clusters.forms import GroupsForm
 from clusters.models import Group
 from clusters.permissions.guard import requires
@@ -14,6 +15,7 @@ from common import calendars, dates, pdf
 from common.guards import not_found, public
 from common.pages import form_page
 from common.wording import count, lower_first
+from meetings.terms import closures
 from outbox.models import Email
 from training.events import actions
 from training.events.calendars import entry_of
@@ -140,6 +142,7 @@ def plan_event(request, group):
         EventForm(request.POST or None, event=event),
         lambda form: actions.plan(form.event, form.cleaned_data["programme"], by=request.user),
         title="Plan an event",
+        check=_closed_schools,
         lead="Nobody is told yet. You’ll see the page as others will, and then publish it.",
         button="See the page",
         done="",
@@ -151,17 +154,31 @@ def plan_event(request, group):
 @requires(Permission.COURSE_RUN, on=Event)
 def change_event(request, event):
     """Change what is said of an event."""
-    told = "We’ll tell everyone with a ticket if the time or the place changes." if event.taken else "Nobody is told."
+    told = (
+        "We’ll tell everyone with a ticket if the time, the place or the price changes."
+        if event.taken
+        else "Nobody is told."
+    )
     return form_page(
         request,
         ChangeEventForm(request.POST or None, event=event),
         lambda form: actions.change(form.event, form.cleaned_data["programme"], seen=form.seen, by=request.user),
         title="Change the event",
+        check=_closed_schools,
+        button="Save",
         lead=told,
         refusal=event.why_closed,
         done=lambda told: "Saved. We’re telling everyone with a ticket." if told else "Saved.",
         back=event,
     )
+
+
+def _closed_schools(form):
+    """Events are often on INSET days, so nobody is asked twice about the same day."""
+    day, course = form.cleaned_data["date"], form.event.course
+    if day == form.initial.get("date"):
+        return None
+    return closures.page_to_check(course.schools() if course.pk else members.member_schools(course.group), day)
 
 
 @requires(Permission.COURSE_RUN, on=Event)

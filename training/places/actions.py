@@ -1,7 +1,8 @@
 """A school's places on a course: reserve them, say who takes them, cancel them, and record who came.
 
 A school on the waiting list has said already that it wants the place. So a place that comes free is given to the first
-school waiting, which is told at once and may still cancel free for three days.
+school waiting, which is told at once and may still cancel free for three days, unless it only gets back what it
+cancelled too late.
 """
 
 import copy
@@ -18,7 +19,7 @@ from common import constraints, dates, editing
 from common.wording import count
 from training.models import Course, Session
 from training.places import emails
-from training.places.models import Place
+from training.places.models import TIME_TO_CANCEL, Place
 from training.qualifications import actions as qualifications
 
 OWN_PLACE = "You can’t record that you attended yourself. Ask someone else who runs the course."
@@ -130,6 +131,7 @@ def hand_over(place, school, *, by):
     _refuse_too_many(course, school, 1)
     place.school, place.asked_by, place.version = school, by, place.version + 1
     place.asked_at = place.reserved_at = timezone.now()
+    place.also_free_until = None
     place.person, place.typed_name, place.job = None, "", ""
     place.save()
     _record(f"took a place on “{course}” over from {before.school}", course, school, by=by)
@@ -149,7 +151,7 @@ def cancel(place, *, by):
     if before.why_closed:
         raise ValidationError(before.why_closed)
     place = copy.copy(before)
-    place.cancelled_at, place.still_pays = timezone.now(), not (before.is_free_to_cancel or is_stranded(before))
+    place.cancelled_at, place.still_pays = timezone.now(), not before.is_free_to_cancel
     place.session, place.person, place.typed_name, place.job = None, None, "", ""
     place.version += 1
     place.save()
@@ -161,12 +163,6 @@ def cancel(place, *, by):
     return place
 
 
-def is_stranded(place):
-    """Whether the organisers cancelled a session and left none for `place`. Its school can then cancel it free."""
-    sessions = place.course.sessions
-    return not place.session_id and sessions.exclude(cancelled_at=None).exists() and not sessions.open().exists()
-
-
 def fill_from_waiting_list(course, *, by):
     """Move schools up while places are left, in the caller's transaction with the course locked. Return the places."""
     if not _takes_people(course):
@@ -175,8 +171,8 @@ def fill_from_waiting_list(course, *, by):
     for place in moved_up:
         place.course, place.session = course, _only_session(course, 1)
         place.reserved_at, place.version = timezone.now(), place.version + 1
-        if course.places.of_school(place.school).filter(still_pays=True).exists():
-            place.asked_at = place.reserved_at  # it takes back what it cancelled too late, and gets no more time
+        if not course.places.of_school(place.school).filter(still_pays=True).exists():
+            place.also_free_until = timezone.localdate() + TIME_TO_CANCEL
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
     _stop_charging(course, len(moved_up))

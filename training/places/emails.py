@@ -13,7 +13,7 @@ def reserved(course, school, what, *, by):
 
 
 def moved_up(course, places, *, by):
-    """Schools that waited and have a place now. They can still cancel free."""
+    """Schools that waited and have a place now."""
     for school in dict.fromkeys(place.school for place in places):
         outbox.send(
             "training/places/emails/moved_up",

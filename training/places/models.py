@@ -15,7 +15,7 @@ from clusters.schools.models import school_names
 from common import dates
 
 TIME_TO_CANCEL = timedelta(days=3)
-"""Who gets a place from the waiting list may cancel it free for so long, whatever the last day."""
+"""How long a school may cancel free, whatever the last day, once it moves up or its session is cancelled."""
 
 IS_HELD = Q(reserved_at__isnull=False, cancelled_at__isnull=True)
 IS_NAMED = Q(person__isnull=False) | ~Q(typed_name="")
@@ -151,6 +151,9 @@ class Place(models.Model):
     still_pays = models.BooleanField(
         default=False, editable=False, help_text="Cancelled too late, and no other school has taken a place since"
     )
+    also_free_until = models.DateField(
+        null=True, blank=True, editable=False, help_text="It can be cancelled free until then, whatever its course says"
+    )
     person = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         on_delete=models.PROTECT,
@@ -272,9 +275,7 @@ class Place(models.Model):
     @property
     def free_until(self):
         """The last day on which it can be cancelled free."""
-        if not self.has_moved_up:
-            return self.course.free_until
-        return max(self.course.free_until, dates.in_london(self.reserved_at + TIME_TO_CANCEL).date())
+        return max(self.course.free_until, self.also_free_until or self.course.free_until)
 
     @property
     def is_free_to_cancel(self):

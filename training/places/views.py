@@ -132,8 +132,6 @@ def cancel(request, place):
         follows = "You’ll lose your place in the queue"
     elif invoice_of(place.course):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
-    elif actions.is_stranded(place):
-        follows = "It costs nothing, because a session was cancelled and no other is left"
     elif place.course.places.waiting().exists():
         follows = "The first school on the waiting list gets it and pays for it"
     elif place.is_free_to_cancel:

@@ -20,9 +20,10 @@ def place_passed_on(ticket):
     _send("passed_on", ticket.event, [ticket])
 
 
-def changed(event, tickets, changes, lost):
-    """Another time or place, or parts of the day that are no more: `lost` says which, by ticket."""
-    _send("changed", event, tickets, changes=changes.values(), lost=lost, in_calendar=True)
+def changed(event, tickets, changes, lost, chose_moved):
+    """Another time, place or price; parts of the day that are `lost`, by ticket; the ids of the tickets that chose a
+    part that has moved."""
+    _send("changed", event, tickets, changes=changes.values(), lost=lost, chose_moved=chose_moved, in_calendar=True)
 
 
 def cancelled(event, tickets, *, why):

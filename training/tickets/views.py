@@ -28,6 +28,7 @@ def ticket(request, token):
             None,
             lambda _: actions.confirm(ticket),
             title=f"Confirm your place: {ticket.event}",
+            is_full=ticket.event.session.places.count() >= ticket.event.course.maximum,
             button="Confirm my place",
             done="Thank you. Your ticket is on its way to you by email.",
             **_about(ticket),

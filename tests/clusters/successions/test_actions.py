@@ -180,12 +180,14 @@ def test_those_who_lead_a_school_that_stays_open_keep_their_posts(old, academy, 
     assert cast.member.posts.get(school=old).ends_on is None
 
 
-def test_each_school_of_a_split_gets_its_people_for_their_whole_terms(old, academy, cast):
+def test_a_split_is_confirmed_once_and_each_school_gets_its_people_for_their_whole_terms(old, academy, cast):
     junior, spring = factories.school("Junior", opened_on=AUTUMN), date(2028, 4, 1)
     cast.governor.posts.update(ends_on=spring)
-    actions.confirm(follows(academy, old), people=old.posts.filter(user=cast.governor), by=cast.officer)
+    first, _ = follows(academy, old), follows(junior, old)
 
-    people = old.posts.filter(user__in=[cast.governor, cast.member])
-    actions.confirm(follows(junior, old), people=people, by=cast.officer)
+    people = actions.plan(first, by=cast.officer).people.filter(user__in=[cast.governor, cast.member])
+    actions.confirm(first, people=people, by=cast.officer)
 
-    assert set(junior.posts.values_list("job", "ends_on")) == {("head", None), ("governor", spring)}
+    for school in (academy, junior):
+        assert set(school.posts.values_list("job", "ends_on")) == {("head", None), ("governor", spring)}
+    assert not Succession.objects.undecided().exists()

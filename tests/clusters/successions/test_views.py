@@ -64,4 +64,4 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         factories.membership(cast.cluster, closed)
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
-    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 7]
+    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 8]

@@ -127,3 +127,24 @@ def test_a_remittance_advice_has_no_minus_sign(money, cast):
     paper = PdfReader(io.BytesIO(draw(recharge))).pages[0].extract_text()
 
     assert ("Total £1,000.00" in paper, recharge.how_it_is_paid) == (True, "Bank transfer")
+
+
+def test_an_award_that_is_decided_again_a_term_later_keeps_its_terms(money, cast, time_machine):
+    request = money.award(money.request(terms=3), by=cast.organiser)
+    actions.pay(money.budget, by=cast.organiser)
+    time_machine.move_to("2027-04-26T09:00Z")
+
+    actions.promise(request, 300_000)
+
+    days = [str(each.due_on) for each in request.instalments.unpaid().for_listing()]
+    assert days == ["2027-04-26", "2027-09-01"]
+
+
+def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast):
+    money.award(money.request(), by=cast.organiser)
+    credit = ledger.cancel(actions.pay(money.budget, by=cast.organiser), reason="Too soon", by=cast.organiser)
+
+    paper = PdfReader(io.BytesIO(draw(credit.recharges.get()))).pages[0].extract_text()
+
+    assert "Cancelled remittance advice" in paper
+    assert "how to pay" not in paper

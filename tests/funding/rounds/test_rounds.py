@@ -8,7 +8,8 @@ from funding.models import Budget
 from funding.rounds.dates import suggested
 from funding.tasks import tell_panels
 from meetings.models import Term
-from tests.pages import send
+from tests.funding.conftest import in_boxes
+from tests.pages import confirm, send, text
 
 TERMS = [
     ("2026-09-02", "2026-10-23"),
@@ -51,3 +52,16 @@ def test_the_panel_is_told_once_to_read_after_the_last_day_to_ask(money, cast, e
         tell_panels()
 
     assert [email.subject for email in emails_to(cast.organiser)] == ["1 request to read before Monday 1 February"]
+
+
+def test_a_panel_on_a_day_on_which_a_school_is_closed_is_checked_first(money, cast, sign_in):
+    cast.ferndale.closed_days.create(day="2027-02-17", reason="INSET")
+    client, days = (
+        sign_in(cast.organiser),
+        in_boxes("closes_on", date(2027, 2, 10)) | in_boxes("panel_on", date(2027, 2, 17)),
+    )
+
+    checked = send(client, f"/funding/{money.budget.pk}/panels/new/", **days)
+
+    assert "Ferndale Primary School is closed on Wednesday 17 February" in text(checked)
+    assert "The panel is planned" in text(confirm(client, checked))

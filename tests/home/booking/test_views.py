@@ -73,7 +73,7 @@ def test_any_other_button_only_shows_what_would_happen(cast, sign_in, booking):
 
     shown = text(press(client, client.get(booking), "look", day="2027-01-14", title="Heads"))
 
-    assert "4 schools, all free" in shown
+    assert "4 schools invited, all free" in shown
     assert "Send 2 invitations" in shown
     assert "Quiet Lane<small>Hasn’t signed up yet" in shown
     assert "Still Lane<small>Nobody represents it yet" in shown

@@ -41,6 +41,7 @@ def found(recharges, *lines):
         ("{0} {1}", -357_15, [(0, 178_58, True), (1, 178_57, True)]),
         ("{0}", 200_00, [(0, 178_58, False)]),
         ("ST AIDANS PRIM", 178_58, [(0, 178_58, True)]),
+        ("ST AIDANS PRIM 101-0099", 178_58, [(0, 178_58, False)]),
         ("upper holme", 178_57, [(1, 178_57, True)]),
         ("upper holme", 178_58, []),
         ("ST AIDANS PRIM", 12_00, []),

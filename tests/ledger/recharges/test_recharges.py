@@ -125,6 +125,19 @@ def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):
         set_terms(PaymentTerms(group=factories.cluster(), small_up_to_pence=500), by=seven.organiser)
 
 
+def test_a_small_amount_that_is_cancelled_comes_off_the_recharge_that_included_it(seven, emails_to):
+    decision = factories.decision(seven.cluster, seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    small = seven.issued(net_pence=1_400, vat_pence=0)
+    assert "£2.00 is settled with the next recharge" in emails_to(seven.heads[1])[-1].text
+    seven.issued(net_pence=70_000, vat_pence=0)
+    assert "That includes £2.00 from earlier" in emails_to(seven.heads[1])[-1].text
+
+    actions.cancel(small, reason="Twice", by=seven.organiser)
+
+    assert Recharge.objects.unpaid().get(debtor_school=seven.schools[1]).left_pence == 10_000
+
+
 def test_a_small_amount_that_was_paid_with_another_is_paid_back_only_if_the_payee_says_so(seven, steward):
     decision = factories.decision(seven.cluster, seven.organiser)
     set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
@@ -338,7 +351,7 @@ def test_a_journal_sheet_says_who_pays_and_that_it_was_cancelled(seven):
     actions.cancel(recharge.invoice, reason="Twice", by=seven.organiser)
 
     assert "From School 102" in on_paper(recharge)
-    assert "Nothing is to be paid." in on_paper(recharge)
+    assert "Nothing is to be paid, and anything that was paid is refunded." in on_paper(recharge)
     assert "To be paid by" not in on_paper(recharge)
 
 

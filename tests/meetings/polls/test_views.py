@@ -11,7 +11,7 @@ from meetings.models import Meeting, Poll, PollAnswer
 from meetings.polls import home
 from outbox.models import Email
 from outbox.rendering import text_of
-from tests.pages import press, queries, text
+from tests.pages import confirm, hidden, press, queries, send, text
 
 
 @pytest.fixture
@@ -38,6 +38,27 @@ def test_one_press_says_that_every_date_suits(cast, client, link):
 
     assert "Moss Bank has answered every date" in text(shown)
     assert PollAnswer.objects.filter(school=cast.moss_bank, choice="yes").count() == 3
+
+
+def test_the_home_page_takes_the_answer_and_can_undo_it(cast, poll, sign_in):
+    client, (card,) = sign_in(cast.member), home.waiting_for(cast.member)
+
+    answered = client.post(card.url, hidden(client.get("/")) | {"answer": "yes"}, follow=True)
+    assert answered.redirect_chain == [("/", 302)]
+    assert "Every date suits Moss Bank" in text(answered)
+
+    assert "All 3 suit" in text(client.post(card.url, {"undo": ""}, follow=True))
+    assert not PollAnswer.objects.filter(school=cast.moss_bank).exists()
+
+
+def test_both_sides_are_warned_of_a_suggested_day_on_which_schools_are_closed(cast, client, poll, link, sign_in):
+    cast.ferndale.closed_days.create(day="2027-02-17", reason="INSET")
+
+    checked = send(client, link, date_day=17, date_month=2, date_year=2027, start="1:30pm")
+    confirm(client, checked)
+
+    for page in (checked, sign_in(cast.organiser).get(poll.get_absolute_url())):
+        assert "Ferndale Primary School is closed on Wednesday 17 February: INSET." in text(page)
 
 
 def test_nobody_sees_an_email_address(cast, client, sign_in, poll, link):

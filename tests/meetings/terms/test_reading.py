@@ -41,7 +41,7 @@ Half Term: Monday 26th to Friday 30th October
 Ends: Friday 18th December
 Spring Term 2027
 Starts: 4th January
-Half term: 15 - 19 February
+Half term 15-19 February
 Ends: Thursday 25th March
 Summer Term
 Starts: Monday 12th April

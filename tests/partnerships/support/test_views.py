@@ -56,6 +56,11 @@ def test_two_schools_work_together_and_write_what_changed(cast, offer, sign_in):
     for said in ("Calm lunchtimes", "12 to 3 quarrels a week", "<dt>days given</dt><dd>0.5</dd>"):
         assert said in page
 
+    story = Story.objects.get()
+    assert "Two schools agreed these words" in text(helper.get(at("change_story", story)))
+    send(helper, at("withdraw_story", story))
+    assert "Write it with Brook Lane" in text(asker.get(at("write_what_changed", offer)))
+
 
 def test_what_a_school_asks_is_known_to_nobody_else(cast, offer, ferndale, sign_in):
     other = sign_in(ferndale)

@@ -93,6 +93,7 @@ def test_a_school_that_left_the_group_sees_only_its_own_part_and_can_leave(cast,
     cast.moss_bank.memberships.update(ends_on="2026-11-01")
     client = sign_in(cast.sbm)
 
+    assert contract.get_absolute_url() in text(client.get(cast.moss_bank.get_absolute_url()))
     for name in ("contract", "contract_csv"):
         shown = text(client.get(page(name, contract)))
         assert "600.00" in shown

@@ -304,3 +304,25 @@ def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree,
     School.objects.filter(pk=getattr(cast, who).pk).update(status=status, closes_on="2027-01-14")
 
     assert charged_in(now, 2) == {"Moss Bank Primary School": visits * 3 * 3800}
+
+
+def test_a_school_that_leaves_gives_up_the_times_that_were_added_later_too(cast, therapist, add, agree, now):
+    for weekday in (3, 1):
+        add(cast.moss_bank, weekday=weekday)
+        agree()
+    now.move_to(datetime(2027, 1, 12, 9, tzinfo=UTC))
+
+    actions.leave(therapist.schools.first(), by=cast.sbm)
+
+    assert [each.last_day for each in therapist.schools.all()] == [date(2027, 2, 28)] * 2
+
+
+def test_both_schools_see_a_past_absence_until_it_is_charged(cast, therapist, add, agree, now, sign_in):
+    add(cast.moss_bank)
+    agree()
+    now.move_to(datetime(2027, 1, 25, 9, tzinfo=UTC))
+
+    actions.be_away(away(therapist, cast.moss_bank, 11, 22), by=cast.sbm)
+
+    for person in (cast.sbm, cast.lender):
+        assert "says Moss Bank" in sign_in(person).get(therapist.get_absolute_url()).content.decode()

@@ -5,10 +5,11 @@ from datetime import UTC, datetime
 import pytest
 
 from ledger.models import Recharge
+from resources.cover import actions as cover
 from resources.models import Booking, CoverRequest
 from resources.uses import actions
 from tests.pages import confirm, press, queries, send, text
-from tests.resources.helpers import page
+from tests.resources.helpers import at, page
 
 
 def test_one_school_says_how_much_it_was_and_the_other_confirms_with_one_press(cast, used, sign_in):
@@ -96,3 +97,18 @@ def test_an_odometer_reading_is_checked_and_a_correction_is_not_overwritten(cast
     assert "Someone has entered another figure since" in text(refused)
     assert "says it was 42 miles. That comes to £18.90" in text(refused)
     assert Booking.objects.get().used_quantity == 42
+
+
+def test_cover_for_several_days_ends_early_once_both_schools_agree_the_hours(cast, need, site_manager, now, sign_in):
+    asked = cover.ask(need(ends_at=at(29, 15)), by=cast.sbm)
+    cover.accept(asked, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    now.move_to(at(15, 16))
+    ours, hours = sign_in(cast.sbm), page("confirm_cover", asked)
+    assert "It has ended early" in text(ours.get(asked.get_absolute_url()))
+
+    assert "That’s more than 10 hours a day" in text(send(ours, hours, quantity="125"))
+    send(ours, hours, quantity="12.5")
+    assert not CoverRequest.objects.get().is_over
+    send(sign_in(cast.lender), hours, quantity="12.5")
+
+    assert CoverRequest.objects.get().ends_at == at(15, 16)

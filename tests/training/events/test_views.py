@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from tests import factories
-from tests.pages import press, queries, send, text
+from tests.pages import confirm, press, queries, send, text
 from tests.training.events.typed import EVENT, publish
 from training.costs.actions import BOOKED, places_by_school
 from training.events import actions
@@ -205,3 +205,13 @@ def test_an_event_starts_in_the_future(plan, now):
     now.move_to(datetime(2027, 3, 12, tzinfo=UTC))
 
     assert "The event must start in the future" in text(plan())
+
+
+def test_a_day_on_which_a_school_is_closed_is_checked_first(cast, plan, sign_in):
+    cast.ferndale.closed_days.create(day="2027-03-11", reason="INSET")
+
+    checked = plan()
+
+    assert "Ferndale Primary School is closed on Thursday 11 March" in text(checked)
+    assert "Nobody has been told yet" in text(confirm(sign_in(cast.organiser), checked))
+    assert Event.objects.get().items.count() == 5

@@ -375,13 +375,15 @@ def test_a_late_cancellation_does_not_become_free_by_the_schools_own_waiting_pla
     assert course.places.paid().of_school(cast.moss_bank).count() == 1
 
 
-def test_nobody_has_to_pay_for_the_last_session_if_it_is_cancelled(cast, opened, on, now, emails_to):
+def test_a_school_whose_session_is_cancelled_can_cancel_free_for_three_days(cast, opened, on, now, emails_to):
     course = opened(on(14), on(21))
     second = course.sessions.latest("starts_at")
-    (place,) = places.reserve(course, cast.moss_bank, session=second, by=cast.sbm)
+    soon, late = places.reserve(course, cast.moss_bank, number=2, session=second, by=cast.sbm)
     now.move_to("2027-01-15T09:00Z")
 
     actions.cancel_session(second, reason="The trainer is ill", by=cast.organiser)
 
-    assert "cancel them for free" in emails_to(cast.sbm)[-1].text
-    assert not places.cancel(place, by=cast.sbm).still_pays
+    assert "cancel them for free by Monday 18 January 2027" in emails_to(cast.sbm)[-1].text
+    assert not places.cancel(soon, by=cast.sbm).still_pays
+    now.move_to("2027-01-19T09:00Z")
+    assert places.cancel(late, by=cast.sbm).still_pays

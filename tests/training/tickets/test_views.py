@@ -228,3 +228,12 @@ def test_a_cancelled_event_tells_nobody_that_they_have_a_place(cast, event, sign
     for page in (text(client.get(each.get_absolute_url())) for each in (event, ticket)):
         assert "Snow" in page
         assert "You have a place" not in page
+
+
+def test_a_guest_reads_before_confirming_that_it_is_full(cast, event, client, book):
+    link = book()
+    assert "you’ll join the waiting list" not in text(client.get(link))
+    for by in (cast.member, cast.sbm):
+        actions.book(event, [], by=by)
+
+    assert "you’ll join the waiting list" in text(client.get(link))
