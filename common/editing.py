@@ -36,7 +36,7 @@ def claim(row, *, seen):
 
 
 class SharedForm:
-    """Mixed into the form of a row that has a `version`, before forms.ModelForm.
+    """Mixed into a form that changes what is saved, before its base class. If the row has a `version`, that is `seen`.
 
     A hidden field remembers what each field held when the page was opened. Where someone else has saved the row since,
     their changes are taken over. Fields that both changed are in `both_changed`, and the page asks which of the two
@@ -45,7 +45,7 @@ class SharedForm:
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.seen = self.instance.version
+        self.seen = getattr(getattr(self, "instance", None), "version", None)
         self.both_changed = []
         self.fields["opened"] = forms.CharField(required=False, widget=forms.HiddenInput, initial=self._pack)
 
@@ -54,6 +54,8 @@ class SharedForm:
         if self.is_bound:
             self._take_over()
         super().full_clean()
+        if self.is_bound:
+            self.cleaned_data.pop("opened", None)
         if self.both_changed:
             self.add_error(None, "Someone else changed this while you had it open. Choose what to keep.")
 
@@ -65,10 +67,10 @@ class SharedForm:
         for name, theirs in stored.items():
             yours = {box: [_plain(text) for text in self.data.getlist(box)] for box in theirs}
             before = opened.get(name, theirs)
-            if self.data.get(f"keep_{name}") == "theirs" or (yours == before and theirs != before):
+            if self.data.get(f"keep_{name}") == "theirs" or (_is_same(yours, before) and not _is_same(theirs, before)):
                 for box, texts in theirs.items():
                     self.data.setlist(box, texts)
-            elif theirs not in (before, yours):
+            elif not _is_same(theirs, before) and not _is_same(theirs, yours):
                 texts = {"yours": _text_of(self.fields[name], yours), "theirs": _text_of(self.fields[name], theirs)}
                 self.both_changed.append({"name": name, "label": self[name].label, **texts})
         self.data[self.add_prefix("opened")] = self._pack()
@@ -98,6 +100,11 @@ def _boxes(bound):
     if isinstance(widget, forms.RadioSelect) and not any(texts) and "" not in dict(bound.field.choices):
         texts = []  # none is chosen yet
     return {bound.html_name: [_plain(text) for text in texts]}
+
+
+def _is_same(boxes, others):
+    """Ticked boxes may come in any order."""
+    return all(sorted(texts) == sorted(others.get(name, [])) for name, texts in boxes.items())
 
 
 def _plain(text):

@@ -11,8 +11,11 @@ from django.http import HttpResponseRedirect
 from django.shortcuts import redirect, render, resolve_url
 
 MINUTE, DAY = 60, 24 * 60 * 60
-ANSWERED_SINCE = "This has changed since you opened the page, so nothing was done. Here’s how things are now."
-"""The warning of `shows` on a page whose button does the opposite once it has been pressed."""
+HAS_CHANGED = "This has changed since you opened the page, so nothing was done. Please read it again."
+
+
+class _PageChanged(Exception):
+    """The page no longer says what the person read. The argument is what it says now."""
 
 
 def form_page(
@@ -41,7 +44,8 @@ def form_page(
     """Show `form` (None if only a yes is needed); once it is valid, call `act(form)`, say `done`, and open what `act`
     returned (a `redirect()`, or a row with a page of its own) or else `back`.
 
-    A ValidationError that `act` raises is shown in the form, beside the fields it names. What the page says:
+    A ValidationError that `act` raises is shown in the form, beside the fields it names. If the page would say
+    something else by the time its button is pressed, nothing is done and it is shown again. What the page says:
 
     - `title`, one sentence in `lead`, `warnings` that stop nothing, and a list of what `happens`
     - `about`: a template that shows more about the thing, with what it needs in `more`
@@ -57,24 +61,22 @@ def form_page(
     - `check`: a function of the valid form that returns what a second page says before anything is done: `rows` of
       (label, value), `happens`, `button`, or any other of these. It doesn't carry uploaded files. If it
       returns nothing, there is no second page
-    - `shows`: (text, warning), where the thing may change while the page is open and the form has no `seen` of its own.
-      If the text was another when the page was opened, nothing is done and the page is shown again with the warning
+    - `shows`: (text, warning), to say what mustn't change while the page is open, where that isn't all that it says
     - `template`: one that extends "kit/form.html" where the fields themselves need markup of their own
     """
+    button = button or ("Continue" if check else "Save")
     if instead and "instead" in request.POST:
         form, check, (_, act, done) = None, None, instead
     form = form or Form(request.POST if request.method == "POST" else None)
-    is_stale = shows and request.POST.get("shown", shows[0]) != shows[0]
     page = {
         "form": None if refusal else form,
         "title": title,
         "lead": lead,
         "about": about,
-        "warnings": [shows[1], *warnings] if is_stale else warnings,
-        "shown": shows and shows[0],
+        "warnings": warnings,
         "happens": happens,
         "told": told,
-        "button": button or ("Continue" if check else "Save"),
+        "button": button,
         "stops": stops,
         "kind": kind,
         "refusal": refusal,
@@ -84,7 +86,22 @@ def form_page(
         **more,
     }
 
+    page["shown"] = shows[0] if shows else _summary_of(page)
+    step = request.POST.get("step")  # pressed on the second page: "save" or "edit"
+
+    def second_page():
+        if checked := check and check(form):
+            second = page | {"typed": typed(form)} | checked
+            return second if shows else second | {"shown": _summary_of(second)}
+        return None
+
+    def was_read(page):
+        return request.POST.get("shown", page["shown"]) == page["shown"]
+
     def answer():
+        now = second_page() if step == "save" and "shown" in request.POST and not shows else page
+        if now and not was_read(now):
+            raise _PageChanged(now)
         result = act(form)
         if isinstance(result, HttpResponseRedirect):
             url = result.url
@@ -92,19 +109,31 @@ def form_page(
             url = resolve_url(result if hasattr(result, "get_absolute_url") else back)
         return url, done(result) if callable(done) else done
 
-    step = request.POST.get("step")  # pressed on the second page: "save" or "edit"
-    if request.method == "POST" and form.is_valid() and not refusal and not is_stale and step != "edit":
+    if request.method == "POST" and form.is_valid() and not refusal and step != "edit":
         try:
-            if check and step != "save" and (checked := check(form)):
-                return render(request, checked.get("template", template), page | {"typed": typed(form)} | checked)
+            if step != "save" and was_read(page) and (second := second_page()):
+                return render(request, second.get("template", template), second)
             return _lead_on(request, _once(request, answer))
+        except _PageChanged as changed:
+            (page,) = changed.args
+            page["warnings"] = [shows[1] if shows else HAS_CHANGED, *page["warnings"]]
+            _ask_again_for_files(form)
         except ValidationError as error:
             _refuse(form, error)
     elif answered := answered_before(request):
         return answered  # what the first press did is why the second would be refused
     if form.errors:
         _ask_again_for_files(form)
-    return render(request, template, page)
+    return render(request, page.get("template", template), page)
+
+
+def _summary_of(page):
+    """A short text that changes when anything does that `page` says about what its button will do."""
+    for name in ("warnings", "happens", "rows"):
+        page[name] = list(page.get(name, ()))  # a generator can be read only once
+    said = [page["title"], page["lead"], page["button"], *page["warnings"], *page["happens"]]
+    said += [f"{label} {value}" for label, value in page["rows"]]
+    return hashlib.sha256("\n".join(sorted(map(str, said))).encode()).hexdigest()[:16]
 
 
 def press(request, act, done=""):

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from common.editing import SharedForm
 from common.forms import Choice
 from documents import pictures, uploads
 from documents.models import Document
@@ -43,7 +44,7 @@ class PictureField(UploadField):
         return upload and pictures.drawn_anew(upload)
 
 
-class ChangeForm(forms.ModelForm):
+class ChangeForm(SharedForm, forms.ModelForm):
     reach = forms.ChoiceField(label="Who can read it", choices=REACHES, widget=forms.RadioSelect)
 
     class Meta:

@@ -7,6 +7,7 @@ from django import forms
 
 from clusters import members
 from clusters.models import Group, Membership
+from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
 from common.school_days import year_in_words, year_of
 from funding import formula
@@ -15,7 +16,7 @@ from funding.models import Budget
 FORMULA = ("per_school", "per_pupil", "per_disadvantaged")
 
 
-class BudgetForm(forms.ModelForm):
+class BudgetForm(SharedForm, forms.ModelForm):
     """With an amount, or with the formula by which it is worked out."""
 
     helper = FormLayout(

@@ -286,6 +286,7 @@ def issue(request, invoice):
         lambda form: actions.issue(invoice, **form.cleaned_data, by=request.user),
         title=f"Issue the recharges for {invoice}?",
         lead=lead,
+        rows=[("Total", invoice.total)],
         happens=[owes, "After that you can’t change it, only correct it, or cancel and credit it"],
         told=told,
         refusal=refusal,

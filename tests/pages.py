@@ -52,7 +52,9 @@ class _Fields(HTMLParser):
         elif tag == "textarea":
             self._textarea, self.sent[name] = name, ""
         elif tag == "input" and (attrs.get("type") not in ("radio", "checkbox") or "checked" in attrs):
-            self.sent[name] = value
+            # Several boxes of one name send a list.
+            earlier = self.sent.get(name, [])
+            self.sent[name] = [*(earlier if isinstance(earlier, list) else [earlier]), value] if earlier else value
 
     def handle_data(self, data):
         if self._textarea:

@@ -16,7 +16,7 @@ WRITER = {"name": "Ada Lowe", "email": "ada@schools.example"}
 @pytest.mark.parametrize(
     ("page", "group", "typed", "model"),
     [
-        ("resources:record_contract", "cluster", CONTRACT | {"step": "save"}, Contract),
+        ("resources:record_contract", "cluster", CONTRACT, Contract),
         ("clusters:contact", "cluster", WRITER | {"message": "When do you meet?"}, Email),
         (
             "clusters:request_group",
@@ -30,6 +30,8 @@ def test_a_form_that_is_sent_five_times_works_once(cast, sign_in, page, group, t
     cache.clear()
     client, page = sign_in(cast.organiser), reverse(page, args=[getattr(cast, group).slug])
     sent = {**hidden(client.get(page)), **typed}
+    if model is Contract:  # it is checked on a second page
+        sent = hidden(client.post(page, sent))
 
     answers = [client.post(page, sent) for _ in range(5)]
 

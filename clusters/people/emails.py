@@ -91,9 +91,13 @@ def term_ends(post):
         "clusters/people/emails/term",
         to=[*people, *members.officers_of(post.school.authority)],
         about=post,
-        each=lambda person: {"is_own": person == post.user},
+        each=lambda person: {"is_own": person == post.user, "records_it": _may_set_term(person, post)},
         post=post,
     )
+
+
+def _may_set_term(person, post):
+    return person.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(person)
 
 
 def term_set(post, *, by):

@@ -67,10 +67,12 @@ def decline(member, *, by):
 
 
 @transaction.atomic
-def vote(request, *, person, is_for=None, score=None, by):
+def vote(request, *, person, is_for=None, score=None, seen=None, by):
     """Let `person`, of the panel, be for or against `request`, or give it a score. Whoever runs the panel can record
-    what others say in the room."""
+    what others say in the room. Raises ValidationError if the school asks for another sum than was `seen`."""
     request = _locked_undecided(request)
+    if seen not in (None, request.asked_pence):
+        raise ValidationError(f"{request.asks} now. Read the request again before you vote.")
     _seat_of(person, request, by=by, refuses_interest=True)
     said = {"score": score, "interest": "", "recorded_by": by} | ({} if is_for is None else {"is_for": is_for})
     Vote.objects.update_or_create(request=request, person=person, defaults=said)

@@ -5,6 +5,7 @@ from django import forms
 from accounts.models import User
 from clusters import members
 from clusters.models import Post
+from common.editing import SharedForm
 from common.forms import Choice, PoundsField, ReasonField
 from common.money import pounds
 from funding.models import FundingRequest
@@ -13,7 +14,7 @@ BACK = "back"
 """Not an outcome yet: the school answers, and the panel decides later."""
 
 
-class PanelForm(forms.Form):
+class PanelForm(SharedForm, forms.Form):
     posts = forms.ModelMultipleChoiceField(
         Post.objects.none(),
         label="Who decides?",
@@ -54,6 +55,7 @@ class VoteForm(forms.Form):
         empty_value=None,
     )
     score = forms.IntegerField(min_value=1, max_value=5, required=False)
+    seen = forms.IntegerField(required=False)
 
 
 class InterestForm(forms.Form):

@@ -106,7 +106,7 @@ def vote(request, asks):
         if not form.is_valid():
             raise ValidationError("That vote couldn’t be read. Please vote again.")
         person, answer, score = (form.cleaned_data[name] for name in ("person", "answer", "score"))
-        actions.vote(asks, person=person, is_for=answer, score=score, by=request.user)
+        actions.vote(asks, person=person, is_for=answer, score=score, seen=form.cleaned_data["seen"], by=request.user)
 
     if not press(request, act) and request.htmx:
         return HttpResponseClientRefresh()  # the whole page says why

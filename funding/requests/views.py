@@ -81,6 +81,10 @@ def write(request, asks):
         title=str(asks),
         schools=[],
         refusal=asks.why_closed,
+        shows=(
+            f"{asks.asked_pence} {asks.sent_at}",
+            "This request has changed since you opened it. Look at it in another tab before you replace it with this.",
+        ),
         back=asks.budget,
     )
 

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from common.editing import SharedForm
 from common.forms import DateField
 from common.validators import refuse_unlikely
 from funding.models import Round
@@ -17,7 +18,7 @@ class PlanForm(forms.Form):
     )
 
 
-class RoundForm(forms.ModelForm):
+class RoundForm(SharedForm, forms.ModelForm):
     closes_on = DateField(label="Last day to ask", validators=[refuse_unlikely])
     panel_on = DateField(label="The panel meets on", called="the day of the panel", validators=[refuse_unlikely])
 

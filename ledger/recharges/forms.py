@@ -3,6 +3,7 @@
 from django import forms
 from django.utils import timezone
 
+from common.editing import SharedForm
 from common.forms import DateField, PoundsField
 from ledger.models import PaymentTerms, Recharge
 from meetings.decisions.forms import DecisionField, ask_which_decision
@@ -42,7 +43,7 @@ class PayToForm(forms.ModelForm):
         return self.cleaned_data["pay_to"] if "pay_to" in self.changed_data else self.instance.pay_to
 
 
-class TermsForm(PayToForm):
+class TermsForm(SharedForm, PayToForm):
     small_up_to_pence = PoundsField(
         label="Settle small amounts with the next recharge, up to",
         called="the amount",

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from django.contrib import messages
+from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -117,6 +118,9 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
 
     def mark_as_paid(form):
         said = form.cleaned_data
+        for each in said["recharge"]:
+            if each.unrecorded_pence and request.POST.get(f"left_{each.pk}") not in (None, str(each.unrecorded_pence)):
+                raise ValidationError(f"{each.left} is left to pay of {each.reference} now. Please check it.")
         amounts = [(recharge, None) for recharge in said["recharge"]]
         return payments.record_several(amounts, reference=said["reference"], paid_on=said["paid_on"], by=request.user)
 

@@ -3,6 +3,7 @@
 from django import forms
 from django.core.exceptions import ValidationError
 
+from common.editing import SharedForm
 from common.forms import DayInput, ReasonField
 from common.validators import refuse_unlikely
 from documents.forms import UploadField
@@ -78,7 +79,7 @@ class AgreeForm(forms.Form):
         self.fields["at"].label_from_instance = lambda meeting: f"{meeting}, {meeting.when}"
 
 
-class ConfidentialForm(forms.ModelForm):
+class ConfidentialForm(SharedForm, forms.ModelForm):
     """`people` may be made readers. `before` is the text that the page showed, so that nobody overwrites another."""
 
     before = forms.CharField(required=False, max_length=20_000, widget=forms.HiddenInput, strip=False)
@@ -94,9 +95,13 @@ class ConfidentialForm(forms.ModelForm):
         super().__init__(*args, **kwargs)
         self.fields["before"].initial = self.instance.text
         if only_readers:
-            self.fields = {"readers": self.fields["readers"]}
+            self.fields = {name: self.fields[name] for name in ("readers", "opened")}
         self.fields["readers"].queryset = people
         self.fields["readers"].required = self.fields["readers"].marks_optional = False
+
+    def as_stored(self):
+        """Without the text, which the action merges line by line."""
+        return {name: boxes for name, boxes in super().as_stored().items() if name != "text"}
 
 
 class PasteForm(forms.Form):

@@ -59,6 +59,7 @@ def booking_page(request, resource):
         title=str(resource),
         button=f"Ask {resource.owner.short_name}" if booking.needs_approval else "Book it",
         check=check,
+        shows=(f"{resource.price} {resource.vat_percent}", "The price has just changed. Please check it."),
         refusal="" if schools else "You can’t book this.",
         done=_state_of,
         back="resources:list",

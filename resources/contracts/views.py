@@ -13,7 +13,7 @@ from common import dates
 from common.exports import amount, csv_response
 from common.facts import facts
 from common.money import pounds, short_pounds
-from common.pages import ANSWERED_SINCE, form_page
+from common.pages import form_page
 from common.pagination import page_of
 from ledger.models import SharedInvoice
 from outbox.models import label_of
@@ -219,7 +219,6 @@ def trained_user(request, entry):
         else ["Other schools no longer see that they can help"],
         button="Yes, they can ask me" if is_asked else "Remove from the list",
         stops=not is_asked,
-        shows=("agree" if is_asked else "remove", ANSWERED_SINCE),
         instead=("No, thank you", lambda _: actions.remove_trained_user(entry), "You aren’t listed.")
         if is_asked
         else None,

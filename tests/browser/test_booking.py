@@ -86,7 +86,7 @@ def test_days_say_when_one_is_busy_and_the_calendar_is_read_once(open_page, sign
     look(page)
     asked = len(internet.asked)
     stay_and_click(days.last.locator("input"))
-    expect(page.locator("#sum")).to_contain_text("2 of 2 schools free")
+    expect(page.locator("#sum")).to_contain_text("2 schools free")
     expect(days.last).to_contain_text("You’re busy")
 
     choose(page, "9am to 11am")

@@ -154,3 +154,29 @@ def test_files_are_uploaded(client):
     client.post("/topic/", {"title": "Budget", "paper": SimpleUploadedFile("budget.txt", b"1,250")})
 
     assert ADDED[0]["paper"].name == "budget.txt"
+
+
+def test_nothing_is_done_if_the_page_says_something_else_by_now(client):
+    opened = hidden(client.get("/numbered/"))
+    ADDED.append({"title": "Someone else’s"})
+
+    again = client.post("/numbered/", {**opened, "title": "Budget"})
+
+    assert "This has changed since you opened the page" in again.text
+    assert "It will be item 2" in again.text
+    assert 'value="Budget"' in again.text
+    client.post("/numbered/", {**hidden(again), "title": "Budget"})
+    assert titles() == ["Someone else’s", "Budget"]
+
+
+def test_the_same_holds_for_the_second_page(client):
+    checked = client.post("/numbered/?check", {**hidden(client.get("/numbered/?check")), "title": "Budget"})
+    ADDED.append({"title": "Someone else’s"})
+
+    again = client.post("/numbered/?check", hidden(checked))
+
+    assert "This has changed since you opened the page" in again.text
+    assert "It will be item 2" in again.text
+    answers = [client.post("/numbered/?check", hidden(again)) for _ in range(2)]
+    assert [answer.status_code for answer in answers] == [302, 302]
+    assert titles() == ["Someone else’s", "Budget"]

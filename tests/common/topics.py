@@ -42,7 +42,14 @@ def single_topic(request):
     return new_topic(request, refusal="The agenda is full." if ADDED else "")
 
 
+@public
+def numbered_topic(request):
+    said = {"happens": [f"It will be item {len(ADDED) + 1}"]}
+    return new_topic(request, **({"check": lambda _: said} if "check" in request.GET else said))
+
+
 urlpatterns = [
+    path("numbered/", numbered_topic),
     path("single/", single_topic),
     path("topic/", new_topic),
     path("checked/", new_topic, {"check": check}),

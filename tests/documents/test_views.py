@@ -7,7 +7,7 @@ from documents import actions
 from documents.models import Document
 from tests import factories
 from tests.documents.files import EXE, PDF, checked, upload
-from tests.pages import pages_in, queries, send, text
+from tests.pages import pages_in, press, queries, send, text
 
 
 @pytest.fixture
@@ -140,6 +140,18 @@ def test_title_kind_and_readers_can_be_changed(cast, organiser):
 
     document.refresh_from_db()
     assert (document.title, document.kind, document.reach) == ("Rules", "other", "public")
+
+
+def test_a_page_that_was_open_does_not_make_a_document_public_again(cast, organiser):
+    document = factories.document(cast.cluster, cast.organiser)
+    send(organiser, page("change", document), title="Rules", kind="other", reach="public")
+    opened = organiser.get(page("change", document))
+    send(organiser, page("change", document), title="Rules", kind="other", reach="members")
+
+    press(organiser, opened, title="Our rules")
+
+    document.refresh_from_db()
+    assert (document.title, document.reach) == ("Our rules", "members")
 
 
 @pytest.mark.parametrize("rows", [1, 5])

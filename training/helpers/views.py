@@ -3,7 +3,7 @@
 from clusters.models import Membership, Post, School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import ANSWERED_SINCE, form_page
+from common.pages import form_page
 from training.helpers import actions
 from training.helpers.forms import AskForm
 
@@ -33,7 +33,6 @@ def let_book(request, school):
         lead="For schools where nobody has the time: the business manager of your cluster can do it for you.",
         happens=["They get an email and agree or decline", *THEY_MAY],
         button="Ask them",
-        shows=("ask", ANSWERED_SINCE),
         refusal="" if posts else "None of your groups has a business manager yet.",
         done="We’re asking them.",
         back=school,
@@ -59,7 +58,6 @@ def book_for(request, membership):
             "Either of you can end it at any time",
         ],
         button="Agree",
-        shows=("agree", ANSWERED_SINCE),
         instead=("Decline", lambda _: actions.end(membership, by=request.user), "You declined."),
         refusal="" if is_asked else f"{school} no longer needs this.",
         done=f"You can now book training for {school}: go to any course’s page.",
@@ -76,7 +74,6 @@ def _end(request, membership, title, back):
         title=title,
         lead="You can end this. Existing bookings aren’t affected.",
         button="End it",
-        shows=("end", ANSWERED_SINCE),
         stops=True,
         done="It has ended.",
         back=back,

@@ -43,6 +43,10 @@ def reserve(request, course):
             left if course.left else full,
             course.terms_of_cancelling,
         ],
+        shows=(
+            f"{course.expected_price} {course.free_until}",
+            "The price or terms have changed. Please check.",
+        ),
         button="Reserve" if course.left else "Join the waiting list",
         refusal=refusal,
         done=lambda places: _what_came_of_it(row.school, places),

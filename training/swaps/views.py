@@ -4,7 +4,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
 from common.money import pounds
-from common.pages import ANSWERED_SINCE, form_page
+from common.pages import form_page
 from training.costs.actions import invoice_of
 from training.models import Course, Place, Swap
 from training.swaps import actions
@@ -86,7 +86,6 @@ def swap(request, swap):
             title=f"{swap}",
             lead=f"{swap.to_school} no longer has a place on {dates.near_day(swap.session.starts_at)}.",
             button="Decline",
-            shows=("decline", ANSWERED_SINCE),
             done="You declined.",
             back=course,
         )
@@ -110,7 +109,6 @@ def swap(request, swap):
         happens=happens,
         button="Swap days" if swap.session else "Take the place",
         instead=("Decline", lambda _: actions.end(swap, by=request.user), "You declined."),
-        shows=("accept", ANSWERED_SINCE),
         refusal=swap.why_closed,
         done="Done. We’re telling both schools.",
         back=course,

@@ -4,12 +4,13 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from clusters.models import School
-from funding.models import Budget, Disagreement
+from funding.models import Budget, Disagreement, FundingRequest
 from funding.panel.actions import vote
+from funding.panel.forms import PanelForm
 from funding.payments.actions import move, pay
 from funding.results import actions as results
 from tests import factories
-from tests.pages import confirm, press, queries, send, text
+from tests.pages import confirm, hidden, press, queries, send, text
 
 
 @pytest.mark.parametrize("requests", [1, 5])
@@ -156,3 +157,28 @@ def test_nobody_decides_again_for_the_school_that_was_paid_the_last_part(money, 
 
     with pytest.raises(ValidationError, match="You work at Brook Lane"):
         money.award(request, by=cast.organiser)
+
+
+def test_a_vote_does_not_count_for_another_sum_than_was_read(money, cast, sign_in):
+    money.sits(cast.organiser, cast.brook_lane)
+    request, client = money.request(), sign_in(cast.organiser)
+    said = {
+        "person": cast.organiser.pk,
+        "answer": "for",
+        "seen": hidden(client.get(request.get_absolute_url()))["seen"],
+    }
+    FundingRequest.objects.update(asked_pence=800_000)
+
+    refused = client.post(f"/funding/requests/{request.pk}/vote/", said, follow=True)
+
+    assert "Read the request again before you vote" in text(refused)
+    assert not request.votes.exists()
+
+
+def test_someone_who_is_now_at_another_school_is_not_ticked_for_the_panel(money, cast):
+    money.sits(cast.member, cast.moss_bank)
+    assert PanelForm(budget=money.budget).initial["posts"] == [cast.member.posts.get().pk]
+
+    cast.member.posts.update(school=cast.ferndale)
+
+    assert PanelForm(budget=money.budget).initial["posts"] == []

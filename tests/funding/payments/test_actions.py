@@ -95,7 +95,7 @@ def test_only_what_was_shown_is_paid(money, cast, sign_in):
 
     again = press(client, opened)
 
-    assert "What’s due has changed" in text(again)
+    assert "This has changed since you opened the page" in text(again)
     assert not Recharge.objects.exists()
     assert press(client, again).redirect_chain == [(money.budget.get_absolute_url(), 302)]
     assert Recharge.objects.get().payable_pence == -600_000

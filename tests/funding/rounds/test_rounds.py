@@ -35,8 +35,9 @@ def test_a_panel_meets_in_each_term_or_half_term_and_never_in_holidays(cast):
 
 def test_the_chair_plans_the_year_at_once(money, cast, sign_in):
     money.round.delete()
+    client = sign_in(cast.organiser)
 
-    send(sign_in(cast.organiser), f"/funding/{money.budget.pk}/panels/", often="term", step="save")
+    confirm(client, send(client, f"/funding/{money.budget.pk}/panels/", often="term"))
 
     assert [each.panel_on.month for each in money.budget.rounds.for_listing()] == [1, 4, 9]
 

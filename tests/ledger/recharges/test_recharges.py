@@ -388,3 +388,24 @@ def test_a_journal_that_gives_money_back_says_how_much_is_left_of_it(seven):
     paper = PdfReader(io.BytesIO(draw(change.recharges.get(debtor_school=seven.schools[1])))).pages[0].extract_text()
 
     assert "£50.00 is left to pay" in paper
+
+
+def test_a_page_that_was_open_does_not_reopen_books_that_were_closed_meanwhile(seven, sign_in):
+    client, yesterday = sign_in(seven.organiser), timezone.localdate() - timedelta(days=1)
+    opened = client.get(page("terms", seven.cluster))
+    set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), by=seven.organiser)
+
+    press(client, opened, days_to_pay="45")
+
+    assert PaymentTerms.objects.values_list("days_to_pay", "closed_until").get() == (45, yesterday)
+
+
+def test_no_other_sum_is_marked_as_paid_than_the_list_showed(seven, sign_in):
+    recharge, client = seven.issued().recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
+    opened = client.get(reverse("ledger:owed"))
+    record(recharge, pence=15_000, reference="J1", by=seven.organiser)
+
+    refused = press(client, opened, recharge=recharge.pk, **PAID)
+
+    assert "£28.58 is left to pay" in text(refused)
+    assert Payment.objects.count() == 1

@@ -85,5 +85,5 @@ def test_the_owner_approves_no_time_that_it_has_not_seen(cast, swimming, sign_in
 
     answer = owner.post(page("decide", swimming), hidden(seen) | {"decision": "approve"})
 
-    assert "Moss Bank Primary School has changed the times since. Open this page again" in text(answer)
+    assert "This has changed since you opened the page" in text(answer)
     assert days(state="booked", school=cast.moss_bank) == []
