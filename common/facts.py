@@ -1,7 +1,7 @@
 """Facts: what is shown of a row everywhere. A model names them once, in the order people read them.
 
     class Meeting(models.Model):
-        parking = models.CharField(max_length=200, blank=True, help_text="Where people can leave their car")
+        parking = models.CharField(max_length=200, blank=True, default="", db_default="", help_text="Where to park")
         FACTS = ["when", "where", "join_link", "parking"]
 
 The form, the page, the email, the calendar entry and the list of changes read them from there. A fact is a field, with

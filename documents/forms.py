@@ -57,7 +57,7 @@ class ReplaceForm(forms.Form):
     """A new version. `seen` is the number of the newest one when the page was opened."""
 
     file = UploadField()
-    is_quiet = forms.BooleanField(required=False, label="Don’t send emails about it")
+    is_quiet = forms.BooleanField(required=False, label="Don’t tell anyone about it")
     seen = forms.IntegerField(widget=forms.HiddenInput)
 
 

@@ -296,6 +296,7 @@ def reopen_group(request, group):
             "Meetings, courses and events that were cancelled when it closed stay cancelled",
         ],
         told=members.who_is_told(group),
+        in_summary=True,
         button="Reopen the group",
         refusal="" if group.closed_at else f"{group} is open.",
         done=f"{group} is open again. We’re telling its members.",

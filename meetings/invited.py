@@ -1,4 +1,5 @@
-"""Who is invited to a meeting: its group's schools with their people, and those who hold a job in the group."""
+"""Who is invited to a meeting: its group's schools with their people, and those who hold a job in the group.
+And who hears from them."""
 
 from dataclasses import dataclass
 
@@ -7,7 +8,8 @@ from django.utils.functional import cached_property
 from accounts.models import User
 from clusters import members
 from clusters.models import Post, School
-from clusters.permissions.table import Permission
+from clusters.permissions.people import people_with
+from clusters.permissions.table import Permission, Role
 
 
 @dataclass(frozen=True)
@@ -54,3 +56,14 @@ def invited_to(meeting, schools=None):
     if is_outside and booker.has_perm(Permission.MEETING_VIEW, meeting.group):
         invited.append(booker)
     return Invited(posts, invited)
+
+
+def who_runs(meeting):
+    """Whoever booked `meeting`, and its group's chairs, organisers and clerks: they decide what schools ask for."""
+    return people_with({Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}, on=meeting)
+
+
+def who_booked(meeting):
+    """Who hears what schools answer: whoever booked `meeting` or, once they have left, those who run it."""
+    booker = meeting.booked_by
+    return [booker] if booker.has_perm(Permission.MEETING_VIEW, meeting) else who_runs(meeting)

@@ -7,6 +7,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_POST
 
 from common.guards import public, signed_in
+from common.pages import press
 from common.pagination import newest_first
 from outbox import actions
 from outbox.delivery import UNSUBSCRIBE
@@ -18,8 +19,8 @@ from outbox.tokens import read_token
 def listing(request):
     """The emails sent to this person, and whether they want the daily summary."""
     if request.method == "POST":
-        actions.choose_summary(request.user.pk, is_wanted="wanted" in request.POST)
-        messages.success(request, "Your choice is saved.")
+        is_wanted = "wanted" in request.POST
+        press(request, lambda: actions.choose_summary(request.user.pk, is_wanted=is_wanted), "Your choice is saved.")
         return redirect("outbox:list")
     page = newest_first(Email.objects.to(request.user).for_listing(), request)
     return render(request, "outbox/list.html", {"page": page, "wants_summary": actions.wants_summary(request.user)})

@@ -215,6 +215,7 @@ def end_membership(request, membership):
             "Fees and other costs from before stay as they are",
         ],
         told=[head for head in group_members.holders_of([Job.HEAD], [school])[school.pk] if head != request.user],
+        in_summary=True,
         button="End the membership",
         stops=True,
         refusal=refusal,

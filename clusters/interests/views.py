@@ -1,6 +1,5 @@
 """Declare one's interests; the register of interests of a school."""
 
-from django.contrib import messages
 from django.shortcuts import redirect, render
 
 from clusters.interests import actions
@@ -11,7 +10,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import school_days
 from common.guards import signed_in
-from common.pages import form_page
+from common.pages import form_page, press
 from common.wording import listed
 
 NOTHING = "You have nothing to declare. Thank you."
@@ -22,8 +21,7 @@ def declare(request):
     """Declare one's interests as a governor. The home page has a button for those who have none."""
     schools = actions.schools_governed_by(request.user)
     if schools and "press" in request.POST:
-        actions.declare([], by=request.user)
-        messages.success(request, NOTHING)
+        press(request, lambda: actions.declare([], by=request.user), NOTHING)
         return redirect("home")
     earlier = list(Declaration.objects.of_person(request.user).select_related("school"))
     last = earlier[0] if earlier else None

@@ -84,16 +84,19 @@ def successor_suggested(post, name, email, *, by):
 
 
 def term_ends(post):
-    """The person and those who look after the school renew the term or find a successor."""
+    """The person and those who look after the school renew the term or find a successor. An officer has hundreds of
+    governors, and reads it in the summary."""
     colleagues = Post.objects.current().accepted().filter(school=post.school, job__in=[Job.HEAD, Job.GOVERNORS_CLERK])
     people = [post.user, *(each.user for each in colleagues.for_listing())]
     outbox.send(
         "clusters/people/emails/term",
-        to=[*people, *members.officers_of(post.school.authority)],
+        to=people,
         about=post,
         each=lambda person: {"is_own": person == post.user, "records_it": _may_set_term(person, post)},
         post=post,
     )
+    line = f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}"
+    outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school)
 
 
 def _may_set_term(person, post):

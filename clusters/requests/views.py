@@ -137,6 +137,7 @@ def establish_request(request, asked):
             "Next you invite representatives, school by school, or their head teachers do. Nobody is invited now",
         ],
         told=members.who_is_told(cluster),
+        in_summary=True,
         button="Set up the group",
         refusal=asked.outcome,
         done="The governor group is set up. Invite representatives of its schools next.",

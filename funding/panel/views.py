@@ -154,7 +154,7 @@ def remark(request, asks):
 def move_request(request, asks):
     """Move a request up by one in the order of its panel."""
     if asks.round and not asks.decided_at:
-        actions.move_up(asks)
+        press(request, lambda: actions.move_up(asks))
     return redirect(f"{asks.get_absolute_url()}#others")
 
 

@@ -9,12 +9,12 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.models import Group
-from clusters.permissions.people import people_with
-from clusters.permissions.table import Permission, Role
+from clusters.permissions.table import Permission
 from common import editing
 from common.wording import count
 from documents.text import text_of
 from meetings.agenda.models import AgendaItem, Paper, View
+from meetings.invited import who_booked, who_runs
 from meetings.models import Meeting
 from outbox import actions as outbox
 
@@ -48,8 +48,7 @@ def add(item, *, paper=None, by):
         _record(f"put “{item}” on the agenda of “{meeting}”", meeting, by=by)
     else:
         _record(f"suggested “{item}” for “{meeting}”", meeting, by=by)
-        organisers = people_with({Role.ORGANISER, Role.SELF}, on=meeting)
-        outbox.tell(f"{by} suggested “{item}” for the agenda", to=organisers, about=meeting, by=by)
+        outbox.tell(f"{by} suggested “{item}” for the agenda", to=who_runs(meeting), about=meeting, by=by)
     if paper:
         _store(item, paper, by=by)
     return item
@@ -157,12 +156,7 @@ def give_views(meeting, school, texts, *, by):
     if given:
         items = count(given, "item")
         _record(f"sent what {school.short_name} thinks of {items} of “{meeting}”", meeting, by=by)
-        outbox.tell(
-            f"{school.short_name} sent its view on {items}",
-            to=people_with({Role.SELF}, on=meeting),
-            about=meeting,
-            by=by,
-        )
+        outbox.tell(f"{school.short_name} sent its view on {items}", to=who_booked(meeting), about=meeting, by=by)
 
 
 def _locked(meeting):

@@ -1,7 +1,7 @@
 """Who is told what schools answer."""
 
-from clusters.permissions.table import Permission
 from common import dates
+from meetings.invited import who_booked
 from outbox import actions as outbox
 
 
@@ -28,5 +28,4 @@ def suggested(question, starts_at):
 
 
 def _tell(line, meeting, *, by):
-    if meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting):
-        outbox.tell(line, to=[meeting.booked_by], about=meeting, by=by)
+    outbox.tell(line, to=who_booked(meeting), about=meeting, by=by)

@@ -3,7 +3,6 @@
 from urllib.parse import urlencode
 
 from django.conf import settings as portal
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -16,7 +15,7 @@ from clusters.permissions.table import Permission
 from common import calendars
 from common.guards import signed_in
 from common.links import absolute
-from common.pages import form_page
+from common.pages import form_page, press
 from meetings.calendars import busy as own_calendars
 from meetings.calendars.events import event_of
 from meetings.calendars.forms import OwnCalendarForm, RemindForm
@@ -48,11 +47,8 @@ def settings(request):
     """Add one's meetings to a calendar program, at an address of its own that is shown this once, or close them all."""
     addresses, form = CalendarAddress.objects.of_person(request.user), RemindForm(request.POST or None)
     if request.POST.get("step") == "close":
-        addresses.delete()
-        messages.success(
-            request,
-            "Your calendar addresses have been turned off. Calendars that used them won’t get any more updates.",
-        )
+        done = "Your calendar addresses have been turned off. Calendars that used them won’t get any more updates."
+        press(request, addresses.delete, done)
         return redirect("meetings:calendar_settings")
     page = {"form": form, "own_calendar": OwnCalendar.objects.of_person(request.user).exists()}
     if request.method == "POST":

@@ -1,13 +1,9 @@
 """Tell schools what they missed, and whoever runs a meeting that a school objects."""
 
-from clusters.permissions.people import people_with
-from clusters.permissions.table import Role
 from common.wording import listed
-from meetings.invited import invited_to
+from meetings.invited import invited_to, who_runs
 from meetings.links import reply_link
 from outbox import actions as outbox
-
-RUN_MEETINGS = {Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}
 
 
 def what_you_missed(meeting, decisions, schools, *, by):
@@ -80,5 +76,5 @@ def _schools_by_person(invited, schools):
 def objected(reply, *, by):
     """Tell whoever runs the meetings, in their daily summary."""
     decision = reply.decision
-    to = people_with(RUN_MEETINGS, on=decision.meeting)
+    to = who_runs(decision.meeting)
     outbox.tell(f"{reply}: {reply.reason}", to=to, about=decision, by=by)

@@ -7,7 +7,7 @@ from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
-from common.pages import form_page
+from common.pages import form_page, press
 from meetings.followups import actions
 from meetings.followups.forms import DropForm, OwnerForm
 from meetings.models import Followup
@@ -64,7 +64,7 @@ def tick(request, followup):
     """Say that it's done, or undo that, with one press on the home page or the meeting's."""
     if request.method == "POST":
         act = actions.reopen if request.POST.get("press") == "undo" else actions.finish
-        act(followup, by=request.user)
+        press(request, lambda: act(followup, by=request.user))
     page = "home" if "home" in request.GET else _page_of(followup, request.user)
     return redirect(f"{reverse('home')}#to-do" if page == "home" else f"{page.get_absolute_url()}#actions")
 

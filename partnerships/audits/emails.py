@@ -7,9 +7,13 @@ from common import dates
 from outbox import actions as outbox
 
 
+def who_is_asked(group):
+    return people_with({Role.BUDGET_HOLDER}, on=group)
+
+
 def opened(audit, *, by):
     """Ask every school what it needs most."""
-    _ask(audit, to=people_with({Role.BUDGET_HOLDER}, on=audit), by=by)
+    _ask(audit, to=who_is_asked(audit.group), by=by)
 
 
 def reminder(audit):
@@ -21,21 +25,21 @@ def reminder(audit):
 
 def last_day_changed(audit, *, by):
     """Those that have answered hear it too: they can change their answer until then."""
-    to = people_with({Role.BUDGET_HOLDER}, on=audit)
+    to = who_is_asked(audit.group)
     outbox.tell(f"The last day to answer is now {dates.day(audit.closes_on)}", to=to, about=audit, by=by)
 
 
 def result(audit, *, by):
     """Tell every member what is needed most."""
     first = "; ".join(f"{place}. {theme}" for place, theme in enumerate(audit.themes.ranked()[:3], start=1))
-    to = people_with({Role.BUDGET_HOLDER}, on=audit)
+    to = who_is_asked(audit.group)
     outbox.tell(f"What is needed most: {first}", to=to, about=audit, by=by)
 
 
 def withdrawn(audit, *, by):
     """Tell the schools that were asked, and stop the emails about it that haven't gone out yet."""
     outbox.withdraw(about=audit)
-    to = people_with({Role.BUDGET_HOLDER}, on=audit.group)
+    to = who_is_asked(audit.group)
     outbox.tell(f"{by} withdrew the audit of need for {audit.school_year}", to=to, about=audit.group, by=by)
 
 

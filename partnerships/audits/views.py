@@ -7,14 +7,13 @@ from django.urls import reverse
 from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
-from clusters.permissions.people import people_with
-from clusters.permissions.table import Permission, Role
+from clusters.permissions.table import Permission
 from clusters.schools.models import in_number
 from common import dates
 from common.pages import form_page
 from common.wording import count
 from partnerships import years
-from partnerships.audits import actions
+from partnerships.audits import actions, emails
 from partnerships.audits.forms import AnswerForm, AuditForm, LastDayForm
 from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit
 
@@ -53,7 +52,7 @@ def open_audit(request, group):
         lambda form: actions.open_audit(form.instance, form.cleaned_data["themes"], by=request.user),
         title="Ask the schools what they need",
         happens=["You can’t change the themes once the schools are asked"],
-        told=people_with({Role.BUDGET_HOLDER}, on=group),
+        told=emails.who_is_asked(group),
         button="Ask the schools",
         done="The audit of need is open, and we’re asking the schools.",
         back=reverse("partnerships:audits", args=[group.slug]),

@@ -7,7 +7,7 @@ from django.views.decorators.http import require_POST
 from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import form_page
+from common.pages import form_page, press
 from partnerships import years
 from partnerships.priorities import actions
 from partnerships.priorities.forms import PriorityForm
@@ -52,7 +52,7 @@ def change_priority(request, priority):
 @require_POST
 def move_priority(request, priority):
     """Move a priority up by one."""
-    actions.move_up(priority)
+    press(request, lambda: actions.move_up(priority))
     return redirect("partnerships:priorities", slug=priority.group.slug)
 
 

@@ -6,7 +6,7 @@ from django.views.decorators.http import require_POST
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import form_page
+from common.pages import form_page, press
 from partnerships.models import Partnership
 from partnerships.questions import actions
 from partnerships.questions.forms import QuestionForm
@@ -51,7 +51,7 @@ def change_question(request, question):
 @require_POST
 def move_question(request, question):
     """Move a question up by one."""
-    actions.move_up(question)
+    press(request, lambda: actions.move_up(question))
     return redirect("partnerships:questions", slug=question.group.slug)
 
 

@@ -11,7 +11,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import not_found, public
-from common.pages import form_page
+from common.pages import form_page, press
 from common.pagination import newest_first
 from documents.views import download
 from partnerships.stories import actions
@@ -80,7 +80,7 @@ def try_story(request, story):
     own = members.schools_spoken_for(request.user, story.group)
     school = next((school for school in own if str(school.pk) == request.POST.get("school")), None)
     if school:
-        actions.try_too(story, school, has_tried="tried" in request.POST, by=request.user)
+        press(request, lambda: actions.try_too(story, school, has_tried="tried" in request.POST, by=request.user))
     return redirect(story)
 
 
@@ -101,6 +101,7 @@ def share_story(request, group):
         title="Share a story",
         lead="What did you do, what changed, and what would you do again?",
         told=[person for person in members.who_is_told(group) if person != request.user],
+        in_summary=True,
         button="Share it",
         done="Your story is shared.",
         back=reverse("partnerships:stories", args=[group.slug]),

@@ -20,7 +20,7 @@ def ask(request, schools, *, by):
     Raises ValidationError in a closed group, for a school outside it, and where nobody could answer."""
     Group.objects.lock_open(request.group)
     members.refuse_outsiders(request.group, [request.school, *schools], field="schools")
-    heads = emails.who_is_told(schools)
+    heads = emails.heads_by_school(schools)
     if missing := [school.short_name for school in schools if not heads[school.pk]]:
         raise ValidationError(
             {"schools": f"{missing[0]} has no head teacher on the portal yet. Choose another school."}

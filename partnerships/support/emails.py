@@ -5,7 +5,7 @@ from clusters.permissions.table import Job
 from outbox import actions as outbox
 
 
-def who_is_told(schools):
+def heads_by_school(schools):
     """{id of a school: its head teachers}."""
     return members.holders_of([Job.HEAD], schools)
 
@@ -23,7 +23,9 @@ def offered(offer, *, by):
 def declined(offer, *, by):
     """The school that asked."""
     school = offer.request.school
-    outbox.tell(f"{offer.school} can’t help this time", to=who_is_told([school])[school.pk], about=offer.request, by=by)
+    outbox.tell(
+        f"{offer.school} can’t help this time", to=heads_by_school([school])[school.pk], about=offer.request, by=by
+    )
 
 
 def accepted(offer, *, by):
@@ -33,7 +35,7 @@ def accepted(offer, *, by):
 
 def closed(request, offers, *, by):
     """The schools of `offers`, which are still open."""
-    heads = who_is_told([offer.school for offer in offers])
+    heads = heads_by_school([offer.school for offer in offers])
     for offer in offers:
         outbox.withdraw(about=offer)
         outbox.tell(f"{request.school} no longer needs help with this", to=heads[offer.school_id], about=offer, by=by)
@@ -45,5 +47,5 @@ def written(offer, *, by):
 
 
 def _send(template, offer, school, *, by):
-    to = who_is_told([school])[school.pk]
+    to = heads_by_school([school])[school.pk]
     outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer)

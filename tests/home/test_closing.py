@@ -80,7 +80,7 @@ def test_a_closed_group_is_opened_again(cast, sign_in):
     assert "North cluster is open." in text(client.get(page))
     close_group(cast.cluster, reason="No longer needed", by=cast.officer)
 
-    assert "2 people get an email" in text(client.get(page))
+    assert "2 people see this in their daily summary" in text(client.get(page))
     assert queries(client, page) == 4
     assert "North cluster is open again. We’re telling its members." in text(send(client, page))
 

@@ -76,7 +76,7 @@ def test_neither_a_term_that_is_over_nor_a_day_that_has_gone_can_be_set(cast, po
         actions.set_term(post, ends_on=in_days(new_end), by=cast.officer)
 
 
-def test_sixty_days_before_those_who_look_after_the_school_are_told_once(cast, post):
+def test_sixty_days_before_those_who_look_after_the_school_are_told_once(cast, post, news_to):
     clerk = factories.person("clerk@mossbank.example", "Clerk, Moss Bank")
     factories.post(clerk, cast.moss_bank, Job.GOVERNORS_CLERK)
     ends(post, 61)
@@ -88,7 +88,9 @@ def test_sixty_days_before_those_who_look_after_the_school_are_told_once(cast, p
         tasks.tell_of_terms()
 
     emails = Email.objects.order_by("pk")
-    assert [email.recipient for email in emails] == [cast.governor, clerk, cast.member, cast.officer]
+    assert [email.recipient for email in emails] == [cast.governor, clerk, cast.member]
+    assert len(news_to(cast.officer)) == 1
+    assert "tell the council’s governance officer" in emails[2].text
     assert f"Your term as governor at Moss Bank Primary School ends on {post.last_day:%A}" in emails[0].text
     assert "Governor, Moss Bank’s term" in emails[1].text
 

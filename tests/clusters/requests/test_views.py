@@ -115,7 +115,7 @@ def test_an_officer_makes_the_group_that_was_asked_for(cast, sign_in, south, ask
     browser, page = sign_in(cast.officer), at("establish_request", ask())
     shown = text(browser.get(page))
     assert "has the same 2 schools" in shown
-    assert "2 people get an email" in shown
+    assert "2 people see this in their daily summary" in shown
 
     typed = {"seats": GOVERNORS, "profile": "forum"}
     taken = text(send(browser, page, name="North cluster", **typed))

@@ -11,7 +11,7 @@ from common.editing import Overtaken
 from meetings import actions
 from meetings.answers.actions import answer, undo
 from meetings.answers.questions import choices
-from meetings.models import Answer
+from meetings.models import Answer, Meeting
 from outbox.models import News
 from tests import factories
 from tests.meetings.changing import move
@@ -165,3 +165,13 @@ def test_undoing_never_removes_what_a_colleague_answers_at_once(cast, meeting):
     )
 
     assert meeting.answers.of_school(cast.moss_bank).get().given_by == cast.sbm
+
+
+def test_those_who_run_the_group_hear_the_answers_once_the_booker_has_left(cast, meeting, news_to):
+    chair = cast.of_cluster.chair
+    cast.organiser.posts.update(ends_on="2026-11-01")
+
+    answer(Meeting.objects.for_guard().get(), cast.moss_bank, choice="coming", by=cast.member)
+
+    assert "Moss Bank is coming" in news_to(chair)[-1]
+    assert news_to(cast.organiser) == []

@@ -43,7 +43,7 @@ def test_an_officer_sees_who_is_told_before_a_notice_is_posted(cast, officer):
     assert "Far cluster" not in offered
 
     checked = send(officer, POST, title="Grants", text="Apply", groups=[cast.cluster.pk], **in_days(30))
-    assert "2 people get an email" in text(checked)
+    assert "2 people see this in their daily summary" in text(checked)
     assert not Notice.objects.exists()
 
     assert "The notice is posted." in text(confirm(officer, checked))
