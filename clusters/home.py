@@ -46,7 +46,7 @@ def _invitations(user):
 def _interests(user):
     """Governors declare their interests each school year. Who had none last time says so again with one press."""
     governed = {school for school, jobs in roles_of(user).jobs.items() if jobs & {*BOARD}}
-    declared = list(Declaration.objects.of_person(user).filter(school__in=governed)) if governed else []
+    declared = list(Declaration.objects.of_person(user)) if governed else []
     if governed - {each.school_id for each in declared if each.is_of_this_year}:
         text, page = f"Your interests as a governor, {school_days.year_in_words()}", reverse("clusters:declare")
         if declared and declared[0].interests:

@@ -181,6 +181,7 @@ def groups_left_with(post):
     """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
     school or at the groups' council. What they do in groups of other schools is no matter of this one."""
     others = Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
+    others = others.filter(Q(ends_on=None) | Q(job__in=GOVERNORS))  # not those that they are leaving too
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
     by_this = Membership.objects.filter(school=post.school_id).values("group")
     by_others = Membership.objects.not_ended().filter(school__in=schools.values("school")).values("group")

@@ -109,20 +109,25 @@ def form_page(
             url = resolve_url(result if hasattr(result, "get_absolute_url") else back)
         return url, done(result) if callable(done) else done
 
+    has_changed = not was_read(page) and (shows or step not in ("save", "edit"))
     if request.method == "POST" and form.is_valid() and not refusal and step != "edit":
         try:
-            if step != "save" and was_read(page) and (second := second_page()):
+            if step != "save" and not has_changed and (second := second_page()):
                 return render(request, second.get("template", template), second)
             return _lead_on(request, _once(request, answer))
         except _PageChanged as changed:
-            (page,) = changed.args
-            page["warnings"] = [shows[1] if shows else HAS_CHANGED, *page["warnings"]]
-            _ask_again_for_files(form)
+            (page,), has_changed = changed.args, True
         except ValidationError as error:
             _refuse(form, error)
     elif answered := answered_before(request):
         return answered  # what the first press did is why the second would be refused
-    if form.errors:
+    if has_changed:
+        warning = shows[1] if shows else HAS_CHANGED
+        if "instead" in request.POST:  # the form wasn't read, so it's opened afresh
+            messages.warning(request, warning)
+            return redirect(request.get_full_path())
+        page["warnings"] = [warning, *page["warnings"]]
+    if form.errors or has_changed:
         _ask_again_for_files(form)
     return render(request, page.get("template", template), page)
 

@@ -9,7 +9,7 @@ from common.wording import listed
 from meetings.answers.links import answer_link, reply_address
 from meetings.answers.questions import choices
 from meetings.calendars.events import event_of
-from meetings.invited import invited_to
+from meetings.invited import invited_to, who_runs
 from meetings.models import Followup
 from meetings.schools import by_answer, rows_of
 from outbox import actions as outbox
@@ -52,7 +52,9 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", **conte
     to = invited.people if to is None else to
     followups = Followup.objects.open_in(meeting.group, to)
     answers = {row.school: row.answer for row in rows}
-    sender = by or meeting.booked_by
+    booker = meeting.booked_by
+    contact = booker if booker in invited.people else who_runs(meeting).first() or booker
+    sender = by if by and by != booker else contact
 
     def each(user):
         schools = invited.schools_of.get(user.pk, [])
@@ -73,7 +75,7 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", **conte
         about=meeting,
         by=by,
         include_by=True,
-        reply_to=meeting.booked_by.email,
+        reply_to=contact.email,
         each=each,
         once=once and f"{once}, {meeting.schedule_version}",
         expires_at=meeting.ends_at,

@@ -234,6 +234,8 @@ def cancel_session(session, *, reason, by):
     taken = list(session.places.for_listing())
     _end_swaps(session)
     free_until = max(session.course.free_until, timezone.localdate() + TIME_TO_CANCEL)
+    if not course.sessions.open().exclude(pk=session.pk).exists():  # there is nothing to decide between
+        free_until = max(free_until, dates.in_london(session.starts_at).date())
     session.places.update(session=None, also_free_until=free_until)
     session.cancelled_at, session.cancel_reason = timezone.now(), reason
     session.sequence, session.version = session.sequence + 1, session.version + 1

@@ -308,6 +308,11 @@ class Course(models.Model):
         return pounds(self.net_pence) + (f" plus {pounds(self.vat_pence)} VAT" if self.vat_pence else "")
 
     @property
+    def price_and_terms(self):
+        """What mustn't change while someone has a page open on which they take places."""
+        return f"{self.expected_price} {self.free_until}"
+
+    @property
     def terms_of_cancelling(self):
         """What happens if a place that is reserved today is cancelled."""
         pays = "your school pays, unless another school takes the place"

@@ -322,7 +322,7 @@ def cancel_session(request, session):
         title="Cancel a session",
         lead=f"{session}, {session.where}. To hold it at another time, change it instead.",
         happens=[
-            f"Schools keep the {places} in it, and choose another session or cancel for free within 3 days"
+            f"Schools keep the {places} in it, and choose another session or cancel for free"
             if session.taken
             else "Nobody is told, because nobody is booked on it"
         ],

@@ -72,5 +72,6 @@ class InvitationsForm(ListForm):
             {str(each["place"]) for each in self.invitations if (each["place"].pk, each["job"]) in filled}
         )
         if not self.invitations and not self.errors:
-            self.add_error(None, "Everyone in the list has already joined or been invited")
+            known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"
+            self.add_error(None, "Nobody is left to invite. Check what each column is" if self.left_out else known)
         return cleaned

@@ -1,5 +1,7 @@
 """A list of people at schools, pasted or uploaded, and what must be asked about it."""
 
+import zlib
+
 from crispy_forms.layout import Row
 from django import forms
 from django.core.exceptions import ValidationError
@@ -58,7 +60,19 @@ class ListForm(forms.Form):
         kinds = [self.data[name] for name in columns]
         self.people = people.people_of(rows[has_headings:][: self.MOST + 1], kinds, self.authority, self.usual_job)
         for person in self.people:
+            fields = len(self.fields)
             self.ask_about(person)
+            if questions := list(self.fields)[fields:]:
+                self._keep_answers_with(person, questions)
+
+    def _keep_answers_with(self, person, questions):
+        """Answers go by the row's number. Forget them if that row is now someone else."""
+        name, row = f"row-{person.number}", str(zlib.crc32(person.called.encode()))
+        if self.data.get(name, row) != row:
+            for question in questions:
+                self.data.pop(question, None)
+        self.data[name] = row
+        self.fields[name] = forms.CharField(widget=forms.HiddenInput)
 
     @property
     def usual_job(self):

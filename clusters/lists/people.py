@@ -11,6 +11,7 @@ from clusters.forms import PastedLine, read_lines
 from clusters.models import School
 from clusters.permissions.table import SCHOOL_JOBS, Job
 
+LONGEST_NAME = User._meta.get_field("name").max_length
 COLUMNS = {
     "school": "School",
     "urn": "URN",
@@ -23,12 +24,12 @@ COLUMNS = {
     "": "Leave out",
 }
 HEADINGS = {
-    "email": r"e-?mail|address",
+    "email": r"e-?mail",
     "urn": r"urn",
-    "number": r"dfe|laestab|number",
+    "number": r"dfe|laestab|(?<!phone )number",
     "first": r"first|forename|given",
     "last": r"last|surname|family",
-    "job": r"role|post|job|position",
+    "job": r"role|post(?! code)|job|position",
     "school": r"school|academy|establishment|organisation",
     "name": r"name|head|head ?teacher|principal|contact",
 }
@@ -106,14 +107,15 @@ def people_of(rows, kinds, authority, job):
     found, texts = [], []
     for number, row in enumerate(cells, start=1):
         if any(row.values()):
-            urn = row.get("urn") or urns.get(row.get("number", "").rpartition("/")[2][-4:], "")
+            digits = row.get("number", "").replace("/", "")
+            urn = row.get("urn") or (urns.get(digits[-4:], "") if digits[:-4] in ("", authority.code) else "")
             texts.append(" ".join(f"{urn} {row.get('school', '')}".split()))
             found.append((number, row))
     lines = {line.text: line for line in read_lines(authority, "\n".join(texts))}
     return [
         Person(
             number=number,
-            name=row.get("name") or f"{row.get('first', '')} {row.get('last', '')}".strip(),
+            name=(row.get("name") or f"{row.get('first', '')} {row.get('last', '')}".strip())[:LONGEST_NAME],
             email=User.objects.normalize_email(row.get("email", "")),
             job=jobs.get(ACTING.sub("", said), "") if (said := row.get("job", "").lower()) else job,
             line=lines.get(text) or PastedLine(text or f"row {number}", problem="No school is given"),

@@ -233,9 +233,10 @@ def _stop(post, ends_on, *, by):
     post.save(update_fields=["ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
-    # What the person offered others at the same place rested on their word.
+    # What the person offered others at the same place rested on their word, which counts until they leave.
     place = {"school": post.school, "group": post.group, "authority": post.authority}
-    for each in Post.objects.offered().filter(offered_by=post.user, **place) | post.successors.offered():
+    offers = Post.objects.offered().filter(offered_by=post.user, **place) if post.is_over else Post.objects.none()
+    for each in offers | post.successors.offered():
         withdraw(each, by=by)
 
 
@@ -286,6 +287,15 @@ def tell_of_term(post):
         emails.term_ends(post)
 
 
+@transaction.atomic
+def end_offices_with_term(post):
+    """End what the person did in groups because of `post`, whose term of office has run out."""
+    for office in members.offices_that_end_with(post):
+        Group.objects.locked().get(pk=office.group_id)
+        if not (office := Post.objects.locked(office)).is_over:
+            _stop(office, max(timezone.localdate(), office.starts_on), by=None)
+
+
 def _refuse_beside_another(post):
     others = Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post)
     if other := others.first():
@@ -316,12 +326,13 @@ def _invite(post, *, by):
 
 
 def _withdrawn(post):
-    """`post`, whose offer ends with this. It never begins if it was to begin later."""
+    """`post`, whose offer ends with this. One that was to begin later is over today too."""
     post = Post.objects.locked(post)
     _refuse_unless_offered(post)
     _withdraw_links(post)
-    post.ends_on = max(timezone.localdate(), post.starts_on)
-    post.save(update_fields=["ends_on"])
+    post.ends_on = timezone.localdate()
+    post.starts_on = min(post.starts_on, post.ends_on)
+    post.save(update_fields=["starts_on", "ends_on"])
     return post
 
 

@@ -1,5 +1,6 @@
 """Ask for money: write a request, save it for later, send it to the panel."""
 
+import zlib
 from dataclasses import dataclass
 
 from django.shortcuts import get_object_or_404
@@ -82,11 +83,17 @@ def write(request, asks):
         schools=[],
         refusal=asks.why_closed,
         shows=(
-            f"{asks.asked_pence} {asks.sent_at}",
+            _checksum(asks),
             "This request has changed since you opened it. Look at it in another tab before you replace it with this.",
         ),
         back=asks.budget,
     )
+
+
+def _checksum(asks):
+    """A short text that changes with anything that a colleague or the panel can change."""
+    said = [getattr(asks, name) for name in [*RequestForm.Meta.fields, "asked_pence", "sent_at"] if name != "partners"]
+    return str(zlib.crc32(str(said).encode()))
 
 
 def _request_page(request, asks, *, lines, initial=None, **page):

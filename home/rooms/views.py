@@ -42,7 +42,11 @@ def cancel_meeting(request, meeting):
             meeting.when,
             reverse("move_meeting", args=[meeting.pk]),
         ),
-        happens=[f"{people} get an email now, with your reason", "It’s removed from everyone’s calendar"],
+        happens=[
+            f"{people} get an email now, with your reason",
+            "It’s removed from everyone’s calendar",
+            "Its agenda isn’t carried over, so first move anything that should wait for the next meeting",
+        ],
         refusal=meeting.why_closed,
         button=f"Cancel and tell {people}",
         stops=True,

@@ -40,7 +40,7 @@ def issue(invoice, recharges, terms):
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
     # A small amount of the original may have gone into a later recharge, to be paid with that.
-    carriers = set(original.recharges.values_list("included_in", flat=True)) - {None} if original else set()
+    carriers = {each.paid_with.pk for each in original.recharges.exclude(included_in=None)} if original else set()
     open_ = _open_between(recharges, original, carriers)
     Recharge.objects.bulk_create(recharges)
     changed = []

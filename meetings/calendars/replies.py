@@ -84,6 +84,8 @@ def _keep(reply, question):
         emails.suggested(question, reply.suggests)
     elif given and given.given_by != question.person and given.choice != Answer.Choice.CANT_COME:
         pass  # they only said whether they come themselves, and a colleague of theirs does
+    elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
+        pass  # they clear their own diary, and have said who comes instead
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:

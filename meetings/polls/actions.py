@@ -85,10 +85,27 @@ def answer(date, school, *, choice, by):
 
 
 @transaction.atomic
+def say_all_suit(poll, school, *, by):
+    """Say yes to every date for `school`. Raises ValidationError if a colleague has answered, and once the poll has
+    closed."""
+    poll = _locked_open(poll)
+    if other := PollAnswer.objects.filter(date__poll=poll, school=school).exclude(given_by=by).first():
+        raise ValidationError(f"{other.given_by} has just answered for {school.short_name}, so nothing was changed.")
+    for date in poll.dates.offered():
+        answer(date, school, choice=PollAnswer.Choice.YES, by=by)
+
+
+@transaction.atomic
 def undo(poll, school, *, by):
-    """Take back what `by` has just answered for `school`. Raises ValidationError once the poll has closed."""
-    _locked_open(poll)
-    PollAnswer.objects.filter(date__poll=poll, school=school, given_by=by, given_at__gt=timezone.now() - FRESH).delete()
+    """Take back what `by` has just answered for `school`. Raises ValidationError later, and once the poll has
+    closed."""
+    poll = _locked_open(poll)
+    answers = PollAnswer.objects.filter(date__poll=poll, school=school)
+    if answers.exclude(given_by=by, given_at__gt=timezone.now() - FRESH).exists():
+        raise ValidationError(f"It’s too late to undo this. You can change each answer on the page of “{poll}”.")
+    answers.delete()
+    poll.told_at = None
+    poll.save(update_fields=["told_at"])
 
 
 @transaction.atomic

@@ -4,6 +4,7 @@ from django.forms import Form
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
+from django_htmx.http import HttpResponseClientRefresh
 
 from clusters import members
 from clusters.permissions.guard import requires
@@ -58,11 +59,12 @@ def answer_poll(request, poll):
         return redirect(poll)
     school = members.one_of(schools, request.GET.get("school"))
     url = f"{reverse('meetings:answer_poll', args=[poll.pk])}?school={school.pk}"
-    if "undo" in request.POST:
-        press(request, lambda: actions.undo(poll, school, by=request.user))
+    if pressed := request.POST.get("home"):  # on the home page's card
+        act = actions.undo if pressed == "undo" else actions.say_all_suit
+        if not press(request, lambda: act(poll, school, by=request.user)) and request.htmx:
+            return HttpResponseClientRefresh()  # the whole page says why
         return redirect("home")
-    page = _answer(request, poll, school, request.user, url=url)
-    return redirect("home") if "home" in request.POST and not poll.why_closed else page
+    return _answer(request, poll, school, request.user, url=url)
 
 
 @public

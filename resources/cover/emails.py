@@ -56,6 +56,11 @@ def withdrawn(cover, *, reason, by):
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
 
 
+def ends_early(cover, *, by):
+    """Both schools and the person: one school says that it's over before its last day, or both have agreed that."""
+    _send("ends_early", cover, to=who_is_told(cover), by=by)
+
+
 def cancelled(cover, *, by):
     """Say that nobody is needed any more."""
     told = who_is_told(cover)
@@ -69,7 +74,7 @@ def _send(template, cover, *, to, by, **context):
         to=to,
         about=cover,
         by=by,
-        expires_at=cover.ends_at,
+        expires_at=None if cover.agreed_at else cover.ends_at,
         day=dates.in_london(cover.starts_at).date(),
         cover=cover,
         facts=facts(cover),

@@ -96,8 +96,9 @@ class CoverRequestQuerySet(UsedQuerySet):
         return self.filter(Q(ends_at__lte=timezone.now()) | Q(cancelled_at__isnull=False)).order_by("-starts_at", "-pk")
 
     def took_place(self):
-        """Those that are over and to which a school sent someone, the earliest first."""
-        over = self.not_cancelled().filter(lender__isnull=False, ends_at__lte=timezone.now())
+        """Those to which a school sent someone and that are over, or are said to be; the earliest first."""
+        is_over = Q(ends_at__lte=timezone.now()) | Q(stated_for__isnull=False)
+        over = self.not_cancelled().filter(is_over, lender__isnull=False)
         return over.order_by("starts_at", "pk")
 
     def of_others(self, schools, *, groups):

@@ -10,6 +10,7 @@ from clusters import history
 from common import constraints
 from ledger import actions as ledger
 from ledger.models import CfrCode, SharedInvoice
+from resources.cover import emails as cover_emails
 from resources.models import Booking, CoverRequest
 from resources.uses import emails
 from resources.uses.models import first_of_month
@@ -37,19 +38,22 @@ def state(row, *, quantity, by):
         raise ValidationError(row.why_not_used)
     if not row.sides_of(by):
         raise ValidationError("The head teachers and business managers of the two schools agree this.")
-    school = row.answers_for(by)
+    school, is_early = row.answers_for(by), row.ends_at > timezone.now()
     is_agreed = row.is_free or (bool(school) and row.used_quantity == quantity)
     if not (school and is_agreed):
         school = school or row.sides_of(by)[0]
         row.used_quantity, row.stated_by, row.stated_for = quantity, by, school
     if is_agreed:
         row.agreed_by, row.agreed_at = by, timezone.now()
-        row.ends_at = min(row.ends_at, row.agreed_at) if isinstance(row, CoverRequest) else row.ends_at
+        row.ends_at = row.agreed_at if is_early else row.ends_at
     constraints.save(row)
     text = f"{'confirmed' if is_agreed else 'said'} that {row.used_amount} were used: {row}"
     for each in (row.school, row.lender):
         history.record(text, by=by, school=each, about=row)
-    emails.stated(row, school, by=by)
+    if is_early:  # only cover can be
+        cover_emails.ends_early(row, by=by)
+    else:
+        emails.stated(row, school, by=by)
     return row
 
 

@@ -3,7 +3,6 @@
 from django.utils import timezone
 
 from common.pages import form_page
-from resources.models import Booking
 from resources.prices import Unit, amount
 from resources.uses import actions
 from resources.uses.forms import UsedForm
@@ -24,7 +23,7 @@ def used_page(request, row, *, title, rows):
         ]
     if row.is_free:
         happens = ["Nothing is charged"]
-    if row.ends_at > timezone.now() and not isinstance(row, Booking):
+    if row.ends_at > timezone.now():  # only cover can be agreed before its end
         happens.append("The cover then ends early, and nobody comes on the remaining days")
 
     def check(form):

@@ -57,12 +57,14 @@ def person():
     return user
 
 
+@pytest.mark.trial
 def test_pages_for_everyone(page):
     for path in SIGNED_OUT:
         page.goto(path)
         look(page)
 
 
+@pytest.mark.trial
 def test_pages_of_an_account(page, person):
     sign_in_by_form(page, person)
 

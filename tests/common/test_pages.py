@@ -180,3 +180,10 @@ def test_the_same_holds_for_the_second_page(client):
     answers = [client.post("/numbered/?check", hidden(again)) for _ in range(2)]
     assert [answer.status_code for answer in answers] == [302, 302]
     assert titles() == ["Someone else’s", "Budget"]
+
+
+def test_a_mistake_in_the_form_does_not_hide_that_the_page_has_changed(client):
+    opened = hidden(client.get("/numbered/"))
+    ADDED.append({"title": "Someone else’s"})
+
+    assert "This has changed since you opened the page" in client.post("/numbered/", opened | {"title": ""}).text

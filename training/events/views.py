@@ -70,6 +70,7 @@ def event(request, pk):
         button="Book my place" if event.left else "Join the waiting list",
         done=_what_came_of_it,
         back=event,
+        shows=(f"{event.price} {event.session}", "The time or the price has just changed. Please check it first."),
         template="training/events/event.html",
         event=event,
         course=event.course,

@@ -15,6 +15,7 @@ from training.places.forms import AttendanceForm, NamesForm, ReserveForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of
 
+NEW_TERMS = "The course’s price or its last day to cancel has just changed. Please check that first."
 BEING_PREPARED = "This course is being prepared. You can reserve places once it is open."
 
 
@@ -43,10 +44,7 @@ def reserve(request, course):
             left if course.left else full,
             course.terms_of_cancelling,
         ],
-        shows=(
-            f"{course.expected_price} {course.free_until}",
-            "The price or terms have changed. Please check.",
-        ),
+        shows=(course.price_and_terms, NEW_TERMS),
         button="Reserve" if course.left else "Join the waiting list",
         refusal=refusal,
         done=lambda places: _what_came_of_it(row.school, places),
@@ -91,6 +89,7 @@ def names(request, course):
         done=lambda places: _who_goes(places, sessions),
         back=f"{course.get_absolute_url()}?school={row.school.pk}",
         back_name=course,
+        shows=(course.price_and_terms, NEW_TERMS),
         template="training/places/names.html",
         course=course,
     )

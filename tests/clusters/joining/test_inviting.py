@@ -206,3 +206,23 @@ def test_one_address_for_two_people_is_pointed_out(cast, schools, page, sign_in)
     pasted = f"{cast.ferndale.urn}\tSam One\tsam@q.example\nAbbey Road\tPat Two\tsam@q.example"
 
     assert "Pat Two and Sam One have the same address" in text(press(client, client.get(page), text=pasted))
+
+
+def test_an_answer_does_not_pass_to_the_next_person_when_a_line_is_deleted(cast, schools, page, sign_in):
+    client, rows = sign_in(cast.officer), ["Abbey Road\tAnn Lee\tann@", "Beck Side\tBob Ray\tbob@"]
+    asked = press(client, client.get(page), text="\n".join(rows))
+
+    again = press(client, asked, text=rows[1], **{"email-1": "ann@abbeyroad.example"})
+
+    assert "What is Bob Ray’s email address?" in text(again)
+    assert "ann@abbeyroad.example" not in text(again)
+
+
+def test_postal_addresses_and_phone_numbers_are_left_out(cast, schools, page, sign_in):
+    client = sign_in(cast.officer)
+    pasted = "School,Address,Post code,Phone number,Head,Email\n"
+    pasted += "Abbey Road,1 High St,NM1 1AA,01632 960144,Ann Lee,a@x.example"
+
+    press(client, press(client, client.get(page), text=pasted))
+
+    assert heads() == {("Abbey Road Primary School", "a@x.example", "Ann Lee")}

@@ -332,3 +332,31 @@ def test_joining_and_withdrawing_at_once_leave_one_truth(cast, invite):
     post = Post.objects.select_related("user").get(pk=post.pk)
     invitation.refresh_from_db()
     assert post.user.has_joined == bool(post.accepted_at) == (not post.is_over) == bool(invitation.accepted_at)
+
+
+def test_an_invitation_for_a_later_day_is_over_once_it_is_withdrawn(cast):
+    later, invited = timezone.localdate() + timedelta(days=40), factories.person()
+    offered = actions.offer(cast.ferndale, job=Job.HEAD, email=invited.email, name="", starts_on=later, by=cast.officer)
+
+    actions.withdraw(offered, by=cast.officer)
+
+    assert not Post.objects.offered().filter(user=invited).exists()
+    with pytest.raises(ValidationError, match="no longer open"):
+        actions.accept(offered, by=invited)
+
+
+def test_invitations_stand_until_whoever_sent_them_has_left(cast):
+    offered = actions.offer(cast.moss_bank, job=Job.DEPUTY, email="deputy@mossbank.example", name="", by=cast.member)
+
+    actions.end(cast.member.posts.get(), ends_on=timezone.localdate() + timedelta(days=60), by=cast.member)
+
+    assert Post.objects.offered().contains(offered)
+
+
+def test_whoever_leaves_both_their_schools_stops_organising_the_cluster(cast):
+    second, ends_on = factories.post(cast.organiser, cast.ferndale), timezone.localdate() + timedelta(days=40)
+
+    for held in (cast.organiser.posts.get(school=cast.brook_lane), second):
+        actions.leave(held, successors={}, ends_on=ends_on, by=cast.organiser)
+
+    assert cast.organiser.posts.get(group=cast.cluster).ends_on == ends_on

@@ -133,3 +133,15 @@ def test_two_workers_tell_once(cast, post):
     at_once(*[lambda: actions.tell_of_term(post)] * 2)
 
     assert Email.objects.to(cast.governor).count() == 1
+
+
+def test_the_chair_of_a_governor_group_stops_when_their_term_runs_out(cast, post):
+    office = factories.post(cast.governor, cast.governors, Job.CHAIR)
+    ends(post, 1)
+    tasks.end_offices_with_terms()
+    assert Post.objects.current().contains(office)
+
+    ends(post, 0)
+    tasks.end_offices_with_terms()
+
+    assert not Post.objects.current().contains(office)

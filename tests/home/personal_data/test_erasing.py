@@ -195,3 +195,12 @@ def test_someone_who_left_long_ago_and_audits_the_accounts_is_not_erased(cast):
     call_command("retention", "--apply", stdout=StringIO())
 
     assert User.objects.filter(email=auditor.email).exists()
+
+
+def test_a_name_goes_as_whoever_invited_them_wrote_it_too(cast, leaver):
+    leaver.posts.update(name="Mrs Ann Leever")
+    history.record("invited Mrs Ann Leever to be head teacher", by=cast.officer, school=cast.moss_bank)
+
+    erase(leaver)
+
+    assert HistoryLine.objects.latest("pk").text == f"invited {FORMER} to be head teacher"

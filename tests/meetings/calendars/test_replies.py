@@ -184,6 +184,14 @@ def test_who_declines_for_themselves_leaves_a_colleagues_yes(cast, meeting, pres
     assert given() == {"Moss Bank": COMING}
 
 
+def test_who_declines_for_themselves_still_sends_someone(cast, meeting, pressed):
+    answer(meeting, cast.moss_bank, choice=Answer.Choice.SENDING, by=cast.member)
+
+    replies.take(pressed(cast.member, "DECLINED"))
+
+    assert given() == {"Moss Bank": Answer.Choice.SENDING}
+
+
 def test_one_press_answers_for_all_schools_of_a_person(cast, draft, pressed):
     oak = factories.school(name="Oak Primary School")
     factories.membership(cast.cluster, oak)

@@ -11,7 +11,7 @@ from meetings.models import Meeting, Poll, PollAnswer
 from meetings.polls import home
 from outbox.models import Email
 from outbox.rendering import text_of
-from tests.pages import confirm, hidden, press, queries, send, text
+from tests.pages import confirm, press, queries, send, text
 
 
 @pytest.fixture
@@ -43,12 +43,22 @@ def test_one_press_says_that_every_date_suits(cast, client, link):
 def test_the_home_page_takes_the_answer_and_can_undo_it(cast, poll, sign_in):
     client, (card,) = sign_in(cast.member), home.waiting_for(cast.member)
 
-    answered = client.post(card.url, hidden(client.get("/")) | {"answer": "yes"}, follow=True)
+    answered = client.post(card.url, {"home": "all"}, follow=True)
     assert answered.redirect_chain == [("/", 302)]
     assert "Every date suits Moss Bank" in text(answered)
 
-    assert "All 3 suit" in text(client.post(card.url, {"undo": ""}, follow=True))
+    assert "All 3 suit" in text(client.post(card.url, {"home": "undo"}, follow=True))
     assert not PollAnswer.objects.filter(school=cast.moss_bank).exists()
+
+
+def test_a_home_page_that_was_open_does_not_replace_a_colleagues_answers(cast, poll, answer, sign_in):
+    (card,) = home.waiting_for(cast.member)
+    answer(cast.moss_bank, "no", "no", "maybe", by=cast.sbm)
+
+    refused = sign_in(cast.member).post(card.url, {"home": "all"}, follow=True)
+
+    assert "has just answered for Moss Bank" in text(refused)
+    assert not PollAnswer.objects.filter(school=cast.moss_bank, choice="yes").exists()
 
 
 def test_both_sides_are_warned_of_a_suggested_day_on_which_schools_are_closed(cast, client, poll, link, sign_in):

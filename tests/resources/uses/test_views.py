@@ -99,7 +99,9 @@ def test_an_odometer_reading_is_checked_and_a_correction_is_not_overwritten(cast
     assert Booking.objects.get().used_quantity == 42
 
 
-def test_cover_for_several_days_ends_early_once_both_schools_agree_the_hours(cast, need, site_manager, now, sign_in):
+def test_cover_for_several_days_ends_early_once_both_schools_agree_the_hours(
+    cast, need, site_manager, now, sign_in, told
+):
     asked = cover.ask(need(ends_at=at(29, 15)), by=cast.sbm)
     cover.accept(asked, school=cast.brook_lane, person=site_manager, by=cast.lender)
     now.move_to(at(15, 16))
@@ -109,6 +111,10 @@ def test_cover_for_several_days_ends_early_once_both_schools_agree_the_hours(cas
     assert "That’s more than 10 hours a day" in text(send(ours, hours, quantity="125"))
     send(ours, hours, quantity="12.5")
     assert not CoverRequest.objects.get().is_over
-    send(sign_in(cast.lender), hours, quantity="12.5")
+    theirs = sign_in(cast.lender)
+    assert "Cover at Moss Bank: was it 12.5 hours?" in text(theirs.get("/to-do/"))
+    assert "The cover then ends early" in text(theirs.get(asked.get_absolute_url()))
+    send(theirs, hours, quantity="12.5")
 
+    assert told()[site_manager.email][-1].startswith("Cover has ended early")
     assert CoverRequest.objects.get().ends_at == at(15, 16)

@@ -375,7 +375,7 @@ def test_a_late_cancellation_does_not_become_free_by_the_schools_own_waiting_pla
     assert course.places.paid().of_school(cast.moss_bank).count() == 1
 
 
-def test_a_school_whose_session_is_cancelled_can_cancel_free_for_three_days(cast, opened, on, now, emails_to):
+def test_a_school_whose_session_is_cancelled_can_cancel_free_for_a_while(cast, opened, on, now, emails_to):
     course = opened(on(14), on(21))
     second = course.sessions.latest("starts_at")
     soon, late = places.reserve(course, cast.moss_bank, number=2, session=second, by=cast.sbm)
@@ -383,7 +383,7 @@ def test_a_school_whose_session_is_cancelled_can_cancel_free_for_three_days(cast
 
     actions.cancel_session(second, reason="The trainer is ill", by=cast.organiser)
 
-    assert "cancel them for free by Monday 18 January 2027" in emails_to(cast.sbm)[-1].text
+    assert "cancel them for free by Thursday 21 January 2027" in emails_to(cast.sbm)[-1].text
     assert not places.cancel(soon, by=cast.sbm).still_pays
-    now.move_to("2027-01-19T09:00Z")
+    now.move_to("2027-01-22T09:00Z")
     assert places.cancel(late, by=cast.sbm).still_pays
