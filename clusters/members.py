@@ -177,11 +177,12 @@ def who_is_told(*groups):
     return _people_with(*_ways_into(groups))
 
 
-def groups_left_with(post):
+def groups_left_with(post, *, on=None):
     """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
-    school or at the groups' council. What they do in groups of other schools is no matter of this one."""
+    school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs
+    that have ended `on` that day don't count."""
     others = Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
-    others = others.filter(Q(ends_on=None) | Q(job__in=GOVERNORS))  # not those that they are leaving too
+    others = others.exclude(ends_on__lte=on) if on else others
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
     by_this = Membership.objects.filter(school=post.school_id).values("group")
     by_others = Membership.objects.not_ended().filter(school__in=schools.values("school")).values("group")
@@ -189,9 +190,9 @@ def groups_left_with(post):
     return left.exclude(pk__in=by_others).exclude(authority__in=councils.values("authority"))
 
 
-def offices_that_end_with(post):
+def offices_that_end_with(post, *, on=None):
     """The jobs in groups that the person of `post` has only because of that job at a school."""
-    offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post))
+    offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post, on=on))
     return offices.for_guard().order_by("group__name", "pk")
 
 

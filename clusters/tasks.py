@@ -41,13 +41,6 @@ def tell_of_terms(after=0):
 
 
 @shared_task(expires=3600)
-def end_offices_with_terms(after=0):
-    """Whoever is no longer a governor no longer runs a governor group."""
-    ended = Post.objects.with_term_just_ended().for_guard()
-    tasks.in_batches(ended, posts.end_offices_with_term, task=end_offices_with_terms, after=after)
-
-
-@shared_task(expires=3600)
 def ask_for_interests(after=0):
     """Ask governors each September what interests they have."""
     tasks.in_batches(Declaration.objects.posts_to_ask().for_guard(), interests.ask, task=ask_for_interests, after=after)

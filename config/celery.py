@@ -17,7 +17,6 @@ app.conf.beat_schedule = {
     "accounts-sessions": {"task": "accounts.tasks.forget_ended_sessions", "schedule": 21600},
     "clusters-interests": {"task": "clusters.tasks.ask_for_interests", "schedule": 3600},
     "clusters-invited": {"task": "clusters.tasks.remind_invited", "schedule": 3600},
-    "clusters-offices": {"task": "clusters.tasks.end_offices_with_terms", "schedule": 3600},
     "clusters-register": {"task": "clusters.tasks.sweep", "schedule": 60},
     "clusters-register-update": {"task": "clusters.tasks.update_register", "schedule": 21600},
     "clusters-terms": {"task": "clusters.tasks.tell_of_terms", "schedule": 3600},

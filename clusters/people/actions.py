@@ -203,7 +203,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
     `successors` is {post in a group: who is asked to take it over}; `note` is for the next person at the school. Nobody
     loses a day over an answer: until someone accepts, the group's other organisers and the governance officers look
     after it."""
-    offices = list(members.offices_that_end_with(post))
+    offices = list(members.offices_that_end_with(post, on=ends_on))
     list(Group.objects.locked().filter(pk__in=[office.group_id for office in offices]).order_by("pk"))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
     if is_saved:  # only the note or the successors change
@@ -233,9 +233,10 @@ def _stop(post, ends_on, *, by):
     post.save(update_fields=["ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
-    # What the person offered others at the same place rested on their word, which counts until they leave.
+    # What the person offered others at the same place rested on their word. It stands if it expires before they leave.
     place = {"school": post.school, "group": post.group, "authority": post.authority}
-    offers = Post.objects.offered().filter(offered_by=post.user, **place) if post.is_over else Post.objects.none()
+    is_soon = ends_on <= timezone.localdate() + TIME_TO_ACCEPT
+    offers = Post.objects.offered().filter(offered_by=post.user, **place) if is_soon else Post.objects.none()
     for each in offers | post.successors.offered():
         withdraw(each, by=by)
 
@@ -285,15 +286,6 @@ def tell_of_term(post):
     however many workers try."""
     if Post.objects.with_term_ending().filter(pk=post.pk).update(term_told_on=post.ends_on):
         emails.term_ends(post)
-
-
-@transaction.atomic
-def end_offices_with_term(post):
-    """End what the person did in groups because of `post`, whose term of office has run out."""
-    for office in members.offices_that_end_with(post):
-        Group.objects.locked().get(pk=office.group_id)
-        if not (office := Post.objects.locked(office)).is_over:
-            _stop(office, max(timezone.localdate(), office.starts_on), by=None)
 
 
 def _refuse_beside_another(post):

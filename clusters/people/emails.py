@@ -96,6 +96,7 @@ def term_ends(post):
         post=post,
     )
     line = f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}"
+    line += "".join(f". They stay {each.title} until you remove them" for each in members.offices_that_end_with(post))
     outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school)
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import F, Q
 from django.db.models.functions import Coalesce, Greatest
 from django.urls import reverse
 from django.utils import timezone
@@ -153,12 +153,6 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those whose person has no post at any of `authorities`, nor is invited to one."""
         there = Post.objects.not_ended().filter(authority__in=authorities)
         return self.exclude(user__in=there.values("user"))
-
-    def with_term_just_ended(self):
-        """Terms of office that ran out in the last week, of people who still have a job in some group."""
-        today = timezone.localdate()
-        offices = Post.objects.current().in_groups().filter(user=OuterRef("user"), starts_on__lt=OuterRef("ends_on"))
-        return self.filter(Exists(offices), job__in=GOVERNORS, ends_on__range=(today - A_WEEK, today)).accepted()
 
     def with_term_ending(self):
         """Terms of office that end within TERM_NOTICE, of people who joined, about which nobody was told yet."""

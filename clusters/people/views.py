@@ -231,8 +231,9 @@ def term(request, post):
         title=f"Term of office of {post.holder}",
         lead=f"It ends on {dates.day(post.last_day)}." if post.ends_on else "It has no end date.",
         happens=[
-            "60 days before it ends, they, the head teacher, the clerk and the governance officers get an email",
+            "60 days before it ends, we tell them, the head teacher, the clerk and the governance officers",
             "After that day they no longer see the school’s groups, unless the term is renewed in time",
+            "A role in a group, such as its chair, goes on until someone ends it",
         ],
         button="Save the term of office",
         refusal=f"This term ended on {dates.day(post.last_day)}. Invite them again." if post.is_over else "",

@@ -102,13 +102,11 @@ def confirm(succession, *, on=None, people=(), by):
             _end(membership, max(first, membership.starts_on), by=by)
         if not is_own:
             emails.school_left(membership, successors=days, by=by)
-    others = school.successions.undecided().exclude(pk=succession.pk)
-    others.exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
-    is_last = not others.exists()  # or a school that isn't here yet takes its people from the old posts
-    here = {each: day for each, day in days.items() if each.authority_id == school.authority_id}
-    _invite(people, here, ends_old=is_last, by=by)
-    if school.closes_on and is_last:
+    _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
+    if school.closes_on:
         _leave_time_to_finish(school, max(first, school.closes_on))
+    others = school.successions.undecided().exclude(successor=None).exclude(pk=succession.pk)
+    others.update(confirmed_at=timezone.now(), decided_by=by)
     _decide(
         succession, "confirmed_at", f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by
     )
@@ -160,19 +158,21 @@ def _join(successor, old, day, *, by):
         history.record(text, by=by, group=old.group, school=successor)
 
 
-def _invite(held, days, *, ends_old, by):
-    """Invite the person of each post in `held` to the same one at each school from its day of `days`. With
-    `ends_old`, end the old ones on the first of them, but for those who have a closed school's business to finish."""
+def _invite(held, days, *, by):
+    """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
+    ones on the first of them, but for those who have a closed school's business to finish."""
     for post in held if days else ():
+        # Where a school splits and one of the new ones was confirmed before, the old school's leaders are finishing.
+        is_finishing = post.job in BUDGET_HOLDERS and post.school.successions.exclude(confirmed_at=None).exists()
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
             continue
         for school, day in days.items():
             has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
             if not has_it:
-                term = {"starts_on": max(day, post.starts_on), "ends_on": post.ends_on}
+                term = {"starts_on": max(day, post.starts_on), "ends_on": None if is_finishing else post.ends_on}
                 posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
-        if ends_old and (post.job not in BUDGET_HOLDERS or not post.school.closes_on):
+        if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
             post.ends_on = first
             post.save(update_fields=["ends_on"])
 

@@ -83,6 +83,8 @@ def _ending(post, *, by):
     no_head = post.job == Job.HEAD and not Post.objects.current().beside(post).exists()
     first = [f"{post.school} will have no {post.job_in_text} here until the next one accepts"] if no_head else []
     last = ["Replies, recharges, bookings and courses pass to the school’s leaders"] if post.school_id else []
+    if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
+        last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.user == by:
         happens = [
             "You’ll lose the access that came with this role, and leave any groups you’re in because of it",

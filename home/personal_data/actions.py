@@ -6,10 +6,11 @@ from django.db import connection, models, transaction
 from django.db.models import F, Q
 
 from accounts.models import User
-from clusters.models import Group, LocalAuthority, Post, School
+from clusters.models import Group, HistoryLine, LocalAuthority, Post, School
 from clusters.permissions.table import Job
 from common.replacing import replaced, text_fields
 from home.personal_data.export import relations
+from outbox.models import label_of
 from training.qualifications import actions as qualifications
 
 ERASED = "@erased.invalid"
@@ -31,17 +32,19 @@ def erase(user):
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
     former = f"Former {last.title}" if last else "Someone who has left"
     instead = {user.name: former[: User._meta.get_field("name").max_length], user.email: f"{user.pk}{ERASED}"}
-    means_others = _may_mean_others(user.name, user)
-    typed = {name for name in user.posts.values_list("name", flat=True) if not _may_mean_others(name, user)}
-    texts = dict.fromkeys(typed, instead[user.name]) | instead  # also as those who invited them wrote it
+    means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
     user.grants_received.update(name="")  # as someone else typed it
-    user.posts.update(name="")
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
+    for post in user.posts.exclude(name=""):  # as whoever invited them typed it, which elsewhere may mean anyone
+        number += HistoryLine.objects.filter(about=label_of(post), text__icontains=post.name).update(
+            text=replaced(HistoryLine._meta.get_field("text"), post.name, instead[user.name])
+        )
+    user.posts.update(name="")
     for model in apps.get_models():
-        number += _replace(model, user, texts, means_others=means_others)
+        number += _replace(model, user, instead, means_others=means_others)
     user.name, user.email, user.is_active = *instead.values(), False
     user.set_unusable_password()
     user.save()
@@ -71,13 +74,13 @@ def _delete_what_is_theirs(user):
     return number
 
 
-def _may_mean_others(name, user):
-    """Whether `name` of `user` may also stand for something else, such as "May", "Head teacher" or a school that is
+def _may_mean_others(user):
+    """Whether the person's name may also stand for something else, such as "May", "Head teacher" or a school that is
     named after someone. They typed it themselves, or whoever invited them did."""
-    if len(name.split()) < 2 or any(name.lower() in job.label.lower() for job in Job):
+    if len(user.name.split()) < 2 or any(user.name.lower() in job.label.lower() for job in Job):
         return True
     named = (User.objects.exclude(pk=user.pk), School.objects, Group.objects, LocalAuthority.objects)
-    return any(rows.filter(name__icontains=name).exists() for rows in named)
+    return any(rows.filter(name__icontains=user.name).exists() for rows in named)
 
 
 def _replace(model, user, instead, *, means_others):

@@ -86,10 +86,10 @@ def answer(date, school, *, choice, by):
 
 @transaction.atomic
 def say_all_suit(poll, school, *, by):
-    """Say yes to every date for `school`. Raises ValidationError if a colleague has answered, and once the poll has
-    closed."""
+    """Say yes to every date for `school`. Raises ValidationError if it has said anything else of one, and once the
+    poll has closed."""
     poll = _locked_open(poll)
-    if other := PollAnswer.objects.filter(date__poll=poll, school=school).exclude(given_by=by).first():
+    if other := _answers_of(school, poll).exclude(choice=PollAnswer.Choice.YES).first():
         raise ValidationError(f"{other.given_by} has just answered for {school.short_name}, so nothing was changed.")
     for date in poll.dates.offered():
         answer(date, school, choice=PollAnswer.Choice.YES, by=by)
@@ -100,7 +100,7 @@ def undo(poll, school, *, by):
     """Take back what `by` has just answered for `school`. Raises ValidationError later, and once the poll has
     closed."""
     poll = _locked_open(poll)
-    answers = PollAnswer.objects.filter(date__poll=poll, school=school)
+    answers = _answers_of(school, poll)
     if answers.exclude(given_by=by, given_at__gt=timezone.now() - FRESH).exists():
         raise ValidationError(f"It’s too late to undo this. You can change each answer on the page of “{poll}”.")
     answers.delete()
@@ -214,6 +214,11 @@ def _locked_open(poll):
     if poll.why_closed:
         raise ValidationError(poll.why_closed)
     return poll
+
+
+def _answers_of(school, poll):
+    """Without its yes to a date that it has only suggested."""
+    return PollAnswer.objects.filter(date__in=poll.dates.offered(), school=school)
 
 
 def _tell(poll):

@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 from accounts.models import User
 from clusters.models import Group, LocalAuthority, School
 from clusters.permissions.table import Job
+from common import school_days
 from funding.models import Budget, CostLine, FundingRequest, Instalment, Review
 from funding.panel import actions as panel
 from funding.requests import actions as requests
@@ -97,8 +98,9 @@ def give_money(page, cluster):
 def plan_a_panel(page, cluster):
     page.goto(cluster.budget.get_absolute_url())
     follow(page, "Plan one more panel")
-    for label, ahead in ("Last day to ask", 7), ("The panel meets on", 14):
-        day, boxes = timezone.localdate() + timedelta(days=ahead), page.get_by_role("group", name=label)
+    closes_on = timezone.localdate() + timedelta(days=7)
+    for label, day in ("Last day to ask", closes_on), ("The panel meets on", school_days.after(closes_on, 3)):
+        boxes = page.get_by_role("group", name=label)
         for name, number in ("Day", day.day), ("Month", day.month), ("Year", day.year):
             boxes.get_by_label(name).fill(str(number))
     press(page, "Plan it")

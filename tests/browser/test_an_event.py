@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from common import school_days
 from tests.browser.axe import PHONE, assert_fits, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press
 from tests.browser.post_office import calendar_in, link_in
@@ -34,7 +35,7 @@ def test_a_conference(open_page, sign_in_page, mail, cast):
 
 
 def plan(page, group):
-    day = timezone.localdate() + timedelta(days=30)
+    day = school_days.after(timezone.localdate(), 20)
     page.goto(reverse("training:group", args=[group.slug]))
     press(page, "Plan an event")
     look(page)

@@ -345,12 +345,14 @@ def test_an_invitation_for_a_later_day_is_over_once_it_is_withdrawn(cast):
         actions.accept(offered, by=invited)
 
 
-def test_invitations_stand_until_whoever_sent_them_has_left(cast):
+def test_invitations_stand_if_they_expire_before_whoever_sent_them_leaves(cast):
     offered = actions.offer(cast.moss_bank, job=Job.DEPUTY, email="deputy@mossbank.example", name="", by=cast.member)
 
     actions.end(cast.member.posts.get(), ends_on=timezone.localdate() + timedelta(days=60), by=cast.member)
 
     assert Post.objects.offered().contains(offered)
+    actions.end(cast.member.posts.get(), ends_on=timezone.localdate() + timedelta(days=1), by=cast.officer)
+    assert not Post.objects.offered().contains(offered)
 
 
 def test_whoever_leaves_both_their_schools_stops_organising_the_cluster(cast):

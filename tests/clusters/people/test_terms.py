@@ -135,13 +135,10 @@ def test_two_workers_tell_once(cast, post):
     assert Email.objects.to(cast.governor).count() == 1
 
 
-def test_the_chair_of_a_governor_group_stops_when_their_term_runs_out(cast, post):
-    office = factories.post(cast.governor, cast.governors, Job.CHAIR)
-    ends(post, 1)
-    tasks.end_offices_with_terms()
-    assert Post.objects.current().contains(office)
+def test_officers_read_which_roles_in_groups_outlast_a_term(cast, post, news_to):
+    factories.post(cast.governor, cast.governors, Job.CHAIR)
+    ends(post)
 
-    ends(post, 0)
-    tasks.end_offices_with_terms()
+    tasks.tell_of_terms()
 
-    assert not Post.objects.current().contains(office)
+    assert "They stay chair of North governors until you remove them" in news_to(cast.officer)[-1]

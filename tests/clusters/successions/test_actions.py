@@ -193,7 +193,7 @@ def test_a_split_is_confirmed_once_and_each_school_gets_its_people_for_their_who
     assert not Succession.objects.undecided().exists()
 
 
-def test_a_school_of_a_split_that_is_imported_later_gets_its_people_too(old, academy, cast):
+def test_a_school_of_a_split_that_is_imported_later_gets_its_head_without_an_end(old, academy, cast):
     later = Succession.objects.create(predecessor=old, successor_urn=140_000)
     actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
     later.successor = factories.school("Junior", urn=140_000, opened_on=AUTUMN)
@@ -201,4 +201,4 @@ def test_a_school_of_a_split_that_is_imported_later_gets_its_people_too(old, aca
 
     actions.confirm(later, people=actions.plan(later, by=cast.officer).people, by=cast.officer)
 
-    assert {("head", None), ("governor", None)} <= set(later.successor.posts.values_list("job", "ends_on"))
+    assert later.successor.posts.get(job="head").ends_on is None

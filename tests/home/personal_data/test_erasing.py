@@ -198,9 +198,12 @@ def test_someone_who_left_long_ago_and_audits_the_accounts_is_not_erased(cast):
 
 
 def test_a_name_goes_as_whoever_invited_them_wrote_it_too(cast, leaver):
-    leaver.posts.update(name="Mrs Ann Leever")
-    history.record("invited Mrs Ann Leever to be head teacher", by=cast.officer, school=cast.moss_bank)
+    leaver.posts.update(name="Mrs Smith")
+    post = leaver.posts.get(school=cast.moss_bank)
+    history.record("invited Mrs Smith to be head teacher", by=cast.officer, school=cast.moss_bank, about=post)
+    history.record("asked Mrs Smith for a quote", by=cast.officer, school=cast.moss_bank)
 
     erase(leaver)
 
-    assert HistoryLine.objects.latest("pk").text == f"invited {FORMER} to be head teacher"
+    other, theirs = HistoryLine.objects.order_by("-pk").values_list("text", flat=True)[:2]
+    assert (theirs, other) == (f"invited {FORMER} to be head teacher", "asked Mrs Smith for a quote")
