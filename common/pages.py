@@ -61,7 +61,7 @@ def form_page(
     - `check`: a function of the valid form that returns what a second page says before anything is done: `rows` of
       (label, value), `happens`, `button`, or any other of these. It doesn't carry uploaded files. If it
       returns nothing, there is no second page
-    - `shows`: (text, warning), to say what mustn't change while the page is open, where that isn't all that it says
+    - `shows`: (text, warning), where it is this text that must stay the same, in place of all that the page says
     - `template`: one that extends "kit/form.html" where the fields themselves need markup of their own
     """
     button = button or ("Continue" if check else "Save")
