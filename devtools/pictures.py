@@ -46,7 +46,7 @@ def main():
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=find_chromium())
         for name, (person, begin, links, height) in PICTURES.items():
-            page = browser.new_page(base_url=address, viewport={"width": WIDTH, "height": 900})
+            page = browser.new_page(base_url=address, viewport={"width": WIDTH, "height": height})
             if person:
                 sign_in(page, person)
             page.goto(begin)
