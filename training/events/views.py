@@ -175,7 +175,7 @@ def change_event(request, event):
 
 
 def _closed_schools(form):
-    """Events are often on INSET days, so nobody is asked twice about the same day."""
+    """A second page if schools are closed on the day, unless the event was on that day already."""
     day, course = form.cleaned_data["date"], form.event.course
     if day == form.initial.get("date"):
         return None
