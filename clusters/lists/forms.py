@@ -60,9 +60,9 @@ class ListForm(forms.Form):
         kinds = [self.data[name] for name in columns]
         self.people = people.people_of(rows[has_headings:][: self.MOST + 1], kinds, self.authority, self.usual_job)
         for person in self.people:
-            fields = len(self.fields)
+            asked_before = len(self.fields)
             self.ask_about(person)
-            if questions := list(self.fields)[fields:]:
+            if questions := list(self.fields)[asked_before:]:
                 self._keep_answers_with(person, questions)
 
     def _keep_answers_with(self, person, questions):

@@ -53,11 +53,11 @@ class Row:
 
     @property
     def tax_type(self):
-        """Xero's name for the rate: the standard one, unless the VAT is nearer to 5%. A journal has none."""
+        """Xero's name for the rate: 20%, or 5% if the VAT is under an eighth of the net. A journal has none."""
         net, vat = self.recharge.net_pence, self.recharge.payable_pence - self.recharge.net_pence
         if not vat:
             return "No VAT"
-        return f"{5 if net and 0 < vat / net < 0.125 else 20}% (VAT on Income)"
+        return f"{5 if net * vat > 0 and 8 * abs(vat) < abs(net) else 20}% (VAT on Income)"
 
     def signed(self, pence):
         """`pence` as an amount: what the school pays is positive, what it gets negative."""

@@ -27,13 +27,13 @@ def used_page(request, row, *, title, rows):
         happens.append("The cover then ends early, and nobody comes on the remaining days")
 
     def check(form):
-        quantity, planned, is_far = form.cleaned_data["quantity"], row.planned_quantity, row.rate_unit == Unit.MILE
+        quantity, planned, is_in_miles = form.cleaned_data["quantity"], row.planned_quantity, row.rate_unit == Unit.MILE
         days = (min(row.ends_at, timezone.now()) - row.starts_at).days + 1
-        usual = 2 * planned if planned else USUAL_MILES if is_far else days * HOURS_A_DAY
+        usual = 2 * planned if planned else USUAL_MILES if is_in_miles else days * HOURS_A_DAY
         if row.is_free or quantity <= usual or quantity == row.used_quantity:
             return None
         said = [("You entered", amount(quantity, row.rate_unit)), ("Cost", row.cost_in_text(quantity))]
-        if is_far:
+        if is_in_miles:
             return {"title": "That’s a long way", "lead": "Enter the distance, not the odometer reading.", "rows": said}
         if not planned:
             return {"title": f"That’s more than {HOURS_A_DAY} hours a day", "rows": said}
