@@ -106,8 +106,7 @@ def dates_(request):
 @public
 def group(request, slug):
     """A group's public facts and schools; for its own people also who is in it, when it meets and what happened."""
-    related = ("authority", "managed_by", "matched_cluster", "governor_group", "fee_scheme")
-    group = get_object_or_404(Group.objects.select_related(*related), slug=slug)
+    group = get_object_or_404(Group.objects.select_related("authority", "governor_group", "fee_scheme"), slug=slug)
     if group.is_partnership:
         return _partnership(request, group)
     memberships = sorted(group.memberships.not_ended().with_members(), key=lambda each: each.school.is_partner)

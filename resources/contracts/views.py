@@ -49,7 +49,8 @@ def contract(request, contract):
         "totals": [("Alone", alone, short_pounds(alone)), ("Together", together, short_pounds(together))],
         "invoices": invoices.only("title", "net_pence", "vat_pence"),
         "may_join": schools_that_could_join(contract, request.user).exists(),
-        "trained_users": contract.trained_users.agreed(),
+        # Whether they still work there takes long to find out, and most contracts have none.
+        "trained_users": contract.trained_users.exists() and contract.trained_users.agreed(),
     }
     return render(request, "resources/contracts/detail.html", context)
 
