@@ -29,13 +29,19 @@ class Availability:
         # The month's first week may begin before it.
         first, last = first.replace(day=1) - timedelta(days=6), last + AHEAD
         self.schools, self.first, self.last = schools, first, last
-        self.closed = closures.around(schools, first, last)
+        self._terms = closures.terms_of(schools)
+        self.closed = closures.around(schools, first, last, known=self._terms)
         self._taken = defaultdict(list)
         meetings = clashes.times_taken(meeting, schools, first, last)
         trainings = trainings_of(schools, invited.schools_of, first, last)
         for what, taken in [("Another meeting", meetings), ("Training", trainings)]:
             for school, starts_at, ends_at in taken:
                 self._taken[dates.in_london(starts_at).date()].append((school, starts_at, ends_at, what))
+
+    def is_known(self, day):
+        """Whether the councils of all schools have entered their term dates for `day`."""
+        authorities = {school.authority_id for school in self.schools if not school.is_partner}
+        return all(closures.is_known(day, self._terms[authority][1]) for authority in authorities)
 
     def free_on(self, day, times=None):
         """The schools that are free on `day`: between the two `times`, or all day."""

@@ -131,6 +131,11 @@ class Preview:
         return busy.address([day.times for day in days if day.times])
 
     @property
+    def lacks_term_dates(self):
+        """Whether nobody can say if a chosen day is in the holidays."""
+        return not all(map(self._availability.is_known, self.days))
+
+    @property
     def has_earlier_months(self):
         return self.month.first > timezone.localdate()
 

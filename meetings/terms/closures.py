@@ -46,11 +46,11 @@ class Closure:
         return dates.near_days(self.first, self.last)
 
 
-def by_school(schools, first, last):
+def by_school(schools, first, last, *, known=None):
     """{school's id: {day: why it's closed}} for the days from `first` to `last`. Members that are no schools keep only
-    bank holidays. Two queries."""
+    bank holidays. Two queries, or one where their `terms_of` are `known` already."""
     schools, holidays = list(schools), {}
-    for authority, (nation, terms) in _terms_of({school.authority_id for school in schools}).items():
+    for authority, (nation, terms) in (known or terms_of(schools)).items():
         holidays[authority, False] = _holidays(nation, terms, first, last)
         holidays[authority, True] = _holidays(nation, [], first, last)
     closed = {school.pk: dict(holidays[school.authority_id, school.is_partner]) for school in schools}
@@ -60,11 +60,23 @@ def by_school(schools, first, last):
     return closed
 
 
-def around(schools, first, last, *, authorities=()):
+def around(schools, first, last, *, authorities=(), known=None):
     """The same from long before to long after those days, so that holidays which reach beyond them are whole. Without
     `schools`, the holidays of `authorities`."""
     first, last = first - LONGEST_HOLIDAYS, last + LONGEST_HOLIDAYS
-    return by_school(schools, first, last) or _by_authority(authorities, first, last)
+    return by_school(schools, first, last, known=known) or _by_authority(authorities, first, last)
+
+
+def terms_of(schools):
+    """{authority's id: (its nation, its terms in order)} of `schools`. One query."""
+    return _terms_in({school.authority_id for school in schools})
+
+
+def is_known(day, terms):
+    """Whether `terms` say if schools are open on `day`: it's in one of them, in their holidays, or at a weekend."""
+    holidays = [*holidays_between(terms), *_summer_after(terms)]
+    spans = [(term.first_day, term.last_day) for term in terms] + [(each.first, each.last) for each in holidays]
+    return day.weekday() >= 5 or any(first <= day <= last for first, last in spans)
 
 
 def warnings(schools, first, last=None, *, closed=None):
@@ -142,15 +154,17 @@ def next_school_day(school):
 
 def _by_authority(authorities, first, last):
     """{authority's id: {day: why}} of bank holidays and the holidays between terms. One query."""
-    return {pk: _holidays(*found, first, last) for pk, found in _terms_of(authorities).items()}
+    return {pk: _holidays(*found, first, last) for pk, found in _terms_in(authorities).items()}
 
 
-def _terms_of(authorities):
+def _terms_in(authorities):
     """{authority's id: (its nation, its terms in order)}. One query."""
     rows = LocalAuthority.objects.filter(pk__in=authorities).order_by("terms__first_day")
     terms = {}
     for pk, nation, first_day, last_day in rows.values_list("pk", "nation", "terms__first_day", "terms__last_day"):
-        terms.setdefault(pk, (nation, []))[1].append(Term(first_day=first_day, last_day=last_day))
+        _, found = terms.setdefault(pk, (nation, []))
+        if first_day:  # an authority without terms has one row too
+            found.append(Term(first_day=first_day, last_day=last_day))
     return terms
 
 

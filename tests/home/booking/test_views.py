@@ -53,6 +53,21 @@ def test_closed_schools_are_named_in_the_month_and_beside_the_button(cast, sign_
     assert "closed" not in text(usual).partition('id="sum-more"')[2]
 
 
+@pytest.mark.parametrize(
+    ("day", "is_said"),
+    [("2026-12-01", False), ("2026-12-21", False), ("2027-02-15", True), ("2027-05-04", False), ("2027-09-07", True)],
+    ids=["in a term", "in its holidays", "where a term is missing", "after that", "after the summer"],
+)
+def test_it_says_where_it_lacks_the_term_dates(cast, sign_in, booking, day, is_said):
+    terms = [("2026-09-02", "2026-12-18"), ("2027-01-04", "2027-01-22"), ("2027-04-12", "2027-07-21")]
+    for authority in (cast.ashworth, cast.elsewhere):
+        for first_day, last_day in terms:
+            authority.terms.create(first_day=first_day, last_day=last_day)
+    client = sign_in(cast.organiser)
+
+    assert ("We don’t have the term dates" in text(press(client, client.get(booking), day))) == is_said
+
+
 def test_it_is_booked_as_filled_in_by_londons_clocks(cast, sign_in, booking):
     client = sign_in(cast.organiser)
     typed = {"time": "other", "start": "2", "end": "3:30pm", "host_school": "", "place": "Hall"}
