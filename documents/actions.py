@@ -75,13 +75,17 @@ def put_back(document, *, by):
     _record(f"put the document “{document}” back", document, by=by)
 
 
+def who_is_told(document):
+    """Who reads of a new version in their daily summary: the group's people, and governors if it is for them too."""
+    governors = members.governors_near(document.group) if document.is_for_governors else []
+    return list(dict.fromkeys([*members.who_is_told(document.group), *governors]))
+
+
 def _add_version(document, upload, *, number, is_quiet, by):
     what = "this document" if number == 1 else f"version {number}"
     _record(f"added “{document}”" if number == 1 else f"added version {number} of “{document}”", document, by=by)
     if not is_quiet:
-        group = document.group
-        to = [*members.who_is_told(group), *(members.governors_near(group) if document.is_for_governors else [])]
-        outbox.tell(f"{by} added {what} for {group}", to=to, about=document, by=by)
+        outbox.tell(f"{by} added {what} for {document.group}", to=who_is_told(document), about=document, by=by)
     return Version.store(upload, by=by, document=document, number=number)
 
 

@@ -7,7 +7,6 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -88,7 +87,7 @@ def add(request, group):
         AddForm(request.POST or None, request.FILES or None, instance=Document(group=group)),
         act,
         title="Add a document",
-        told=_others(group, request.user),
+        told=_others(Document(group=group), request.user),
         in_summary=True,
         button="Add it",
         done="The document has been added.",
@@ -111,7 +110,7 @@ def replace(request, document):
         act,
         title=f"Upload a new version of {document}",
         lead=f"Version {newest.number} ({newest.file_name}) is kept for those who look after the documents.",
-        told=_others(document.group, request.user),
+        told=_others(document, request.user),
         in_summary=True,
         button="Upload it",
         done="The new version has been added.",
@@ -171,8 +170,8 @@ def put_back(request, document):
     )
 
 
-def _others(group, user):
-    return [person for person in members.who_is_told(group) if person != user]
+def _others(document, user):
+    return [person for person in actions.who_is_told(document) if person != user]
 
 
 def _list(group):

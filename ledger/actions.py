@@ -218,15 +218,21 @@ def ask(invoice, *, by, answer_by=None):
     _agree_own(invoice.shares.needing_agreement().by_member(), by=by)
     _record(f"asked the schools to agree “{invoice}”", invoice, by=by)
     shares = with_silence(invoice.shares.with_answers())
-    emails.asked(invoice, shares, recharges, only=[share for share in shares if not share.answer], by=by)
+    emails.asked(invoice, shares, recharges, only=to_ask(shares, by=by), by=by)
     return invoice
+
+
+def to_ask(shares, *, by):
+    """Those of `shares` about which a school is asked: `by`, who asks, agrees those of their own schools."""
+    return [share for share in shares if not (by and speaks_for(share.school, by))]
 
 
 def _agree_own(shares, *, by):
     """Agree those of `shares` that are of the schools of `by`, who has just seen them, and return the others."""
-    own = [share for share in shares if by and speaks_for(share.school, by)]
+    others = to_ask(shares, by=by)
+    own = [share for share in shares if share not in others]
     Agreement.objects.bulk_create(Agreement(share=share, agreed_at=timezone.now(), given_by=by) for share in own)
-    return [share for share in shares if share not in own]
+    return others
 
 
 def who_cannot_agree(shares, recharges=()):

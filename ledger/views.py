@@ -224,7 +224,7 @@ def file(request, file):
 def ask(request, invoice):
     """Ask the schools to agree their shares."""
     shares = invoice.shares.all()
-    told, not_signed_up = _who_is_told(shares)
+    told, not_signed_up = _who_is_told(actions.to_ask(shares, by=request.user))
     return form_page(
         request,
         AskForm(request.POST or None, initial={"answer_by": actions.earliest_answer_day(invoice)}),

@@ -39,12 +39,17 @@ def manage(partnership, clusters, *, by):
     return begun, ended
 
 
+def who_is_told(schools):
+    """{school's id: who reads in their daily summary that it joins or leaves}."""
+    return members.holders_of([Job.HEAD], schools)
+
+
 @transaction.atomic
 def add_schools(partnership, schools, *, starts_on, by):
     """Add `schools` from the day `starts_on` and tell their head teachers, or invite them where their own side must
     agree; return the Plan of `clusters.actions.put_in`."""
     plan = groups.put_in(partnership, schools, starts_on=starts_on, by=by)
-    heads = members.holders_of([Job.HEAD], plan.new)
+    heads = who_is_told(plan.new)
     for school in plan.new:
         line = f"{by} added {school} as a member from {dates.day(starts_on)}"
         outbox.tell(line, to=heads[school.pk], about=partnership, by=by)
@@ -57,4 +62,4 @@ def end_membership(membership, *, ends_on, by):
     groups.take_out(membership, ends_on=ends_on, by=by)
     school = membership.school
     line = f"{by} ended the membership of {school} from {dates.day(ends_on)}"
-    outbox.tell(line, to=members.holders_of([Job.HEAD], [school])[school.pk], about=membership.group, by=by)
+    outbox.tell(line, to=who_is_told([school])[school.pk], about=membership.group, by=by)

@@ -163,7 +163,7 @@ def add_schools(request, partnership):
         plan = groups.plan(partnership, **form.settled, by=request.user)
         if not plan.button:
             raise ValidationError("These schools are already members, or have been invited.")
-        heads = group_members.holders_of([Job.HEAD], plan.new)
+        heads = actions.who_is_told(plan.new)
         rows = [
             (f"Members from {dates.day(plan.starts_on)}", plan.new),
             ("Invited", plan.invited),
@@ -178,6 +178,7 @@ def add_schools(request, partnership):
             "rows": [(label, "\n".join(map(str, schools))) for label, schools in rows if schools],
             "happens": [INVITED] * bool(plan.invited) + ["To undo it, end a school’s membership"] * bool(plan.new),
             "told": told if plan.new else None,
+            "in_summary": True,
             "button": plan.button,
         }
 
@@ -214,7 +215,7 @@ def end_membership(request, membership):
             "From that day its people no longer see the partnership’s pages for members",
             "Fees and other costs from before stay as they are",
         ],
-        told=[head for head in group_members.holders_of([Job.HEAD], [school])[school.pk] if head != request.user],
+        told=[head for head in actions.who_is_told([school])[school.pk] if head != request.user],
         in_summary=True,
         button="End the membership",
         stops=True,

@@ -11,19 +11,24 @@ def take_notes(meeting, *, by):
     outbox.send("meetings/emails/take_notes", to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
 
 
+def who_is_told(meeting):
+    """Who gets the minutes of `meeting`: everyone invited, and anyone else who has an action in them."""
+    owners = [followup.owner for followup in meeting.followups.select_related("owner") if followup.owner]
+    return list(dict.fromkeys([*invited_to(meeting).people, *owners]))
+
+
 def sent(minutes, *, except_to=(), by):
-    """Ask everyone invited to the meeting to read its minutes, and name what each of them has taken on. Those who know
-    already, `except_to`, get nothing."""
+    """Ask people to read the minutes, and name what each of them has taken on. Those who know already, `except_to`,
+    get nothing."""
     meeting, own = minutes.meeting, defaultdict(list)
-    for followup in meeting.followups.select_related("owner"):
-        own[followup.owner].append(followup)
-    people = {*invited_to(meeting).people, *own} - set(except_to)
+    for followup in meeting.followups.all():
+        own[followup.owner_id].append(followup)
     outbox.send(
         "meetings/emails/minutes",
-        to=sorted(people, key=str),
+        to=[person for person in who_is_told(meeting) if person not in except_to],
         about=meeting,
         by=by,
-        each=lambda user: {"own": own[user]},
+        each=lambda user: {"own": own[user.pk]},
         meeting=meeting,
         minutes=minutes,
         decisions=list(meeting.decisions.all()),

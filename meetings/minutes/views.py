@@ -11,8 +11,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates, pdf
 from common.pages import form_page, press
-from meetings.invited import invited_to
-from meetings.minutes import actions, printed, reading, writing
+from meetings.minutes import actions, emails, printed, reading, writing
 from meetings.minutes.drafts import why_not_written
 from meetings.minutes.forms import (
     AgreeForm,
@@ -106,7 +105,7 @@ def send(request, meeting):
             "Schools that weren’t there can object to the decisions",
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
         ],
-        told=[person for person in invited_to(meeting).people if person != request.user],
+        told=[person for person in emails.who_is_told(meeting) if person != request.user],
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],
         refusal=why_not_written(meeting) or (actions.FINISH_ACTIONS if unfinished else ""),
         button="Send them",

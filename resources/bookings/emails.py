@@ -26,11 +26,16 @@ def borrowers(booking):
     return list(people_with({Role.SELF}, on=booking) or people_with({Role.HEAD, Role.SBM}, on=booking))
 
 
+def who_is_told(booking):
+    """Who gets an email about `booking`: the school that lends only if it approves bookings."""
+    lending = lenders(booking) if booking.needs_approval else []
+    return list(dict.fromkeys([*lending, *borrowers(booking)]))
+
+
 def send(booking, news, *, weeks=(), before="", by):
     """Tell both schools the `news`, such as "Approved", of `booking` and of those in the following `weeks`, and bring
     their calendars up to date. Where the owner needn't approve bookings, it reads of them in its daily summary."""
-    lending, borrowing = lenders(booking), borrowers(booking)
-    to = [*lending, *borrowing] if booking.needs_approval else borrowing
+    to, lending = who_is_told(booking), lenders(booking)
     events = [_event_of(each) for each in [booking, *weeks]]
 
     def each(user):

@@ -92,7 +92,7 @@ def _weekly(booking, weeks):
         "warnings": [f"Not on {dates.day(each.starts_at)}: {why_not}" for each, why_not in weeks if why_not],
         "happens": [f"{owner} approves or rejects them. Until then the times are kept for you"]
         * booking.needs_approval,
-        "told": _told(booking),
+        "told": emails.who_is_told(booking),
     }
 
 
@@ -145,7 +145,7 @@ def move(request, booking):
         lead=f"Currently {booking.when}.",
         about=NEAREST,
         happens=[f"{booking.resource.owner} must approve the new time"] if booking.needs_approval else [],
-        told=_told(booking),
+        told=emails.who_is_told(booking),
         button="Move it",
         check=check,
         refusal=booking.why_closed,
@@ -170,7 +170,7 @@ def decide(request, booking):
         answer,
         title=f"{booking.school} asks for {booking.resource}",
         rows=_rows(booking, asked[1:]),
-        told=_told(booking),
+        told=emails.who_is_told(booking),
         button="Save the answer",
         refusal=booking.why_closed or ("" if booking.is_asked else "This booking has already been approved."),
         done=f"The answer is saved. {booking.school} gets an email.",
@@ -188,7 +188,7 @@ def cancel(request, booking):
         title=f"Cancel the booking of {booking.resource}",
         rows=booking.rows,
         happens=["Others can book the time straight away"],
-        told=_told(booking),
+        told=emails.who_is_told(booking),
         button="Cancel the booking",
         stops=True,
         refusal=booking.why_closed,
@@ -217,12 +217,6 @@ def _warnings(booking):
     """Whether the school that books or the one that lends is closed on that day."""
     schools = dict.fromkeys([booking.school, booking.resource.owner])
     return closures.warnings(schools, dates.in_london(booking.starts_at).date())
-
-
-def _told(booking):
-    """Who gets an email about `booking`."""
-    lenders = emails.lenders(booking) if booking.needs_approval else []
-    return list(dict.fromkeys([*lenders, *emails.borrowers(booking)]))
 
 
 def _state_of(booking):

@@ -7,8 +7,8 @@ from clusters.permissions.table import Job
 from documents import actions
 from documents.models import Document
 from tests import factories
-from tests.documents.files import checked
-from tests.pages import queries, text
+from tests.documents.files import checked, upload
+from tests.pages import queries, send, text
 
 PAGE = "/documents/for-governors/"
 
@@ -27,6 +27,17 @@ def test_a_governor_finds_it_from_the_home_page_and_hears_of_it(cast, sign_in, n
     assert client.get(plan.get_absolute_url()).status_code == 200
     assert plan.get_absolute_url() in text(client.get("/search/?q=transition"))
     assert "added this document for North cluster" in news_to(cast.governor)[0]
+
+
+def test_the_page_for_a_new_version_counts_the_governors_who_hear_of_it(cast, sign_in, told):
+    client, page = sign_in(cast.organiser), reverse("documents:replace", args=[share(cast).pk])
+    told()
+
+    shown = text(client.get(page))
+    send(client, page, file=upload())
+
+    assert told().keys() == {cast.member.email, cast.governor.email}
+    assert "2 people see this in their daily summary" in shown
 
 
 def test_it_is_for_the_governors_of_the_groups_schools_alone(cast, sign_in):

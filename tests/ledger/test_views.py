@@ -17,7 +17,7 @@ from ledger.shares.actions import agree, query
 from outbox.models import Email
 from tests import factories
 from tests.ledger.pages import let_the_day_pass, page, share_of, words
-from tests.pages import hidden, queries, text
+from tests.pages import hidden, press, queries, text
 
 
 @pytest.fixture
@@ -331,6 +331,17 @@ def test_asking_says_who_gets_an_email_before_it_is_sent(seven, sign_in):
     assert "School 104 hasn’t signed up yet. Please contact them" in opened
     assert "0 of 6, by 1 February 2035" in words(asked)
     assert Email.objects.count() == 6
+
+
+def test_asking_does_not_count_the_school_of_whoever_asks(seven, sign_in):
+    invoice, client = seven.drafted(), sign_in(seven.organiser)
+    factories.post(seven.organiser, seven.schools[1], Job.SBM)
+
+    opened = client.get(page("ask", invoice))
+    press(client, opened)
+
+    assert Email.objects.count() == 5
+    assert "5 people get an email" in words(opened)
 
 
 def test_what_cannot_be_done_yet_says_why_and_offers_no_button(seven, sign_in):

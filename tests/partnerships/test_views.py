@@ -156,6 +156,17 @@ def test_schools_are_invited_after_a_check(lead, partnership, page):
     assert "These schools are already members, or have been invited." in text(again)
 
 
+def test_adding_a_school_says_that_its_head_teacher_reads_of_it_in_the_summary(officer, partnership, page, news_to):
+    school, head = factories.school("Green Lane Primary School"), factories.person()
+    factories.post(head, school)
+
+    checked = send(officer, page("add_schools"), schools=[school.pk], **today_in("starts_on"))
+    confirm(officer, checked)
+
+    assert (len(news_to(head)), Email.objects.count()) == (1, 0)
+    assert "1 person sees this in their daily summary" in text(checked)
+
+
 def test_ending_a_membership_says_who_is_told(cast, lead, page, told):
     end = page("end_membership", cast.partnership.memberships.get(school=cast.moss_bank))
 

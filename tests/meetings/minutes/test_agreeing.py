@@ -10,6 +10,7 @@ from django.urls import reverse
 from clusters.models import HistoryLine
 from meetings import actions as meetings
 from meetings.attendance.actions import record
+from meetings.followups import actions as followups
 from meetings.minutes.actions import (
     accept_correction,
     agree,
@@ -44,6 +45,18 @@ def test_the_page_says_who_gets_them_and_until_when(cast, sign_in, begun):
     assert "1 person gets an email" in text(asked)
     assert "People can send corrections until Thursday 28 January" in text(asked)
     assert begun.minutes.correct_by == date(2027, 1, 28)
+
+
+def test_the_page_counts_someone_with_an_action_who_was_not_invited(cast, sign_in, begun, told):
+    client, page = sign_in(cast.organiser), reverse("meetings:send_minutes", args=[begun.pk])
+    followups.record(begun, text="Book the hall", owner=cast.officer, due_on=date(2027, 2, 1), by=cast.organiser)
+    told()
+
+    asked = client.get(page)
+    fill_in(client, page)
+
+    assert told().keys() == {cast.member.email, cast.officer.email}
+    assert "2 people get an email" in text(asked)
 
 
 def test_everyone_gets_one_email_and_reads_them_from_then_on(cast, sign_in, begun, told):
