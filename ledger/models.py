@@ -363,6 +363,11 @@ class SharedInvoice(models.Model):
         return self.asked_at is not None
 
     @property
+    def has_time_to_answer(self):
+        """Whether the last day to answer is still to come."""
+        return self.answer_by is not None and self.answer_by > timezone.localdate()
+
+    @property
     def is_past_answers(self):
         """Whether the last day to answer is over."""
         return self.answer_by is not None and self.answer_by < timezone.localdate()

@@ -40,6 +40,8 @@ def query(share, *, reason, by):
     """Save the school's question about its `share`, in place of its agreement; ask those who manage the shared invoice
     to answer it. Raises ValidationError without a question, and if `why_closed` says so."""
     share = _locked(share)
+    if share.answer and share.answer.is_question and share.answer.reason == reason.strip():
+        return share  # a second press
     _answer(share, agreed_at=None, queried_at=timezone.now(), reason=reason.strip(), **NO_REPLY, by=by)
     _record(f"asked about {share.school}’s share of “{share.invoice}”: {share.answer.reason}", share, by=by)
     emails.queried(share, by=by)

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+from django.utils import timezone
+
 from clusters.permissions.table import Job
 from ledger import actions
 from ledger.corrections.actions import correct
@@ -96,8 +98,22 @@ def test_a_decision_of_the_group_does_not_make_the_first_agreement_the_last(seve
     assert news_to(seven.organiser) == ["IOSH Managing Safely: School 102 agreed its share"]
 
 
-def test_a_query_brings_its_reason(seven, emails_to):
+def test_questions_wait_for_the_summary_while_there_is_time_to_answer(seven, emails_to, news_to):
     invoice = seven.asked()
+
+    for at, reason in [(1, "We booked one place"), (2, "Is this ours?"), (2, "Is this ours?")]:
+        query(invoice.shares.get(school=seven.schools[at]), reason=reason, by=seven.heads[at])
+
+    assert emails_to(seven.organiser) == []
+    assert news_to(seven.organiser) == [
+        "IOSH Managing Safely: School 102 asked about its share: We booked one place",
+        "IOSH Managing Safely: School 103 asked about its share: Is this ours?",
+    ]
+
+
+def test_a_question_on_the_last_day_to_answer_is_emailed_with_its_reason(seven, emails_to, news_to):
+    invoice = seven.asked()
+    SharedInvoice.objects.update(answer_by=timezone.localdate())
 
     query(invoice.shares.get(school=seven.schools[1]), reason="We booked <one> place", by=seven.heads[1])
 
@@ -105,6 +121,7 @@ def test_a_query_brings_its_reason(seven, emails_to):
     assert email.subject == "School 102 has a question about “IOSH Managing Safely”"
     assert "We booked <one> place" in email.text
     assert "You can’t issue the recharges until School 102 has agreed." in email.text
+    assert news_to(seven.organiser) == []
 
 
 def test_issuing_tells_each_school_its_lines_and_what_happens_next(seven, emails_to):

@@ -39,7 +39,7 @@ def test_a_question_reaches_those_who_manage_the_shared_invoice_and_is_answered(
 
     assert "Enter your question, so that it can be answered" in words(refused)
     assert "(optional)" not in words(refused)
-    assert f"Your question has been sent to {seven.organiser}" in words(sent)
+    assert f"{seven.organiser} will see your question in their daily summary." in words(sent)
     manager = sign_in(seven.organiser)
     shown = words(manager.get(share.invoice.get_absolute_url()))
     assert shown.index("Only one of us came") < shown.index("Who pays what")
@@ -47,6 +47,15 @@ def test_a_question_reaches_those_who_manage_the_shared_invoice_and_is_answered(
     assert "asked the school to agree again" in words(answered)
     assert emails_to(seven.heads[1])[-1].subject == "Your question about “IOSH Managing Safely” has been answered"
     assert "Two were booked" in words(client.get(share.invoice.get_absolute_url()))
+
+
+def test_a_late_question_is_sent_straight_away(seven, sign_in):
+    share, client = share_of(seven.asked(), seven.schools[1]), sign_in(seven.heads[1])
+    let_the_day_pass()
+
+    sent = client.post(page("agree", share), {"answer": "query", "version": 1, "reason": "Why?"}, follow=True)
+
+    assert f"Your question has been sent to {seven.organiser}" in words(sent)
 
 
 def test_nobody_agrees_to_an_amount_that_they_have_not_seen(seven, sign_in):
