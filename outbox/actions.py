@@ -7,6 +7,7 @@ import logging
 from datetime import timedelta
 from itertools import groupby
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
@@ -132,10 +133,11 @@ def replace(text, new, *, about):
 
 @transaction.atomic
 def send_again(email):
-    """Queue an email that failed once more; say whether it could be."""
+    """Queue an email that failed once more. Raises ValidationError if it can't be sent again."""
     queued = Email.objects.failed().filter(pk=email.pk, sent_at=None)
+    if not queued.update(state=Email.State.QUEUED, attempts=0, next_try_at=timezone.now(), last_error=""):
+        raise ValidationError(f"The email to {email.reader} can’t be sent again. Please contact them.")
     transaction.on_commit(lambda: tasks.soon(deliver))
-    return queued.update(state=Email.State.QUEUED, attempts=0, next_try_at=timezone.now(), last_error="") == 1
 
 
 @transaction.atomic

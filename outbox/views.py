@@ -1,6 +1,5 @@
 """A person's own emails: those sent to them, and those sent on their behalf."""
 
-from django.contrib import messages
 from django.core import signing
 from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.csrf import csrf_exempt
@@ -45,10 +44,7 @@ def sent(request):
 def send_again(request, pk):
     """Send an email that failed once more."""
     email = get_object_or_404(Email.objects.sent_by(request.user).for_listing(), pk=pk)
-    if actions.send_again(email):
-        messages.success(request, f"We’re sending the email to {email.reader} again.")
-    else:
-        messages.warning(request, f"The email to {email.reader} can’t be sent again. Please contact them.")
+    press(request, lambda: actions.send_again(email), f"We’re sending the email to {email.reader} again.")
     return redirect("outbox:sent")
 
 

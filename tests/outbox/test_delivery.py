@@ -7,6 +7,7 @@ import pytest
 import time_machine
 from django.core import mail
 from django.core.cache import caches
+from django.core.exceptions import ValidationError
 from django.db import connection
 from django.utils import timezone
 from icalendar import Calendar
@@ -134,8 +135,10 @@ def test_an_email_is_tried_for_two_days_then_its_sender_can_send_it_again(send, 
         email.refresh_from_db()
         assert email.state == state
 
-    assert outbox.send_again(email)
-    assert not outbox.send_again(email)
+    outbox.send_again(email)
+    assert Email.objects.get().state == "queued"
+    with pytest.raises(ValidationError, match="can’t be sent again"):
+        outbox.send_again(email)
 
 
 def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_late(send, reader, settings):
