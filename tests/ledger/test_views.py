@@ -228,6 +228,21 @@ def test_what_someone_else_changed_meanwhile_is_shown(seven, sign_in, typed):
     assert "Someone else Ltd" in said
 
 
+def test_a_change_to_a_draft_is_not_saved_unread_once_the_schools_have_been_asked(seven, sign_in, typed):
+    invoice, client = seven.drafted(), sign_in(seven.organiser)
+    more = typed | {"net": "1,400", "step": "save"}
+    opened = client.get(page("change", invoice))
+    actions.ask(invoice, by=seven.organiser)
+
+    stopped = client.post(page("change", invoice), hidden(opened) | more)
+
+    assert SharedInvoice.objects.get().net_pence == 125_000
+    assert "The schools have been asked since you opened this page." in words(stopped)
+    assert 'value="1,400"' in text(stopped)
+    client.post(page("change", invoice), hidden(stopped) | more)
+    assert SharedInvoice.objects.get().net_pence == 140_000
+
+
 # --- one shared invoice -------------------------------------------------------------------------------
 
 
@@ -342,6 +357,19 @@ def test_asking_does_not_count_the_school_of_whoever_asks(seven, sign_in):
 
     assert Email.objects.count() == 5
     assert "5 people get an email" in words(opened)
+
+
+def test_schools_are_not_asked_about_shares_that_changed_while_the_page_was_open(seven, sign_in):
+    invoice, client = seven.drafted(), sign_in(seven.organiser)
+    opened = client.get(page("ask", invoice))
+    actions.redraft(invoice, parts=seven.parts | {seven.schools[1]: 9}, payers=seven.payers, by=seven.heads[0])
+
+    stopped = press(client, opened)
+
+    assert not Email.objects.exists()
+    assert "Someone has just changed this shared invoice." in words(stopped)
+    press(client, stopped)
+    assert SharedInvoice.objects.get().is_asked
 
 
 def test_what_cannot_be_done_yet_says_why_and_offers_no_button(seven, sign_in):
