@@ -80,15 +80,11 @@ def answer_poll_by_email(request, token):
 def _answer(request, poll, school, person, *, url):
     """The page on which each press saves. It also takes a suggestion of another date."""
     if "answer" in request.POST and not poll.why_closed:
-        chosen = [each for each in poll.dates.offered() if request.POST.get("date") in ("all", str(each.pk))]
-
-        def save():
-            for date in chosen:
-                actions.answer(date, school, choice=request.POST["answer"], by=person)
-
-        if not chosen or not press(request, save):
+        date = next((each for each in poll.dates.offered() if str(each.pk) == request.POST.get("date")), None)
+        choice = request.POST["answer"]
+        if not date or not press(request, lambda: actions.answer(date, school, choice=choice, by=person)):
             return redirect(url)
-        return redirect(f"{url}{'&' if '?' in url else '?'}saved={chosen[-1].pk}#date-{chosen[-1].pk}")
+        return redirect(f"{url}{'&' if '?' in url else '?'}saved={date.pk}#date-{date.pk}")
     question = Question(poll, school, person)
     times = [(slot.date.starts_at, slot.date.ends_at) for slot in question.slots]
     return form_page(

@@ -33,11 +33,11 @@ def test_every_press_from_the_email_is_saved_and_says_so(cast, client, poll, lin
     assert PollAnswer.objects.filter(school=cast.moss_bank, given_by=cast.member, choice="maybe").count() == 3
 
 
-def test_one_press_says_that_every_date_suits(cast, client, link):
+def test_an_answer_that_names_no_date_saves_nothing(cast, client, link):
     shown = client.post(link, {"answer": "yes", "date": "all"}, follow=True)
 
-    assert "Moss Bank has answered every date" in text(shown)
-    assert PollAnswer.objects.filter(school=cast.moss_bank, choice="yes").count() == 3
+    assert "3 dates left" in text(shown)
+    assert not PollAnswer.objects.filter(school=cast.moss_bank).exists()
 
 
 def test_the_home_page_takes_the_answer_and_can_undo_it(cast, poll, sign_in):
