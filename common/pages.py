@@ -61,7 +61,8 @@ def form_page(
     - `check`: a function of the valid form that returns what a second page says before anything is done: `rows` of
       (label, value), `happens`, `button`, or any other of these. It doesn't carry uploaded files. If it
       returns nothing, there is no second page
-    - `shows`: (text, warning), where it is this text that must stay the same, in place of all that the page says
+    - `shows`: (text, warning). Only `text`, such as a price, is checked for changes, instead of the whole page. If it
+      has changed, the page is shown again with `warning`
     - `template`: one that extends "kit/form.html" where the fields themselves need markup of their own
     """
     button = button or ("Continue" if check else "Save")
@@ -133,7 +134,7 @@ def form_page(
 
 
 def _summary_of(page):
-    """A short text that changes when anything does that `page` says about what its button will do."""
+    """A hash of what `page` says its button will do, to notice later that the page has changed."""
     for name in ("warnings", "happens", "rows"):
         page[name] = list(page.get(name, ()))  # a generator can be read only once
     said = [page["title"], page["lead"], page["button"], *page["warnings"], *page["happens"]]

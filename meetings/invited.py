@@ -1,5 +1,4 @@
-"""Who is invited to a meeting: its group's schools with their people, and those who hold a job in the group.
-And who hears from them."""
+"""Who is invited to a meeting, who runs it, and who hears what schools answer."""
 
 from dataclasses import dataclass
 
@@ -48,8 +47,8 @@ def _holders(posts):
 
 
 def invited_to(meeting, schools=None):
-    """Who is invited to `meeting` today, with whoever booked it while they may see it. `schools`: those of its group,
-    where they are known already."""
+    """Who is invited to `meeting` today: the people of its group's schools, those with a job in the group, and whoever
+    booked it, as long as they may see it. Pass the group's `schools` if you have them, to save a query."""
     posts, invited = members.seated_and_told(meeting.group, schools)
     booker = meeting.booked_by
     is_outside = booker.is_active and booker not in invited

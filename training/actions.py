@@ -247,7 +247,7 @@ def cancel_session(session, *, reason, by):
 
 
 def _end_swaps(session):
-    """Schools offered them for the days that `session` had before."""
+    """End the open swaps of `session`: schools offered them for days on which it no longer takes place."""
     for swap in Swap.objects.open().of_session(session).for_guard():
         swaps.end(swap, by=None)
 

@@ -29,7 +29,7 @@ def told_of_opening(groups):
 
 def changed(course, news, *, by):
     """Schools with places, or waiting for one, in their summary."""
-    to = _who_booked(course.places.not_cancelled())
+    to = _who_books_for(course.places.not_cancelled())
     outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
@@ -56,7 +56,7 @@ def confirmed(course, *, by):
 def cancelled(course, *, by):
     """The schools with places or waiting, those who run the course, and the people who were to come."""
     places = course.places.not_cancelled().for_listing()
-    to = [*_who_booked(places), *course.organisers()]
+    to = [*_who_books_for(places), *course.organisers()]
     _send("cancelled", course, to, by=by, attachments=_notes(course, places, why=course.cancel_reason))
     if course.confirmed_at:
         for place in places:
@@ -70,14 +70,14 @@ def decision_due(course):
 
 def session_added(session, *, by):
     """Schools whose places are in no session yet, in their summary."""
-    to = _who_booked(session.course.places.held().without_session())
+    to = _who_books_for(session.course.places.held().without_session())
     outbox.tell(f"New session: {session}. Choose a session for your places", to=to, about=session.course, by=by)
 
 
 def session_changed(session, changes, *, dropped=(), by):
     """The schools with places in the session, and the people who come. `dropped` are days that it had before."""
     course, places = session.course, session.places.for_listing()
-    to, files = _who_booked(places), _notes(course, places)
+    to, files = _who_books_for(places), _notes(course, places)
     _send("session_changed", course, to, by=by, attachments=files, session=session, changes=changes.values())
     if course.confirmed_at:
         for place in places:
@@ -110,6 +110,6 @@ def _notes(course, places, *, why=""):
     return [calendars.note(days)]
 
 
-def _who_booked(places):
+def _who_books_for(places):
     """Whoever books training for the schools that have any of `places`."""
     return who_books(School.objects.filter(pk__in=places.order_by().values("school")))

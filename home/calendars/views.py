@@ -3,7 +3,6 @@
 import hashlib
 
 from django.conf import settings
-from django.db.models import Exists, OuterRef
 from django.http import HttpResponse, HttpResponseNotFound
 from django.utils.cache import get_conditional_response
 from django.views.decorators.http import require_safe
@@ -14,8 +13,7 @@ from meetings.calendars.events import event_of
 from meetings.calendars.forms import RemindForm
 from meetings.calendars.views import TEXT_CALENDAR
 from meetings.models import CalendarAddress, Meeting
-from resources.models import SharedPerson
-from resources.staff.calendar import events_of
+from resources.staff.calendar import events_of, with_is_shared
 
 
 @public
@@ -23,8 +21,7 @@ from resources.staff.calendar import events_of
 def feed(request, token):
     """The calendar of whoever has the `token`, which the program brings instead of a session. As long as nothing has
     changed, the answer is empty."""
-    is_shared = Exists(SharedPerson.objects.of_person(OuterRef("user")).not_ended())
-    address = CalendarAddress.objects.annotate(is_shared=is_shared).with_token(token)
+    address = with_is_shared(CalendarAddress.objects).with_token(token)
     if address is None or address.about:
         return HttpResponseNotFound()
     meetings = Meeting.objects.concerning(address.user).for_calendars()

@@ -223,7 +223,7 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(Exists(gone), goes_on, contract__ends_on__gt=today)
 
     def running(self):
-        """Those that haven't ended, of contracts that haven't, with these."""
+        """Those where the school hasn't left and the contract hasn't ended, each with its contract."""
         return self.not_ended().filter(contract__ends_on__gt=timezone.localdate()).select_related("contract")
 
     def begun(self):

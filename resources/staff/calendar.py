@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from common import calendars
@@ -10,6 +11,12 @@ from resources.models import SharedPerson
 from resources.staff.timetable import visits
 
 BEFORE, AHEAD = timedelta(weeks=2), timedelta(weeks=8)
+
+
+def with_is_shared(addresses):
+    """Calendar `addresses`, each with `is_shared`: whether schools share its person. For most people this saves the
+    query of `events_of`."""
+    return addresses.annotate(is_shared=Exists(SharedPerson.objects.of_person(OuterRef("user")).not_ended()))
 
 
 def events_of(user):
