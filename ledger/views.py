@@ -194,6 +194,7 @@ def change(request, invoice):
         lambda form: _save(actions.redraft, form, by=request.user, seen=form.seen),
         title=f"Change {invoice}",
         lead="Schools that would pay more are asked again. The others keep their answers." if invoice.is_asked else "",
+        shows=(str(invoice.is_asked), "The schools have been asked since you opened this page. Check it, then save."),
         refusal=invoice.why_closed,
         done="The change is saved.",
         back=invoice,
@@ -224,7 +225,7 @@ def file(request, file):
 def ask(request, invoice):
     """Ask the schools to agree their shares."""
     shares = invoice.shares.all()
-    told, not_signed_up = _who_is_told(shares)
+    told, not_signed_up = _who_is_told(actions.to_ask(shares, by=request.user))
     return form_page(
         request,
         AskForm(request.POST or None, initial={"answer_by": actions.earliest_answer_day(invoice)}),
@@ -237,6 +238,7 @@ def ask(request, invoice):
             "Until the recharges are issued you can change or withdraw it",
         ],
         told=told,
+        shows=(str(invoice.version), "Someone has just changed this shared invoice. Go back and check it first."),
         refusal=invoice.why_closed or actions.who_cannot_agree(shares),
         button="Ask the schools",
         done="We’re asking the schools to agree.",
