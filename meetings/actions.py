@@ -1,5 +1,6 @@
 """What can be done with meetings. Answers, attendance and calendar addresses have actions of their own."""
 
+import copy
 from datetime import timedelta
 
 from django.core.exceptions import ValidationError
@@ -97,6 +98,20 @@ def change(meeting, *, seen, by):
     _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
     emails.changed(meeting, changed, by=by)
     return changed
+
+
+def name_room(meeting, room, *, by):
+    """Let `meeting` be in the `room` of that name at its host school, or in none yet, and tell everyone. They still go
+    to the same school, so their answers stand. The caller's transaction has locked `meeting`."""
+    if meeting.place == room:
+        return
+    before = copy.copy(meeting)
+    meeting.place, meeting.changed_at = room, timezone.now()
+    meeting.sequence, meeting.version = meeting.sequence + 1, meeting.version + 1
+    meeting.save()
+    changed = differences(before, meeting)
+    _record(f"changed “{meeting}” of {dates.moment(meeting.starts_at)}: {describe_changes(changed)}", meeting, by=by)
+    emails.changed(meeting, changed, by=by)
 
 
 def differences(before, after):

@@ -211,13 +211,17 @@ def change_session(session, *, seen, by):
         session.save()
         session.places.update(session=session)  # The database compares when their first day is.
     if changed:
+        lost = rooms.follow(session, by=by)
+        if session.room == before.room and rooms.is_lost(session.room, session, lost):
+            session.room = ""
+            session.save(update_fields=["room"])
+            changed = changes(before, session)
         text = f"changed the session of “{course}” on {dates.moment(before.starts_at)}: {describe_changes(changed)}"
         _record(text, course, by=by)
         if "when" in changed:
             _end_swaps(session)
         dropped = list(before.each_day())[len(session.times) :]
         emails.session_changed(session, changed, dropped=dropped, by=by)
-        rooms.follow(session, by=by)
     return changed
 
 
@@ -254,14 +258,13 @@ def _end_swaps(session):
 
 @transaction.atomic
 def hold_room(session, room, *, by):
-    """Book `room` for `session`, which moves there if it's at another school. Raises ValidationError once it has
-    begun."""
+    """Book `room` for `session`, which moves there. Raises ValidationError once it has begun."""
     Course.objects.locked(session.course)
     session = Session.objects.for_guard().get(pk=session.pk)
     if session.why_closed:
         raise ValidationError(session.why_closed)
     booking = rooms.hold(room, session, by=by)
-    if room.owner != session.host_school:
+    if (room.owner, room.name) != (session.host_school, session.room):
         session.host_school, session.room = room.owner, room.name
         change_session(session, seen=session.version, by=by)
     return booking

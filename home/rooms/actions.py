@@ -12,8 +12,8 @@ from resources.bookings import rooms
 
 @transaction.atomic
 def hold(meeting, room, *, by):
-    """Book `room` for `meeting`. If it's at another school, the meeting moves there, and everyone is told. Raises
-    ValidationError once it has begun."""
+    """Book `room` for `meeting`, which names it from now on, and tell everyone. If it's at another school, the meeting
+    moves there. Raises ValidationError once it has begun."""
     meeting = Meeting.objects.locked(meeting)
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
@@ -22,15 +22,21 @@ def hold(meeting, room, *, by):
         moved = copy.copy(meeting)
         moved.host_school, moved.place = room.owner, room.name
         meetings.change(moved, seen=meeting.version, by=by)
+    else:
+        meetings.name_room(meeting, room.name, by=by)
     return booking
 
 
 @transaction.atomic
 def change(meeting, *, seen, by):
     """Save the values that `meeting` carries as `meetings.change` does, and move its room with it. Return what changed,
-    and the rooms that it has lost."""
-    changed = meetings.change(meeting, seen=seen, by=by)
-    return changed, rooms.follow(meeting, by=by) if changed else []
+    and the rooms that it has lost, which it no longer names."""
+    before = Meeting.objects.locked(meeting)
+    # The room goes first, so that one email says all that has changed.
+    lost = rooms.follow(meeting, by=by) if meetings.differences(before, meeting) else []
+    if meeting.place == before.place and rooms.is_lost(meeting.place, meeting, lost):
+        meeting.place = ""
+    return meetings.change(meeting, seen=seen, by=by), lost
 
 
 @transaction.atomic

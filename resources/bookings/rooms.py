@@ -6,6 +6,8 @@ from django.utils import timezone
 
 from clusters.permissions.table import Permission
 from common import dates
+from meetings import actions as meetings
+from meetings.models import Meeting
 from outbox.models import label_of
 from resources.bookings import actions
 from resources.models import Booking, Resource
@@ -55,11 +57,51 @@ def follow(thing, *, by):
     return lost
 
 
+def is_lost(name, thing, lost):
+    """Whether `thing` is at a school, and `name` is that of one of the rooms `lost`, which it now has on no day."""
+    is_named = thing.host_school and any(room.name == name for room in lost)
+    return bool(is_named) and not Booking.objects.held_for(thing).exists()
+
+
 @transaction.atomic
 def release(*things, reason, by):
     """Cancel what is held for any of `things`."""
     for booking in Booking.objects.held_for(*things):
         actions.cancel(booking, reason=reason, by=by)
+
+
+@transaction.atomic
+def cancel(booking, *, reason, later_too=False, by):
+    """Cancel any `booking` as `actions.cancel` does. A meeting for which it was held no longer names the room."""
+    held_for = lock_meetings([booking])
+    booking = actions.cancel(booking, reason=reason, later_too=later_too, by=by)
+    take_from(held_for, booking.resource)
+    return booking
+
+
+@transaction.atomic
+def reject(booking, *, reason, by):
+    """The same for `actions.reject`."""
+    held_for = lock_meetings([booking])
+    booking = actions.reject(booking, reason=reason, by=by)
+    take_from(held_for, booking.resource)
+    return booking
+
+
+def lock_meetings(bookings):
+    """The meetings to come for which `bookings` are held, locked until the transaction ends. Call it before the room is
+    locked: whoever moves a meeting locks them in this order."""
+    labels = (booking.held_for.partition(":") for booking in bookings)
+    ids = [number for kind, _, number in labels if kind == Meeting._meta.label_lower]
+    return list(Meeting.objects.open().filter(pk__in=ids).select_for_update(no_key=True))
+
+
+def take_from(held_for, room):
+    """Let the locked meetings `held_for` stop naming `room`, which they have lost, and tell everyone invited. The
+    portal does this: whoever took the room back may have no part in them."""
+    for meeting in held_for:
+        if (meeting.host_school_id, meeting.place) == (room.owner_id, room.name):
+            meetings.name_room(meeting, "", by=None)
 
 
 def rooms_for(thing, schools, user):

@@ -108,7 +108,7 @@ def room_page(request, thing, act, *, schools, refusal):
         lead=f"{thing.when}. {has}".strip(),
         happens=[
             "If you move or cancel it, the room moves or is cancelled too",
-            "If the room is at another school, everyone invited is told where to come",
+            "If this changes the room or the school, everyone invited is told where to come",
         ],
         button="Book the room",
         refusal=refusal or ("" if free else "No room that you can book is free then. Ask the host school for one."),
@@ -162,7 +162,7 @@ def decide(request, booking):
     def answer(form):
         if form.cleaned_data["decision"] == "approve":
             return actions.approve(booking, seen=form.cleaned_data["seen"], by=request.user)
-        return actions.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
+        return rooms.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
 
     return form_page(
         request,
@@ -184,7 +184,7 @@ def cancel(request, booking):
     return form_page(
         request,
         CancelForm(request.POST or None, later=Booking.objects.later_weeks(booking)),
-        lambda form: actions.cancel(booking, **form.cleaned_data, by=request.user),
+        lambda form: rooms.cancel(booking, **form.cleaned_data, by=request.user),
         title=f"Cancel the booking of {booking.resource}",
         rows=booking.rows,
         happens=["Others can book the time straight away"],

@@ -277,6 +277,18 @@ def test_a_session_takes_its_room_along_and_gives_it_back(cast, course, session)
     assert not Booking.objects.live().exists()
 
 
+def test_a_session_names_the_room_that_it_has_and_not_one_that_it_lost(cast, session):
+    library = Resource(owner=cast.brook_lane, kind="room", name="Library", needs_approval=False, closes_at="17:00")
+    resources.offer(library, groups=[cast.cluster], by=cast.lender)
+
+    actions.hold_room(session, Resource.objects.get(), by=cast.lender)
+    assert fresh(session).room == "Library"
+
+    change_session(session, ends_at=session.ends_at + timedelta(hours=3), by=cast.lender)
+    assert not Booking.objects.live().exists()
+    assert fresh(session).room == ""
+
+
 def test_a_session_doesnt_move_onto_another_of_its_people(cast, course, session, on, opened, reserve):
     (place,) = reserve(cast.moss_bank)
     name(place, person=cast.site_manager, by=cast.sbm)

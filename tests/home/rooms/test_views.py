@@ -7,11 +7,15 @@ import pytest
 from django.urls import reverse
 
 from home.rooms import actions
+from meetings.answers.actions import answer
+from meetings.models import Answer, Meeting
 from outbox.models import Email
 from resources import actions as resources
+from resources.bookings import rooms
 from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import press, send, text
+from tests.together import at_once
 
 
 @pytest.fixture
@@ -22,7 +26,7 @@ def meeting(cast):
 
 
 def room(cast, name="Hall", school=None, **more):
-    hall = Resource(owner=school or cast.brook_lane, kind="room", name=name, needs_approval=False, **more)
+    hall = Resource(owner=school or cast.brook_lane, kind="room", name=name, **{"needs_approval": False, **more})
     return resources.offer(hall, groups=[cast.cluster], by=cast.lender)
 
 
@@ -101,3 +105,71 @@ def test_only_rooms_that_are_free_then_are_offered(cast, sign_in, meeting):
     hold(client, other, hall)
 
     assert "No room that you can book is free then." in text(client.get(page))
+
+
+def test_another_room_at_the_same_school_is_named_and_the_answers_stand(cast, meeting, emails_to):
+    actions.hold(meeting, room(cast), by=cast.organiser)
+    answer(Meeting.objects.get(), cast.moss_bank, choice=Answer.Choice.COMING, by=cast.member)
+
+    actions.hold(meeting, room(cast, "Library"), by=cast.organiser)
+
+    meeting.refresh_from_db()
+    assert meeting.where == "Library, Brook Lane Primary School"
+    assert "Before: Hall, Brook Lane Primary School" in emails_to(cast.member)[-1].text
+    assert meeting.answers.up_to_date().filter(school=cast.moss_bank).exists()
+
+
+@pytest.fixture
+def in_hall(cast, meeting):
+    """The booking of the hall that the meeting names: Moss Bank asked for it, and Brook Lane has yet to approve it."""
+    Meeting.objects.update(place="Hall")
+    return actions.hold(meeting, room(cast, needs_approval=True), by=cast.member)
+
+
+@pytest.mark.parametrize(("typed", "named"), [("Hall", ""), ("Staff room", "Staff room")])
+def test_a_meeting_that_moves_no_longer_names_the_room_it_loses(cast, sign_in, meeting, in_hall, typed, named):
+    Resource.objects.update(closes_at="17:00")
+    client = sign_in(cast.organiser)
+    Email.objects.all().delete()
+
+    page = client.get(reverse("move_meeting", args=[meeting.pk]))
+    press(client, page, "save", time="18:00-19:00", place=typed)
+
+    assert not Booking.objects.live().exists()
+    assert Meeting.objects.get().place == named
+    assert Email.objects.about(meeting).filter(recipient=cast.member).count() == 1
+
+
+@pytest.mark.parametrize("how", ["cancel", "decide", "withdraw"])
+def test_a_meeting_no_longer_names_a_room_that_its_owner_takes_back(cast, sign_in, meeting, in_hall, how):
+    client, row = sign_in(cast.lender), in_hall.resource if how == "withdraw" else in_hall
+    rejects = {"decision": "reject"} if how == "decide" else {}
+
+    press(client, client.get(reverse(f"resources:{how}", args=[row.pk])), reason="Exams", **rejects)
+
+    assert Meeting.objects.get().where == "Brook Lane Primary School"
+    told = Email.objects.about(meeting).filter(recipient=cast.organiser).latest("pk")
+    assert "Before: Hall, Brook Lane Primary School" in told.text
+
+
+def test_a_place_that_someone_typed_stays_when_the_booking_is_cancelled(cast, sign_in, in_hall):
+    Meeting.objects.update(place="Staff room")
+
+    send(sign_in(cast.lender), reverse("resources:cancel", args=[in_hall.pk]), reason="Exams")
+
+    assert not Booking.objects.live().exists()
+    assert Meeting.objects.get().place == "Staff room"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_room_is_cancelled_while_its_meeting_moves(cast, in_hall):
+    moved = Meeting.objects.get()
+    moved.starts_at, moved.ends_at = moved.starts_at + timedelta(days=7), moved.ends_at + timedelta(days=7)
+
+    at_once(
+        lambda: actions.change(moved, seen=moved.version, by=cast.organiser),
+        lambda: rooms.cancel(in_hall, reason="Exams", by=cast.lender),
+    )
+
+    assert not Booking.objects.live().exists()
+    assert Meeting.objects.get().place == ""
