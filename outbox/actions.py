@@ -95,14 +95,14 @@ def _words(email):
     return email.subject, email.body, email.attachments
 
 
-def tell(line, *, to, about, by=None):
+def tell(line, *, to, about, url="", by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
-    For news on which nobody must act today. `by`, who did it, isn't told.
+    For news on which nobody must act today. `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
     """
     readers = {user for user in to if user.is_active and user != by}
     readers -= set(who_want_no_summary(readers))
-    title, url = str(about)[:250], about.get_absolute_url()
+    title, url = str(about)[:250], url or about.get_absolute_url()
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=title, url=url, line=line[:500])
         for user in sorted(readers, key=lambda user: user.pk)

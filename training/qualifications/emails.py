@@ -2,10 +2,12 @@
 
 from datetime import datetime, time
 
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
 from clusters.models import School
+from clusters.permissions.table import Permission
 from common import dates
 from outbox import actions as outbox
 from training.helpers.emails import who_books
@@ -17,7 +19,7 @@ def awarded(qualification, place, *, by):
     to = [*members.budget_holders([place.school]), *filter(None, [place.person])]
     result = f" with {place.result}%" if place.result is not None else ""
     line = f"{qualification.holder} has a new qualification: {qualification}{result}{until}"
-    outbox.tell(line, to=to, about=place.course, by=by)
+    _tell(line, place.course, to=to, by=by)
 
 
 def failed(place, *, by):
@@ -25,13 +27,20 @@ def failed(place, *, by):
     if place.result is not None and not place.has_passed:
         to = [*members.budget_holders([place.school]), *filter(None, [place.person])]
         line = f"{place.who} has {place.result}%. The pass mark is {place.course.pass_mark}%"
-        outbox.tell(line, to=to, about=place.course, by=by)
+        _tell(line, place.course, to=to, by=by)
 
 
 def name_corrected(place, before, *, by):
     """Tell the school's leaders, who can check the new spelling."""
     line = f"{by} corrected the name {before} to {place.typed_name}"
-    outbox.tell(line, to=members.budget_holders([place.school]), about=place.course, by=by)
+    _tell(line, place.course, to=members.budget_holders([place.school]), by=by)
+
+
+def _tell(line, course, *, to, by):
+    """Most staff can't open the course, so their link leads to their own training and qualifications."""
+    may_see = [person for person in to if person.has_perm(Permission.COURSE_VIEW, course)]
+    outbox.tell(line, to=may_see, about=course, by=by)
+    outbox.tell(line, to=set(to) - set(may_see), about=course, url=reverse("training:list"), by=by)
 
 
 def renewal(qualification):

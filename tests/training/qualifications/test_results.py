@@ -6,6 +6,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from clusters.models import Qualification
+from outbox.models import News
 from tests.pages import press, send, text
 from tests.training.changing import change, fresh, name
 from training import home
@@ -142,3 +143,15 @@ def test_a_change_brings_back_no_qualification_that_was_deleted(cast, course, at
     change(fresh(course), award="Working safely", by=cast.organiser)
 
     assert not Qualification.objects.exists()
+
+
+@pytest.mark.parametrize("result", ["60", "59"])
+def test_the_summary_leads_everyone_to_a_page_that_they_can_open(cast, course, attended, enter, sign_in, result):
+    News.objects.all().delete()
+
+    enter(**{f"result_{attended[0].pk}": result})
+
+    assert News.objects.get(reader=cast.sbm).url == course.get_absolute_url()
+    page = sign_in(cast.site_manager).get(News.objects.get(reader=cast.site_manager).url)
+    assert page.status_code == 200
+    assert ("IOSH Managing Safely" in text(page)) == (result == "60")
