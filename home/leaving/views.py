@@ -41,6 +41,22 @@ def end_post(request, post):
     )
 
 
+@requires(Permission.SCHOOL_INVITE_PEOPLE, on=Post)
+def withdraw_invitation(request, post):
+    """Withdraw an invitation to a school that one sent oneself. It's for a chair of governors, who removes nobody."""
+    if post.offered_by_id != request.user.pk or not post.school_id:
+        raise PermissionDenied
+    return form_page(
+        request,
+        None,
+        lambda _: people.withdraw(post, by=request.user),
+        refusal="" if post.is_offered else post.problem,
+        stops=True,
+        back=post.school,
+        **_withdrawing(post),
+    )
+
+
 def _back(post, *, by):
     if not post.authority_id:
         return post.place

@@ -1,6 +1,7 @@
 """Pages of the area, its groups and its schools."""
 
 from clusters.models import ImportRun, SchoolInvitation, Succession, Transfer
+from tests import factories
 from tests.matrix.outcomes import table
 
 PAGES = table(
@@ -12,6 +13,7 @@ clusters:edit_group               in   -   -    -   no  no  no   no   yes yes   
 clusters:features                 in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  yes
 end_post                          in   -   no   no  no  no  yes  no   no  no    no   no   no    -    -     no  yes
 end_post@group                    in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  yes
+withdraw_invitation               in   -   no   no  no  no  yes  no   no  no    no   no   no    -    -     no  no
 clusters:group_history            in   -   -    -   no  no  yes  no   yes yes   yes  yes  yes   no   no    no  yes
 clusters:hand_over                in   -   -    -   no  no  no   no   yes no    no   no   no    -    -     no  yes
 clusters:invite_again             in   -   no   no  no  no  yes  no   no  no    no   no   no    -    -     no  yes
@@ -59,6 +61,7 @@ def stage(cast):
     transfer = Transfer.objects.create(
         school=cast.moss_bank, from_authority=cast.ashworth, to_authority=cast.elsewhere, asked_by=cast.outsider
     )
+    offered = factories.post(factories.person(), cast.moss_bank, "teacher", accepted_at=None, offered_by=cast.member)
     in_group, at_school = cast.organiser.posts.in_groups().get(), cast.sbm.posts.get()
     return {
         "slug": cast.cluster.slug,
@@ -68,6 +71,7 @@ def stage(cast):
         "clusters:take_out": cast.cluster.memberships.get(school=cast.moss_bank).pk,
         "end_post": at_school.pk,
         "end_post@group": in_group.pk,
+        "withdraw_invitation": offered.pk,
         "clusters:hand_over": in_group.pk,
         "clusters:register_run": run.pk,
         "clusters:invite_again": at_school.pk,

@@ -298,3 +298,37 @@ def test_a_chair_of_governors_puts_nobody_beside_the_head_teacher(cast, sign_in,
     sign_in(chair).post(page, {**typed, "step": "save"})
 
     assert not Post.objects.offered().exists()
+
+
+@pytest.fixture
+def chair(cast):
+    chair = factories.person()
+    factories.post(chair, cast.moss_bank, Job.CHAIR_OF_GOVERNORS)
+    return chair
+
+
+def test_a_chair_of_governors_withdraws_an_invitation_that_they_sent(cast, sign_in, chair):
+    post = actions.offer(cast.moss_bank, job=Job.GOVERNOR, email=NEW, name="Jo Smith", by=chair)
+    client = sign_in(chair)
+    people = text(client.get(reverse("clusters:people", args=[cast.moss_bank.pk])))
+    assert people.count("Withdraw the invitation") == 1
+    page = reverse("withdraw_invitation", args=[post.pk])
+    assert page in people
+
+    assert "The invitation to Jo Smith has been withdrawn." in text(send(client, page))
+
+    assert not Post.objects.offered().exists()
+    assert not post.user.invitations.open().exists()
+
+
+def test_they_withdraw_nobody_elses_invitation_and_remove_nobody(cast, sign_in, chair):
+    others = actions.offer(cast.moss_bank, job=Job.TEACHER, email=NEW, name="Jo Smith", by=cast.member)
+    own = actions.offer(cast.moss_bank, job=Job.GOVERNOR, email=cast.sbm.email, name="A colleague", by=chair)
+    actions.accept(own, by=cast.sbm)
+    client = sign_in(chair)
+
+    assert "Withdraw the invitation" not in text(client.get(reverse("clusters:people", args=[cast.moss_bank.pk])))
+    assert client.post(reverse("withdraw_invitation", args=[others.pk])).status_code == 403
+    assert "accepted this on" in text(send(client, reverse("withdraw_invitation", args=[own.pk])))
+    assert client.post(reverse("end_post", args=[own.pk])).status_code == 403
+    assert Post.objects.filter(pk__in=[own.pk, others.pk], ends_on=None).count() == 2
