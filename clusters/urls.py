@@ -65,6 +65,7 @@ urlpatterns = [
     path("memberships/<int:pk>/end/", views.take_out, name="take_out"),
     path("memberships/<int:pk>/leader/", partners.invite_leader, name="invite_leader"),
     path("memberships/<int:pk>/representatives/", people.invite_representatives, name="invite_representatives"),
+    path("grants/<int:pk>/invite-again/", grants.resend_grant, name="resend_grant"),
     path("grants/<int:pk>/end/", grants.end_grant, name="end_grant"),
     path("schools/<int:pk>/", schools.school, name="school"),
     path("schools/<int:pk>/people/", schools.people, name="people"),

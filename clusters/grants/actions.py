@@ -9,8 +9,10 @@ from accounts.models import User
 from clusters import history, members
 from clusters.grants import emails
 from clusters.models import Grant, Group
+from clusters.people.actions import RESEND_AFTER
 from common import constraints, dates
 from outbox import actions as outbox
+from outbox.models import Email
 
 
 @transaction.atomic
@@ -29,29 +31,59 @@ def give(grant, *, email="", name="", by):
     history.record(f"let {_in_history(grant)} read {grant.subject}{until}", by=by, group=group, about=grant)
     if grant.to_group:
         emails.given_to_group(grant, members.who_is_told(grant.to_group), by=by)
-    elif not grant.to_person.has_joined:
-        purpose = f"reader of {grant.subject}"
-        _, token = accounts.invite(email, grant.to_person.name, purpose=purpose, about=grant, by=by)
-        emails.invitation(grant, token=token)
-    elif grant.to_person.is_active:
-        emails.invitation(grant, token=None)
+    else:
+        _invite(grant, by=by)
     return grant
+
+
+@transaction.atomic
+def resend(grant, *, by):
+    """Invite the person of `grant` again. Links sent for it before stop working.
+
+    Within a minute of the last email it does nothing: to refuse would tell whose account is closed, since they get
+    none. Raises ValidationError for a closed group, and once `grant` is over.
+    """
+    group = Group.objects.lock_open(grant.group)
+    grant = _locked_unless_over(grant)
+    if Email.objects.about(grant).filter(created_at__gt=timezone.now() - RESEND_AFTER).exists():
+        return
+    _withdraw_links(grant)
+    history.record(f"invited {_in_history(grant)} again to read {grant.subject}", by=by, group=group, about=grant)
+    _invite(grant, by=by)
 
 
 @transaction.atomic
 def end(grant, *, by):
     """Stop at once what `grant` allowed, and tell those who had it. Raises ValidationError if it is over already."""
+    grant = _locked_unless_over(grant)
+    grant.ends_on = max(timezone.localdate(), grant.starts_on)
+    grant.save(update_fields=["ends_on"])
+    _withdraw_links(grant)
+    history.record(f"stopped {_in_history(grant)} reading {grant.subject}", by=by, group=grant.group, about=grant)
+    emails.ended(grant, members.who_is_told(grant.to_group) if grant.to_group else [grant.to_person], by=by)
+
+
+def _locked_unless_over(grant):
     Grant.objects.select_for_update(no_key=True).get(pk=grant.pk)
     grant = Grant.objects.for_guard().get(pk=grant.pk)
     if grant.is_over:
         raise ValidationError(f"This already ended on {dates.day(grant.ends_on)}.")
-    grant.ends_on = max(timezone.localdate(), grant.starts_on)
-    grant.save(update_fields=["ends_on"])
+    return grant
+
+
+def _invite(grant, *, by):
+    person = grant.to_person
+    if not person.has_joined:
+        _, token = accounts.invite(person.email, person.name, purpose=f"reader of {grant.subject}", about=grant, by=by)
+        emails.invitation(grant, token=token, by=by)
+    elif person.is_active:
+        emails.invitation(grant, token=None, by=by)
+
+
+def _withdraw_links(grant):
     for invitation in grant.to_person.invitations.unanswered(grant) if grant.to_person else ():
         accounts.withdraw(invitation)
     outbox.withdraw(about=grant)
-    history.record(f"stopped {_in_history(grant)} reading {grant.subject}", by=by, group=grant.group, about=grant)
-    emails.ended(grant, members.who_is_told(grant.to_group) if grant.to_group else [grant.to_person], by=by)
 
 
 def _person_at(email, name):

@@ -15,13 +15,13 @@ def given_to_group(grant, people, *, by):
     outbox.tell(line, to=people, about=grant.group, by=by)
 
 
-def invitation(grant, *, token):
+def invitation(grant, *, token, by):
     """One person gets the same invitation, joined or not. `token` is None for someone who has joined."""
     outbox.send(
         "clusters/grants/emails/invitation",
         to=grant.to_person.email,
         about=grant,
-        by=grant.granted_by,
+        by=by,
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         grant=grant,
         link=reverse("clusters:open_invitation", kwargs={"token": token}) if token else grant.page,

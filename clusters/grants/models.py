@@ -16,6 +16,9 @@ class GrantQuerySet(DatedQuerySet, ScopedQuerySet):
     def for_guard(self):
         return super().for_guard().select_related("to_group", "to_person")
 
+    def to_people(self):
+        return self.filter(to_person__isnull=False)
+
     def for_listing(self):
         return self.select_related("group", "to_group", "to_person", "granted_by").order_by("what", "starts_on", "pk")
 

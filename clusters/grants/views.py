@@ -36,6 +36,24 @@ def grants(request, group):
     )
 
 
+@requires(Permission.GRANT_GIVE, on=Grant.objects.to_people().for_guard())
+def resend_grant(request, grant):
+    """Invite a person again. The page is the same whether or not they have joined."""
+    return form_page(
+        request,
+        None,
+        lambda _: actions.resend(grant, by=request.user),
+        title=f"Invite {grant.reader} again",
+        lead=f"They were invited to read {grant.subject}.",
+        happens=[f"A new email goes to {grant.to_person.email}. They should use the link in that one"],
+        button="Send the invitation again",
+        refusal=f"This ended on {dates.day(grant.ends_on)}." if grant.is_over else grant.group.why_closed,
+        done="The invitation is on its way.",
+        back=reverse("clusters:grants", args=[grant.group.slug]),
+        back_name="Who else can see this",
+    )
+
+
 @requires(Permission.GRANT_GIVE, on=Grant)
 def end_grant(request, grant):
     """Stop it, at once."""

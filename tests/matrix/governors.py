@@ -18,6 +18,7 @@ clusters:import_governors       in   -   -    -   -   -   -    -    -   -     - 
 clusters:invite_representatives in   -   -    no  no  -   no   no   no  -     -    -    -     -    -     no  yes
 clusters:request                in   -   -    -   -   -   yes  -    -   -     -    -    -     -    -     -   yes
 clusters:requests               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
+clusters:resend_grant           in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  no
 clusters:term                   in   -   no   no  no  no  no   no   no  no    no   no   no    -    -     no  yes
 governor_groups          in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 governor_groups_csv      in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
@@ -38,15 +39,15 @@ def stage(cast):
     accounts = Grant(group=cast.cluster, what=Grant.What.ACCOUNTS)
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-01-14")
     Declaration.objects.create(user=cast.governor, school=cast.moss_bank)
+    grant = grants.give(accounts, email="auditor@firm.example", name="An auditor", by=cast.organiser)
     return {
         "school": cast.moss_bank.pk,
         "meetings": meeting.pk,
         "slug": cast.cluster.slug,
         "code": cast.ashworth.code,
         "clusters:decline_request": asked.pk,
-        "clusters:end_grant": grants.give(
-            accounts, email="auditor@firm.example", name="An auditor", by=cast.organiser
-        ).pk,
+        "clusters:end_grant": grant.pk,
+        "clusters:resend_grant": grant.pk,
         "clusters:establish_request": asked.pk,
         "clusters:invite_representatives": cast.governors.memberships.get(school=cast.moss_bank).pk,
         "clusters:request": asked.pk,

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
@@ -136,3 +137,40 @@ def test_the_pages_take_few_queries(cast, sign_in, page, give, count):
     browser = sign_in(cast.organiser)
 
     assert [queries(browser, url) for url in (page, reverse("clusters:end_grant", args=[grants[0].pk]))] == [5, 3]
+
+
+def test_an_invitation_that_expired_is_sent_again(cast, sign_in, page, give):
+    with time_machine.travel(timezone.now() - timedelta(days=15)):
+        grant = give(email="auditor@firm.example", name="An auditor")
+    assert not grant.to_person.invitations.open().exists()
+    browser = sign_in(cast.of_cluster.chair)
+    assert "Invite again" in text(browser.get(page))
+
+    for _ in range(2):
+        send(browser, reverse("clusters:resend_grant", args=[grant.pk]))
+
+    assert grant.to_person.invitations.open().count() == 1
+    _, again = Email.objects.about(grant).order_by("pk")
+    assert "/account/invitation/" in again.body.replace("\\", "")
+    assert again.sender == cast.of_cluster.chair
+
+
+@pytest.mark.parametrize("state", [{}, {"is_active": False}, {"joined_at": None, "is_active": False}])
+def test_inviting_again_does_not_say_who_has_joined(cast, sign_in, give, state):
+    factories.person("auditor@firm.example", "Someone in person", **state)
+    with time_machine.travel(timezone.now() - timedelta(days=15)):
+        grant = give(email="auditor@firm.example", name="An auditor")
+
+    shown = text(send(sign_in(cast.organiser), reverse("clusters:resend_grant", args=[grant.pk])))
+
+    assert "The invitation is on its way." in shown
+    assert "Someone in person" not in shown
+
+
+def test_nobody_is_invited_again_to_what_has_ended_nor_is_a_group(cast, sign_in, give):
+    grant = give(email="auditor@firm.example", name="An auditor")
+    actions.end(grant, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="ended on"):
+        actions.resend(grant, by=cast.organiser)
+    assert sign_in(cast.organiser).get(reverse("clusters:resend_grant", args=[give().pk])).status_code == 404
