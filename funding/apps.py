@@ -5,3 +5,11 @@ from django.apps import AppConfig
 
 class FundingConfig(AppConfig):
     name = "funding"
+
+    def ready(self):
+        """Let the ledger keep what is awarded in its fund."""
+        from funding.payments.models import promised_from  # noqa: PLC0415 - models need the apps to be ready
+        from ledger.funds.models import OTHER_PROMISES  # noqa: PLC0415
+
+        if promised_from not in OTHER_PROMISES:  # Django may call this again
+            OTHER_PROMISES.append(promised_from)

@@ -14,6 +14,7 @@ from funding import emails
 from funding.models import Budget, FundingRequest, PanelMember, Remark, Vote
 from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
 from funding.payments.actions import promise
+from ledger.funds.actions import left_in
 from outbox import actions as outbox
 
 # --- who is on the panel -------------------------------------------------------------------------------
@@ -170,7 +171,7 @@ def _refuse_too_much(budget, request, pence):
     if pence > left:
         source = "The reserve" if request.is_urgent else str(budget)
         raise ValidationError(f"{source} has {pounds(max(left, 0))} left, which is less than {pounds(pence)}.")
-    in_fund = promised + budget.fund.balance() - budget.fund.promised() - purse.promised
+    in_fund = promised + left_in(budget.fund)
     if pence > in_fund:
         has = f"it has {pounds(max(in_fund, 0))} that isn’t promised"
         raise ValidationError(f"Money was taken out of the fund {budget.fund}: {has}. Put it back first.")

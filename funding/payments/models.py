@@ -55,3 +55,10 @@ class Instalment(models.Model):
     def is_paid(self):
         """Needs `invoice__credit_note`."""
         return self.invoice is not None and not self.invoice.is_cancelled
+
+
+def promised_from(fund, besides):
+    """The instalments that `fund` has still to pay. None of them holds up the invoice `besides` if that pays awards."""
+    if besides and besides.is_payout and besides.about:
+        return Instalment.objects.none()
+    return Instalment.objects.unpaid().filter(request__budget__fund=fund)

@@ -38,6 +38,13 @@ def promise(invoice):
         _locked(invoice.from_fund_id, taking=invoice.subsidy_net_pence, besides=invoice)
 
 
+def left_in(fund):
+    """The pence that `fund` has and hasn't promised. Nobody else takes or promises any until the caller's transaction
+    ends."""
+    fund = Fund.objects.select_for_update(no_key=True).get(pk=fund.pk)
+    return fund.balance() - fund.promised()
+
+
 def move(invoice, *, by):
     """Bring the total of a fee into its fund, or what a fund pays of `invoice` out of it, in the caller's transaction.
     Raises ValidationError if the fund hasn't enough."""

@@ -10,6 +10,11 @@ from django.utils import timezone
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 
+OTHER_PROMISES = []
+"""What apps above the ledger have promised from funds, such as awards. Each adds a function of a fund and the invoice
+`besides`, which returns rows with `pence`. The ledger can't import those apps, yet invoices of every kind take money
+out of funds here."""
+
 
 class FundQuerySet(ScopedQuerySet):
     def of_group(self, group):
@@ -61,9 +66,10 @@ class Fund(models.Model):
 
     def promised(self, besides=None):
         """What schools were promised from it: its part of shared invoices about which they were asked and that aren't
-        issued yet, leaving out the invoice `besides`. One query."""
-        promises = self.subsidised.asked().exclude(pk=besides and besides.pk)
-        return promises.aggregate(pence=Coalesce(Sum("subsidy_net_pence"), 0))["pence"]
+        issued yet, and OTHER_PROMISES, leaving out what the invoice `besides` pays. One query."""
+        subsidies = self.subsidised.asked().exclude(pk=besides and besides.pk).values_list("subsidy_net_pence")
+        others = [find(self, besides).values_list("pence") for find in OTHER_PROMISES]
+        return sum(pence for (pence,) in subsidies.union(*others, all=True))
 
 
 class FundLineQuerySet(models.QuerySet):
