@@ -3,6 +3,7 @@
 from django.db import models
 
 from accounts.models import User
+from clusters.models import GroupRequest, RequestMessage
 from outbox.rendering import without_secrets
 from training.models import Certificate
 
@@ -13,6 +14,8 @@ OF_OTHERS = {"email", "address", "reply_to", "substitute"}
 ABOUT_THEM = {"actor", "given_by", "owner", "person", "recipient", "user"}
 """Columns that lead to the person from rows about them. Others, such as "sender" or "decided_by", lead from rows that
 may be about someone else, or that the person may no longer read: what was written there is left out."""
+OWN = {GroupRequest._meta.get_field("asked_by")}
+"""Like ABOUT_THEM, but for one kind of row only: "asked_by" elsewhere leads from rows that may be about others."""
 WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField)
 
 
@@ -31,12 +34,15 @@ def data_of(user):
         if relation not in User._meta.related_objects and relation.field.name not in ABOUT_THEM:
             continue  # such as who wrote down that others came
         meta, but = relation.related_model._meta, SECRET | OF_OTHERS
-        if relation.field.name not in ABOUT_THEM:
+        if relation.field.name not in ABOUT_THEM and relation.field not in OWN:
             but = but | {each.name for each in meta.concrete_fields if isinstance(each, WRITTEN) and not each.choices}
         rows = relation.related_model.objects.filter(**{relation.field.name: user}).order_by("pk")
         rows = rows.select_related(*_named(meta)).prefetch_related(*_schools_of_named(meta))
         if values := [_values(row, but=but) for row in rows]:
             found[f"{meta.verbose_name}: {relation.field.verbose_name}"] = values
+    written = RequestMessage.objects.filter(author=user, request__asked_by=user)
+    if messages := written.select_related("request__cluster"):
+        found["request message: author"] = [_values(each, but=SECRET) for each in messages]
     if certificates := Certificate.objects.filter(qualification__user=user).order_by("pk"):
         found["certificate files"] = [{"name": each.file_name, "address": each.link} for each in certificates]
     return found

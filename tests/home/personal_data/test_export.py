@@ -1,8 +1,11 @@
 """What people download about themselves says nothing that they may not know."""
 
+from clusters.models import GroupRequest
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from clusters.requests import actions as requests
 from outbox import actions as outbox
+from outbox.models import Email
 from tests import factories
 from tests.ledger.conftest import assemble
 from tests.pages import queries
@@ -51,3 +54,20 @@ def test_more_shares_take_no_more_queries(db, sign_in):
     seven.agreed()
 
     assert queries(client, "/your-data.json") == before
+
+
+def test_people_download_their_own_request_for_a_governor_group(cast, sign_in):
+    cluster, asker = factories.cluster("South cluster", cast.moss_bank), cast.governor
+    asked = GroupRequest(cluster=cluster, name=asker.name, email=asker.email, role="Governor", why="We never meet")
+    requests.ask(asked, by=asker)
+    requests.say(asked, "Which evening suits you?", by=cast.officer)
+    requests.say(asked, "Tuesdays are best", by=asker)
+    requests.decline(asked, reason="Too few schools", by=cast.officer)
+    Email.objects.all().delete()
+
+    own, officers = (sign_in(each).get("/your-data.json").content.decode() for each in (asker, cast.officer))
+
+    for written in ("We never meet", "Tuesdays are best"):
+        assert written in own
+        assert written not in officers
+    assert "Which evening" not in own + officers
