@@ -35,7 +35,8 @@ def agree(transfer, *, by):
     if transfer.agreed_at:
         return
     _decide(transfer, "agreed_at", by=by)
-    School.objects.filter(pk=transfer.school_id).update(authority=transfer.to_authority)
+    # Each council numbers its own schools, so in the new one the old number may be another school's.
+    School.objects.filter(pk=transfer.school_id).update(authority=transfer.to_authority, establishment_number="")
     text = f"agreed that {transfer.school} moves from {transfer.from_authority} to {transfer.to_authority}"
     history.record(text, by=by, school=transfer.school, authority=transfer.to_authority, about=transfer)
 
@@ -63,4 +64,6 @@ def _decide(transfer, moment, *, by):
     transfer.save(update_fields=[moment, "decided_by"])
     moves = "is moving to" if transfer.agreed_at else "isn’t moving to"
     line = f"It {moves} {transfer.to_authority}: {by} decided"
+    if transfer.agreed_at and transfer.school.establishment_number:
+        line += ". Import the register again to get its new DfE number"
     outbox.tell(line, to=[transfer.asked_by], about=transfer.school, by=by)

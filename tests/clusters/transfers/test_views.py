@@ -50,3 +50,12 @@ def test_a_request_that_expired_says_so_and_is_made_anew(cast, sign_in, transfer
     actions.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
 
     assert Transfer.objects.open().exists()
+
+
+def test_the_number_that_its_old_council_gave_it_does_not_move_with_it(cast, transfer, news_to):
+    School.objects.filter(pk=cast.moss_bank.pk).update(establishment_number="2002")
+
+    actions.agree(transfer, by=cast.officer)
+
+    assert School.objects.get(pk=cast.moss_bank.pk).dfe_number == ""
+    assert "Import the register again to get its new DfE number" in news_to(cast.outsider)[0]
