@@ -71,12 +71,15 @@ def waiting_for(user):
 
 
 def _minutes(user):
-    """The minutes that the person writes, from the start of the meeting until they are sent out; and before it, that
-    they take the notes."""
+    """The minutes that the person writes, from the start of the meeting until they are sent out; before it, that
+    they take the notes; and afterwards, corrections that nobody has answered."""
     running = roles_of(user).places_with("group", {Role.ORGANISER, Role.CLERK})
     for meeting in Meeting.objects.to_write_up(user, groups=running).select_related("group")[:AT_MOST]:
         text, button, url = "Take the notes", "See the meeting", meeting.get_absolute_url()
-        if meeting.has_begun:
+        if meeting.has_corrections:
+            text, button = "Answer corrections to the minutes", "Answer"
+            url = reverse("meetings:minutes", args=[meeting.pk])
+        elif meeting.has_begun:
             text, button, url = "Write the minutes", "Write", reverse("meetings:write_minutes", args=[meeting.pk])
         if user.has_perm(Permission.MEETING_RECORD, meeting):  # unless they have left the group
             when = f"{meeting}, {dates.near_day(meeting.starts_at)}"

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Count, F, Max, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, Max, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
@@ -149,13 +149,16 @@ class MeetingQuerySet(ScopedQuerySet):
         return {school: starts_at.timestamp() for school, starts_at in latest}
 
     def to_write_up(self, user, *, groups):
-        """Meetings whose minutes `user` has still to send out, the first first: those at which they take the notes; and
-        where nobody was asked to, those that have begun in `groups` or that they booked."""
+        """Meetings whose minutes `user` has still to send out, or that `has_corrections` to answer, the first first:
+        those at which they take the notes; and where nobody was asked to, those that have begun in `groups` or that
+        they booked."""
         now = timezone.now()
         recent = Q(starts_at__gt=now - UNWRITTEN) | Q(minutes__isnull=False)
         usual = Q(note_taker=None, starts_at__lte=now) & (Q(group__in=groups) | Q(booked_by=user)) & recent
-        unsent = self.not_cancelled().filter(minutes__sent_at=None)
-        return unsent.filter(Q(note_taker=user) | usual).order_by("starts_at", "pk")
+        corrections = Correction.objects.open().filter(minutes=OuterRef("minutes"))
+        rows = self.not_cancelled().annotate(has_corrections=Exists(corrections))
+        unfinished = rows.filter(Q(minutes__sent_at=None) | Q(has_corrections=True))
+        return unfinished.filter(Q(note_taker=user) | usual).order_by("starts_at", "pk")
 
     def with_late_minutes(self):
         """Meetings of more than two weeks ago whose minutes someone has yet to send out, the latest first."""

@@ -1,15 +1,17 @@
 """Whoever runs a meeting asks someone who is invited to take the notes."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts.models import User
 from meetings import home
-from meetings.minutes.actions import name_note_taker, send, write
+from meetings.minutes.actions import accept_correction, name_note_taker, send, suggest_correction, write
 from meetings.models import Meeting
 from tests import factories
-from tests.pages import press, text
+from tests.pages import press, queries, text
 
 
 def to_do(user):
@@ -80,3 +82,23 @@ def test_without_one_the_clerk_and_the_organiser_write_them_until_they_are_sent(
 
     send(begun, by=person)
     assert to_do(person) == []
+
+
+@pytest.mark.parametrize("has_note_taker", [False, True])
+def test_corrections_wait_for_whoever_writes_the_minutes(cast, sign_in, begun, now, has_note_taker):
+    writer, other = (cast.member, cast.organiser) if has_note_taker else (cast.organiser, cast.member)
+    if has_note_taker:
+        name_note_taker(begun, writer, by=other)
+    send(begun, by=writer)
+    now.shift(timedelta(weeks=6))
+    minutes, client = Meeting.objects.get(pk=begun.pk).minutes, sign_in(writer)
+    before = queries(client, reverse("to_do"))
+
+    corrections = [suggest_correction(minutes, said, by=cast.sbm) for said in ("It was £40", "I wasn’t there")]
+
+    assert to_do(writer) == [("Answer corrections to the minutes", minutes.get_absolute_url())]
+    assert to_do(other) == to_do(cast.sbm) == []
+    assert queries(client, reverse("to_do")) == before
+    for correction in corrections:
+        accept_correction(correction, by=writer)
+    assert to_do(writer) == []
