@@ -15,6 +15,7 @@ class ClustersConfig(AppConfig):
 
 
 def forgive_typos(connection, **kwargs):
-    """Set how alike names must be, once for the connection, so that no search has to."""
+    """Set how alike names must be, once for the connection, so that no search has to. Behind pgbouncer its
+    `connect_query` does that: see deploy/README.md."""
     with connection.cursor() as cursor:
         cursor.execute("SET pg_trgm.word_similarity_threshold = %s", [CLOSE_ENOUGH])

@@ -1,11 +1,14 @@
 """The portal behind Debian's pgbouncer, set as deploy/README.md says, and what /readyz says of a wrong setting."""
 
+import re
 import shutil
 import subprocess
 from urllib.parse import unquote
 
 import pytest
+from django.conf import settings
 
+from clusters.schools.search import CLOSE_ENOUGH
 from devtools.services import AS_OWNER, make_private
 from tests.mail_server import free_port
 from tests.trials.field import Field, ask, sql
@@ -14,13 +17,16 @@ pytestmark = [
     pytest.mark.trial,
     pytest.mark.skipif(not shutil.which("pgbouncer"), reason="pgbouncer is not installed"),
 ]
+CONNECT_QUERY = re.search("connect_query='.*'", (settings.BASE_DIR / "deploy/README.md").read_text())[0]
+# With server_lifetime = 0 each transaction gets a new connection, so nothing that the portal has set lasts by luck.
 SETTINGS = """
 [databases]
-portal = host={host} dbname={name} user=postgres connect_query='SET statement_timeout = 10000; SET lock_timeout = 5000'
+portal = host={host} dbname={name} user=postgres {connect_query}
 [pgbouncer]
 listen_addr = 127.0.0.1
 listen_port = {port}
 pool_mode = {mode}
+server_lifetime = 0
 ignore_startup_parameters = options
 unix_socket_dir =
 auth_type = any
@@ -35,10 +41,10 @@ def pooled(trial_database, new_valkey, tmp_path):
     def start(mode):
         host, name = unquote(trial_database).removeprefix("postgres://postgres@/").rsplit("/", 1)
         port, valkey = free_port(), new_valkey()
-        settings = make_private(valkey.data.with_suffix(".pooler")) / "pgbouncer.ini"
-        settings.write_text(SETTINGS.format(host=host, name=name, port=port, mode=mode))
-        settings.chmod(0o644)
-        pooler = subprocess.Popen([shutil.which("pgbouncer"), "--quiet", settings], **AS_OWNER)
+        ini = make_private(valkey.data.with_suffix(".pooler")) / "pgbouncer.ini"
+        ini.write_text(SETTINGS.format(host=host, name=name, port=port, mode=mode, connect_query=CONNECT_QUERY))
+        ini.chmod(0o644)
+        pooler = subprocess.Popen([shutil.which("pgbouncer"), "--quiet", ini], **AS_OWNER)
         field = Field(f"postgres://postgres@127.0.0.1:{port}/portal", valkey, tmp_path, free_port())
         started.extend([field.stop, pooler.kill, pooler.wait])
         return field
@@ -54,6 +60,8 @@ def test_the_portal_works_behind_a_pooler_in_transaction_mode(pooled):
 
     assert [ask(port, path)[0] for path in ("/readyz", "/find-a-school/?q=moss")] == [200, 200]
     assert sql(field.database_url, "SHOW statement_timeout") == [("10s",)]
+    likeness = "SELECT current_setting('pg_trgm.word_similarity_threshold', true)"
+    assert sql(field.database_url, likeness) == [(str(CLOSE_ENOUGH),)]
 
 
 def test_readyz_notices_a_pooler_that_keeps_no_transaction_together(pooled):
