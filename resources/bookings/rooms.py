@@ -59,8 +59,8 @@ def follow(thing, *, by):
 
 def is_lost(name, thing, lost):
     """Whether `thing` is at a school, and `name` is that of one of the rooms `lost`, which it now has on no day."""
-    is_named = thing.host_school and any(room.name == name for room in lost)
-    return bool(is_named) and not Booking.objects.held_for(thing).exists()
+    was_named = thing.host_school and any(room.name == name for room in lost)
+    return bool(was_named) and not Booking.objects.held_for(thing).exists()
 
 
 @transaction.atomic
@@ -91,9 +91,18 @@ def reject(booking, *, reason, by):
 def lock_meetings(bookings):
     """The meetings to come for which `bookings` are held, locked until the transaction ends. Call it before the room is
     locked: whoever moves a meeting locks them in this order."""
+    return list(_meetings_of(bookings).select_for_update(no_key=True))
+
+
+def is_named(room, bookings):
+    """Whether a meeting to come names `room` and has one of its `bookings`: if it loses that, everyone is told."""
+    return _meetings_of(bookings).filter(host_school=room.owner_id, place=room.name).exists()
+
+
+def _meetings_of(bookings):
     labels = (booking.held_for.partition(":") for booking in bookings)
     ids = [number for kind, _, number in labels if kind == Meeting._meta.label_lower]
-    return list(Meeting.objects.open().filter(pk__in=ids).select_for_update(no_key=True))
+    return Meeting.objects.open().filter(pk__in=ids)
 
 
 def take_from(held_for, room):

@@ -170,6 +170,8 @@ def decide(request, booking):
         answer,
         title=f"{booking.school} asks for {booking.resource}",
         rows=_rows(booking, asked[1:]),
+        happens=["If you reject it, everyone invited to the meeting hears that it has no room"]
+        * rooms.is_named(booking.resource, [booking]),
         told=emails.who_is_told(booking),
         button="Save the answer",
         refusal=booking.why_closed or ("" if booking.is_asked else "This booking has already been approved."),
@@ -187,7 +189,8 @@ def cancel(request, booking):
         lambda form: rooms.cancel(booking, **form.cleaned_data, by=request.user),
         title=f"Cancel the booking of {booking.resource}",
         rows=booking.rows,
-        happens=["Others can book the time straight away"],
+        happens=["Others can book the time straight away"]
+        + ["Everyone invited to the meeting hears that it has no room"] * rooms.is_named(booking.resource, [booking]),
         told=emails.who_is_told(booking),
         button="Cancel the booking",
         stops=True,

@@ -145,8 +145,10 @@ def test_a_meeting_no_longer_names_a_room_that_its_owner_takes_back(cast, sign_i
     client, row = sign_in(cast.lender), in_hall.resource if how == "withdraw" else in_hall
     rejects = {"decision": "reject"} if how == "decide" else {}
 
-    press(client, client.get(reverse(f"resources:{how}", args=[row.pk])), reason="Exams", **rejects)
+    page = client.get(reverse(f"resources:{how}", args=[row.pk]))
+    press(client, page, reason="Exams", **rejects)
 
+    assert "hears that it has no room" in text(page)
     assert Meeting.objects.get().where == "Brook Lane Primary School"
     told = Email.objects.about(meeting).filter(recipient=cast.organiser).latest("pk")
     assert "Before: Hall, Brook Lane Primary School" in told.text
