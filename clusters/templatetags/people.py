@@ -16,13 +16,13 @@ def who_runs_it(context, group, schools=()):
     posts = list(group.posts.held_or_offered().for_listing())
     jobs = members.main_posts([post.user_id for post in posts], schools)
     organisers = [post for post in posts if post.job == Job.ORGANISER and post.has_holder]
-    may_invite = user.has_perm(Permission.GROUP_INVITE_PEOPLE, group)
+    may_change = {post: user.has_perm(Permission.POST_CHANGE, post) and post.may_be_changed_by(user) for post in posts}
     return {
         "request": context["request"],
         "group": group,
         "shows_people": user.has_perm(Permission.GROUP_SEE_PEOPLE, group),
-        "may_invite": may_invite,
-        "posts": [(post, jobs.get(post.user_id), may_invite and post.may_be_changed_by(user)) for post in posts],
+        "may_invite": user.has_perm(Permission.GROUP_INVITE_PEOPLE, group),
+        "posts": [(post, jobs.get(post.user_id), may_change[post]) for post in posts],
         "organisers": list(dict.fromkeys(str(jobs.get(post.user_id, post.job_name)) for post in organisers)),
         "is_short_of_organisers": len(organisers) < members.ENOUGH_ORGANISERS,
     }

@@ -1,5 +1,7 @@
 """The pages of a partnership itself, without JavaScript."""
 
+import re
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -122,6 +124,16 @@ def test_the_lead_starts_a_working_party(cast, lead, page):
 
     assert "Reading network has been set up, and you’re its organiser." in shown
     assert "Reading network" in text(lead.get(cast.partnership.get_absolute_url()))
+
+
+def test_who_only_manages_a_working_party_gets_no_link_that_is_closed_to_them(cast, lead):
+    party = factories.working_party(cast.partnership)
+    factories.post(factories.person(), party, "clerk")
+
+    shown = text(lead.get(party.get_absolute_url()))
+
+    links = re.findall(r'href="(/posts/[^"]+|/groups/[^"]+/people/new/)', shown)
+    assert {lead.get(link).status_code for link in links} == {200}
 
 
 # --- members ----------------------------------------------------------------------------------------
