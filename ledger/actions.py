@@ -124,14 +124,17 @@ def to_ask_again(shares, recharges, before, recharges_before):
 
 
 def _keep_answers(invoice, before, recharges_before, *, by):
-    """Keep what each school answered to its share in `before`, unless it is `to_ask_again`."""
+    """Keep what each school answered to its share in `before`, unless it is `to_ask_again`. An open question stays even
+    then, or the school's silence would count."""
     shares = list(invoice.shares.by_member())
     again = to_ask_again(shares, new_recharges(invoice, shares), before.values(), recharges_before)
-    gone = [share for share in shares if share in again or not share.needs_agreement]
+    questions = {school for school, old in before.items() if old.answer and old.answer.is_question}
+    asking = [share for share in to_ask(again, by=by) if share.school in questions]
+    gone = [share for share in shares if (share in again and share not in asking) or not share.needs_agreement]
     Agreement.objects.filter(share__in=gone).delete()
     for share in shares:
         old = before.get(share.school)
-        if share not in gone and old.answer and old.answer.is_question and share.gross_pence != old.gross_pence:
+        if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
             old.answer.reply = f"Your share is now {pounds(share.gross_pence)}."
             old.answer.replied_at, old.answer.replied_by = timezone.now(), by
             old.answer.save()

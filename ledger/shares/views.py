@@ -35,7 +35,7 @@ def agree(request, share):
             return f"{share.school}’s answer has been saved. You can change it until the recharges are issued."
         asked = [str(person) for person in managers_of(invoice) if person != request.user]
         if asked and invoice.has_time_to_answer:
-            return f"{listed(asked)} will see your question in their daily summary."
+            return f"{listed(asked)} will hear of your question by the next school day."
         return f"Your question has been sent to {listed(asked)}." if asked else "Your question is saved."
 
     initial = {"answer": "query"} if "ask" in request.GET else {}

@@ -9,6 +9,7 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.shares.actions import agree, query
+from outbox.actions import choose_summary
 from outbox.models import Email
 from tests import factories
 
@@ -109,6 +110,16 @@ def test_questions_wait_for_the_summary_while_there_is_time_to_answer(seven, ema
         "IOSH Managing Safely: School 102 asked about its share: We booked one place",
         "IOSH Managing Safely: School 103 asked about its share: Is this ours?",
     ]
+
+
+def test_a_question_is_emailed_to_whoever_has_stopped_the_summary(seven, emails_to):
+    invoice = seven.asked()
+    choose_summary(seven.organiser.pk, is_wanted=False)
+
+    query(invoice.shares.get(school=seven.schools[1]), reason="We booked one place", by=seven.heads[1])
+
+    (email,) = emails_to(seven.organiser)
+    assert "We booked one place" in email.text
 
 
 def test_a_question_on_the_last_day_to_answer_is_emailed_with_its_reason(seven, emails_to, news_to):

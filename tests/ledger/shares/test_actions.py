@@ -7,7 +7,7 @@ import time_machine
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Membership, Post
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import Share, SharedInvoice
@@ -200,3 +200,20 @@ def test_facts_about_shares_take_no_queries(seven, django_assert_num_queries):
     with django_assert_num_queries(4):
         for share in with_silence(Share.objects.needing_agreement().with_answers().select_related("invoice"))[1:]:
             assert not share.is_agreed
+
+
+def test_a_school_with_a_question_is_not_taken_to_be_silent_once_its_share_has_risen(seven):
+    Membership.objects.update(accepted_at=timezone.now() - timedelta(days=9))
+    Post.objects.update(accepted_at=timezone.now() - timedelta(days=9))
+    query(share_of(seven.asked(), seven.schools[1]), reason="We booked one place", by=seven.heads[1])
+    invoice = SharedInvoice.objects.get()
+    invoice.net_pence += 700
+    payers = {seven.schools[0]: (invoice.net_pence, invoice.vat_pence)}
+
+    actions.redraft(invoice, parts=seven.parts, payers=payers, by=seven.organiser)
+    let_the_day_pass()
+
+    with pytest.raises(ValidationError, match=str(seven.schools[1])):
+        actions.issue(SharedInvoice.objects.get(), by=seven.organiser)
+    agree(share_of(invoice, seven.schools[1]), by=seven.heads[1])
+    assert actions.issue(SharedInvoice.objects.get(), by=seven.organiser).is_issued
