@@ -12,7 +12,6 @@ from clusters.models import Grant, Group
 from clusters.people.actions import RESEND_AFTER
 from common import constraints, dates
 from outbox import actions as outbox
-from outbox.models import Email
 
 
 @transaction.atomic
@@ -40,12 +39,12 @@ def give(grant, *, email="", name="", by):
 def resend(grant, *, by):
     """Invite the person of `grant` again. Links sent for it before stop working.
 
-    Within a minute of the last email it does nothing: to refuse would tell whose account is closed, since they get
-    none. Raises ValidationError for a closed group, and once `grant` is over.
+    Within a minute of the last invitation it does nothing. Raises ValidationError for a closed group, and once `grant`
+    is over.
     """
     group = Group.objects.lock_open(grant.group)
     grant = _locked_unless_over(grant)
-    if Email.objects.about(grant).filter(created_at__gt=timezone.now() - RESEND_AFTER).exists():
+    if group.history.about(grant).filter(at__gt=timezone.now() - RESEND_AFTER).exists():
         return
     _withdraw_links(grant)
     history.record(f"invited {_in_history(grant)} again to read {grant.subject}", by=by, group=group, about=grant)

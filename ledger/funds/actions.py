@@ -60,9 +60,9 @@ def _locked(fund_id, *, taking, besides=None):
     """The fund, locked until the transaction ends. Raises ValidationError if `taking` pence is more than it has and
     hasn't promised to others than the invoice `besides`."""
     fund = Fund.objects.select_for_update(no_key=True).get(pk=fund_id)
-    left = fund.balance() - fund.promised(besides=besides)
+    promised = fund.promised(besides=besides)
+    left = fund.balance() - promised
     if taking > max(left, 0):
-        raise ValidationError(
-            f"{fund} has {pounds(left)} left, which is less than the {pounds(taking)} taken out of it."
-        )
+        said = f"{fund} has {pounds(left)} left, which is less than the {pounds(taking)} taken out of it."
+        raise ValidationError(f"{said} {pounds(promised)} is promised to schools." if promised else said)
     return fund

@@ -161,8 +161,10 @@ def test_inviting_again_does_not_say_who_has_joined(cast, sign_in, give, state):
     with time_machine.travel(timezone.now() - timedelta(days=15)):
         grant = give(email="auditor@firm.example", name="An auditor")
 
-    shown = text(send(sign_in(cast.organiser), reverse("clusters:resend_grant", args=[grant.pk])))
+    for _ in range(2):
+        shown = text(send(sign_in(cast.organiser), reverse("clusters:resend_grant", args=[grant.pk])))
 
+    assert grant.group.history.about(grant).count() == 2
     assert "The invitation is on its way." in shown
     assert "Someone in person" not in shown
 
