@@ -101,7 +101,7 @@ def change(meeting, *, seen, by):
 
 
 def name_room(meeting, room, *, by):
-    """Let `meeting` be in the `room` of that name at its host school, or in none yet, and tell everyone. They still go
+    """Let `meeting` be in the `room` of that name at its host school, and tell everyone. They still go
     to the same school, so their answers stand. The caller's transaction has locked `meeting`."""
     if meeting.place == room:
         return

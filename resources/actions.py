@@ -8,7 +8,6 @@ from clusters import history
 from common import constraints, editing
 from common.facts import changes, describe_changes
 from resources.bookings import actions as bookings
-from resources.bookings import rooms
 from resources.models import Booking, Gate, Resource
 from resources.schools import groups_of
 
@@ -42,7 +41,6 @@ def change(resource, *, groups, gates=None, seen, by):
 def withdraw(resource, *, reason, by):
     """Stop sharing `resource`, and cancel its bookings that haven't begun, which tells both schools why. Return how
     many those were."""
-    held_for = rooms.lock_meetings(Booking.objects.to_cancel_with(resource))
     resource = Resource.objects.locked(resource)
     _refuse_closed(resource)
     resource.withdrawn_at, resource.version = timezone.now(), resource.version + 1
@@ -50,7 +48,6 @@ def withdraw(resource, *, reason, by):
     to_cancel = list(Booking.objects.to_cancel_with(resource))
     for booking in to_cancel:
         bookings.cancel(booking, reason=reason, by=by)
-    rooms.take_from(held_for, resource)
     _record(f"stopped sharing “{resource}”: {reason}", resource, by=by)
     return len(to_cancel)
 
@@ -58,7 +55,6 @@ def withdraw(resource, *, reason, by):
 @transaction.atomic
 def withdraw_with_school(resource):
     """Stop sharing what belongs to a school that has closed. A second run does nothing."""
-    rooms.lock_meetings(Booking.objects.to_cancel_with(resource))
     if not Resource.objects.locked(resource).withdrawn_at:
         withdraw(resource, reason=f"{resource.owner} has closed", by=None)
 

@@ -23,7 +23,7 @@ from meetings.models import CalendarAddress
 from meetings.terms import closures
 from outbox.models import label_of
 from resources import actions
-from resources.bookings import emails, rooms, times
+from resources.bookings import emails, times
 from resources.bookings.views import booking_page
 from resources.forms import SEVERAL, ChangeForm, FindForm, KindForm, ReasonForm, ResourceForm
 from resources.models import Booking, Resource
@@ -149,15 +149,12 @@ def change(request, resource):
 def withdraw(request, resource):
     """Stop sharing a resource, with the reason that schools with bookings read."""
     bookings = Booking.objects.to_cancel_with(resource).for_listing()
-    happens = [f"{each.school}’s booking is cancelled: {each.when}" for each in bookings]
-    if rooms.is_named(resource, bookings):
-        happens.append("Everyone invited to a meeting there hears that it has no room")
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why are you no longer sharing it?"),
         lambda form: actions.withdraw(resource, **form.cleaned_data, by=request.user),
         title=f"Stop sharing {resource}",
-        happens=happens or ["Nobody has booked it"],
+        happens=[f"{each.school}’s booking is cancelled: {each.when}" for each in bookings] or ["Nobody has booked it"],
         button="Stop sharing it",
         stops=True,
         refusal=resource.why_closed,

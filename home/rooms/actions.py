@@ -12,8 +12,8 @@ from resources.bookings import rooms
 
 @transaction.atomic
 def hold(meeting, room, *, by):
-    """Book `room` for `meeting`, which names it from now on, and tell everyone. If it's at another school, the meeting
-    moves there. Raises ValidationError once it has begun."""
+    """Book `room` for `meeting`, which names it unless its owner has yet to approve. If it's at another school, the
+    meeting moves there. Everyone is told of either. Raises ValidationError once it has begun."""
     meeting = Meeting.objects.locked(meeting)
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
@@ -22,7 +22,7 @@ def hold(meeting, room, *, by):
         moved = copy.copy(meeting)
         moved.host_school, moved.place = room.owner, room.name
         meetings.change(moved, seen=meeting.version, by=by)
-    else:
+    elif not booking.is_asked:
         meetings.name_room(meeting, room.name, by=by)
     return booking
 

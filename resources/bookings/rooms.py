@@ -6,8 +6,6 @@ from django.utils import timezone
 
 from clusters.permissions.table import Permission
 from common import dates
-from meetings import actions as meetings
-from meetings.models import Meeting
 from outbox.models import label_of
 from resources.bookings import actions
 from resources.models import Booking, Resource
@@ -68,49 +66,6 @@ def release(*things, reason, by):
     """Cancel what is held for any of `things`."""
     for booking in Booking.objects.held_for(*things):
         actions.cancel(booking, reason=reason, by=by)
-
-
-@transaction.atomic
-def cancel(booking, *, reason, later_too=False, by):
-    """Cancel any `booking` as `actions.cancel` does. A meeting for which it was held no longer names the room."""
-    held_for = lock_meetings([booking])
-    booking = actions.cancel(booking, reason=reason, later_too=later_too, by=by)
-    take_from(held_for, booking.resource)
-    return booking
-
-
-@transaction.atomic
-def reject(booking, *, reason, by):
-    """The same for `actions.reject`."""
-    held_for = lock_meetings([booking])
-    booking = actions.reject(booking, reason=reason, by=by)
-    take_from(held_for, booking.resource)
-    return booking
-
-
-def lock_meetings(bookings):
-    """The meetings to come for which `bookings` are held, locked until the transaction ends. Call it before the room is
-    locked: whoever moves a meeting locks them in this order."""
-    return list(_meetings_of(bookings).select_for_update(no_key=True))
-
-
-def is_named(room, bookings):
-    """Whether a meeting to come names `room` and has one of its `bookings`: if it loses that, everyone is told."""
-    return _meetings_of(bookings).filter(host_school=room.owner_id, place=room.name).exists()
-
-
-def _meetings_of(bookings):
-    labels = (booking.held_for.partition(":") for booking in bookings)
-    ids = [number for kind, _, number in labels if kind == Meeting._meta.label_lower]
-    return Meeting.objects.open().filter(pk__in=ids)
-
-
-def take_from(held_for, room):
-    """Let the locked meetings `held_for` stop naming `room`, which they have lost, and tell everyone invited. The
-    portal does this: whoever took the room back may have no part in them."""
-    for meeting in held_for:
-        if (meeting.host_school_id, meeting.place) == (room.owner_id, room.name):
-            meetings.name_room(meeting, "", by=None)
 
 
 def rooms_for(thing, schools, user):

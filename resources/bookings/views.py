@@ -162,7 +162,7 @@ def decide(request, booking):
     def answer(form):
         if form.cleaned_data["decision"] == "approve":
             return actions.approve(booking, seen=form.cleaned_data["seen"], by=request.user)
-        return rooms.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
+        return actions.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
 
     return form_page(
         request,
@@ -170,8 +170,6 @@ def decide(request, booking):
         answer,
         title=f"{booking.school} asks for {booking.resource}",
         rows=_rows(booking, asked[1:]),
-        happens=["If you reject it, everyone invited to the meeting hears that it has no room"]
-        * rooms.is_named(booking.resource, [booking]),
         told=emails.who_is_told(booking),
         button="Save the answer",
         refusal=booking.why_closed or ("" if booking.is_asked else "This booking has already been approved."),
@@ -186,11 +184,10 @@ def cancel(request, booking):
     return form_page(
         request,
         CancelForm(request.POST or None, later=Booking.objects.later_weeks(booking)),
-        lambda form: rooms.cancel(booking, **form.cleaned_data, by=request.user),
+        lambda form: actions.cancel(booking, **form.cleaned_data, by=request.user),
         title=f"Cancel the booking of {booking.resource}",
         rows=booking.rows,
-        happens=["Others can book the time straight away"]
-        + ["Everyone invited to the meeting hears that it has no room"] * rooms.is_named(booking.resource, [booking]),
+        happens=["Others can book the time straight away"],
         told=emails.who_is_told(booking),
         button="Cancel the booking",
         stops=True,

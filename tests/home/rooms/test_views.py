@@ -11,11 +11,9 @@ from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting
 from outbox.models import Email
 from resources import actions as resources
-from resources.bookings import rooms
 from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import press, send, text
-from tests.together import at_once
 
 
 @pytest.fixture
@@ -140,38 +138,8 @@ def test_a_meeting_that_moves_no_longer_names_the_room_it_loses(cast, sign_in, m
     assert Email.objects.about(meeting).filter(recipient=cast.member).count() == 1
 
 
-@pytest.mark.parametrize("how", ["cancel", "decide", "withdraw"])
-def test_a_meeting_no_longer_names_a_room_that_its_owner_takes_back(cast, sign_in, meeting, in_hall, how):
-    client, row = sign_in(cast.lender), in_hall.resource if how == "withdraw" else in_hall
-    rejects = {"decision": "reject"} if how == "decide" else {}
+def test_a_room_that_its_owner_has_yet_to_approve_is_not_announced(cast, meeting):
+    actions.hold(meeting, room(cast, "Library", needs_approval=True), by=cast.member)
 
-    page = client.get(reverse(f"resources:{how}", args=[row.pk]))
-    press(client, page, reason="Exams", **rejects)
-
-    assert "hears that it has no room" in text(page)
-    assert Meeting.objects.get().where == "Brook Lane Primary School"
-    told = Email.objects.about(meeting).filter(recipient=cast.organiser).latest("pk")
-    assert "Before: Hall, Brook Lane Primary School" in told.text
-
-
-def test_a_place_that_someone_typed_stays_when_the_booking_is_cancelled(cast, sign_in, in_hall):
-    Meeting.objects.update(place="Staff room")
-
-    send(sign_in(cast.lender), reverse("resources:cancel", args=[in_hall.pk]), reason="Exams")
-
-    assert not Booking.objects.live().exists()
-    assert Meeting.objects.get().place == "Staff room"
-
-
-@pytest.mark.django_db(transaction=True)
-def test_a_room_is_cancelled_while_its_meeting_moves(cast, in_hall):
-    moved = Meeting.objects.get()
-    moved.starts_at, moved.ends_at = moved.starts_at + timedelta(days=7), moved.ends_at + timedelta(days=7)
-
-    at_once(
-        lambda: actions.change(moved, seen=moved.version, by=cast.organiser),
-        lambda: rooms.cancel(in_hall, reason="Exams", by=cast.lender),
-    )
-
-    assert not Booking.objects.live().exists()
-    assert Meeting.objects.get().place == ""
+    assert Meeting.objects.get().place == meeting.place
+    assert not Email.objects.about(meeting).exists()
