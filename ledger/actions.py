@@ -129,8 +129,8 @@ def _keep_answers(invoice, before, recharges_before, *, by):
     shares = list(invoice.shares.by_member())
     again = to_ask_again(shares, new_recharges(invoice, shares), before.values(), recharges_before)
     questions = {school for school, old in before.items() if old.answer and old.answer.is_question}
-    asking = [share for share in to_ask(again, by=by) if share.school in questions]
-    gone = [share for share in shares if (share in again and share not in asking) or not share.needs_agreement]
+    kept = [share for share in to_ask(again, by=by) if share.school in questions]
+    gone = [share for share in shares if (share in again and share not in kept) or not share.needs_agreement]
     Agreement.objects.filter(share__in=gone).delete()
     for share in shares:
         old = before.get(share.school)

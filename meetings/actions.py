@@ -101,8 +101,8 @@ def change(meeting, *, seen, by):
 
 
 def name_room(meeting, room, *, by):
-    """Let `meeting` be in the `room` of that name at its host school, and tell everyone. They still go
-    to the same school, so their answers stand. The caller's transaction has locked `meeting`."""
+    """Make `room`, the name of a room at its host school, the place of `meeting`, and tell everyone. They still go to
+    the same school, so their answers stand. The caller's transaction has locked `meeting`."""
     if meeting.place == room:
         return
     before = copy.copy(meeting)

@@ -149,7 +149,7 @@ class MeetingQuerySet(ScopedQuerySet):
         return {school: starts_at.timestamp() for school, starts_at in latest}
 
     def to_write_up(self, user, *, groups):
-        """Meetings whose minutes `user` has still to send out, or that `has_corrections` to answer, the first first:
+        """Meetings whose minutes `user` has still to send out or to correct (`has_corrections`), the earliest first:
         those at which they take the notes; and where nobody was asked to, those that have begun in `groups` or that
         they booked."""
         now = timezone.now()

@@ -37,7 +37,7 @@ def grants(request, group):
 
 
 @requires(Permission.GRANT_GIVE, on=Grant.objects.to_people().for_guard())
-def resend_grant(request, grant):
+def invite_reader_again(request, grant):
     """Invite a person again. The page is the same whether or not they have joined."""
     return form_page(
         request,

@@ -133,7 +133,7 @@ class Preview:
     @property
     def lacks_term_dates(self):
         """Whether nobody can say if a chosen day is in the holidays."""
-        return not all(map(self._availability.is_known, self.days))
+        return not all(map(self._availability.has_term_dates, self.days))
 
     @property
     def has_earlier_months(self):

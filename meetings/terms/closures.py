@@ -72,7 +72,7 @@ def terms_of(schools):
     return _terms_in({school.authority_id for school in schools})
 
 
-def is_known(day, terms):
+def has_dates_for(day, terms):
     """Whether `terms` say if schools are open on `day`: it's in one of them, in their holidays, or at a weekend."""
     holidays = [*holidays_between(terms), *_summer_after(terms)]
     spans = [(term.first_day, term.last_day) for term in terms] + [(each.first, each.last) for each in holidays]

@@ -56,7 +56,7 @@ def follow(thing, *, by):
 
 
 def is_lost(name, thing, lost):
-    """Whether `thing` is at a school, and `name` is that of one of the rooms `lost`, which it now has on no day."""
+    """Whether `name` is one of the rooms that `thing` has just `lost` at a school, and it has no room left."""
     was_named = thing.host_school and any(room.name == name for room in lost)
     return bool(was_named) and not Booking.objects.held_for(thing).exists()
 

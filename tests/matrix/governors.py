@@ -18,7 +18,7 @@ clusters:import_governors       in   -   -    -   -   -   -    -    -   -     - 
 clusters:invite_representatives in   -   -    no  no  -   no   no   no  -     -    -    -     -    -     no  yes
 clusters:request                in   -   -    -   -   -   yes  -    -   -     -    -    -     -    -     -   yes
 clusters:requests               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
-clusters:resend_grant           in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  no
+clusters:invite_reader_again    in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  no
 clusters:term                   in   -   no   no  no  no  no   no   no  no    no   no   no    -    -     no  yes
 governor_groups          in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 governor_groups_csv      in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
@@ -47,7 +47,7 @@ def stage(cast):
         "code": cast.ashworth.code,
         "clusters:decline_request": asked.pk,
         "clusters:end_grant": grant.pk,
-        "clusters:resend_grant": grant.pk,
+        "clusters:invite_reader_again": grant.pk,
         "clusters:establish_request": asked.pk,
         "clusters:invite_representatives": cast.governors.memberships.get(school=cast.moss_bank).pk,
         "clusters:request": asked.pk,

@@ -147,7 +147,7 @@ def test_an_invitation_that_expired_is_sent_again(cast, sign_in, page, give):
     assert "Invite again" in text(browser.get(page))
 
     for _ in range(2):
-        send(browser, reverse("clusters:resend_grant", args=[grant.pk]))
+        send(browser, reverse("clusters:invite_reader_again", args=[grant.pk]))
 
     assert grant.to_person.invitations.open().count() == 1
     _, again = Email.objects.about(grant).order_by("pk")
@@ -162,7 +162,7 @@ def test_inviting_again_does_not_say_who_has_joined(cast, sign_in, give, state):
         grant = give(email="auditor@firm.example", name="An auditor")
 
     for _ in range(2):
-        shown = text(send(sign_in(cast.organiser), reverse("clusters:resend_grant", args=[grant.pk])))
+        shown = text(send(sign_in(cast.organiser), reverse("clusters:invite_reader_again", args=[grant.pk])))
 
     assert grant.group.history.about(grant).count() == 2
     assert "The invitation is on its way." in shown
@@ -175,4 +175,4 @@ def test_nobody_is_invited_again_to_what_has_ended_nor_is_a_group(cast, sign_in,
 
     with pytest.raises(ValidationError, match="ended on"):
         actions.resend(grant, by=cast.organiser)
-    assert sign_in(cast.organiser).get(reverse("clusters:resend_grant", args=[give().pk])).status_code == 404
+    assert sign_in(cast.organiser).get(reverse("clusters:invite_reader_again", args=[give().pk])).status_code == 404

@@ -27,7 +27,7 @@ def fund(money, cast):
 
 
 def test_only_what_is_not_awarded_can_be_taken_out(fund, cast, sign_in):
-    with pytest.raises(ValidationError, match=r"SEND money has £4,000\.00 left"):
+    with pytest.raises(ValidationError, match=r"SEND money has £4,000\.00 left.* £6,000\.00 is promised"):
         enter(fund, pence=-400_001, text="Moved", by=cast.organiser)
     assert "£6,000.00" in text(sign_in(cast.organiser).get(reverse("ledger:fund", args=[fund.pk])))
 
