@@ -17,7 +17,7 @@ from clusters.interests.models import Declaration
 from clusters.memberships.models import Membership, OwnMembership, SchoolInvitation
 from clusters.people.models import Post
 from clusters.permissions.roles import roles_for
-from clusters.permissions.scope import Scope, ScopedQuerySet
+from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import AUTHORITY_JOBS, GROUP_JOBS, Job, Permission, Profile, Role, job_name
 from clusters.qualifications.models import Qualification
 from clusters.register.models import ImportRun
@@ -132,7 +132,6 @@ class Group(models.Model):
 
     SCOPE = Scope(group="pk", authority="authority_id", part_of="managed_by_id")
     MAY_SEE = Permission.GROUP_VIEW
-    PARTS = ("working_party", "network")
     """The kinds that are part of another group, whose members started them."""
 
     class Kind(models.TextChoices):
@@ -272,7 +271,7 @@ class Group(models.Model):
 
     @property
     def is_part(self):
-        return self.kind in self.PARTS
+        return self.kind in PARTS
 
     @property
     def is_partnership(self):

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Group
-from clusters.permissions.scope import Scope, ScopedQuerySet
+from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
 from common import dates
@@ -87,7 +87,7 @@ class MeetingQuerySet(ScopedQuerySet):
 
     def of_parts(self, group):
         """Those of the working parties and networks of `group`."""
-        return self.filter(group__managed_by=group, group__kind__in=Group.PARTS).select_related("group")
+        return self.filter(group__managed_by=group, group__kind__in=PARTS).select_related("group")
 
     def not_cancelled(self):
         return self.filter(cancelled_at__isnull=True)

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, TIME_TO_ACCEPT, Dated, DatedQuerySet, ends_after_it_starts
-from clusters.permissions.scope import Scope, ScopedQuerySet
+from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import (
     AT_PARTNERS,
     AUTHORITY_JOBS,
@@ -47,7 +47,7 @@ class Category(models.TextChoices):
 class PostQuerySet(DatedQuerySet, ScopedQuerySet):
     def of_parts(self, group, *, user):
         """What `user` does in the working parties and networks of `group`."""
-        parts = {"group__managed_by": group, "group__kind__in": ["working_party", "network"], "group__closed_at": None}
+        parts = {"group__managed_by": group, "group__kind__in": PARTS, "group__closed_at": None}
         return self.filter(user=user, **parts).select_related("group")
 
     def in_groups(self):
@@ -174,6 +174,7 @@ class Post(Dated, models.Model):
         school="school_id",
         group="group_id",
         authority=("authority_id", "school__authority_id", "group__authority_id"),
+        part_of="group__managed_by_id",
     )
     MAY_SEE = Permission.POST_VIEW
 
@@ -255,6 +256,11 @@ class Post(Dated, models.Model):
         return self.school or self.group or self.authority
 
     @property
+    def is_part(self):
+        """Whether it is in a working party or a network. Needs the group."""
+        return bool(self.group_id) and self.group.is_part
+
+    @property
     def job_name(self):
         """ "Head teacher"."""
         return job_name(self.job, self.school.kind if self.school_id and self.job in AT_PARTNERS else "school")
@@ -287,12 +293,11 @@ class Post(Dated, models.Model):
 
     @property
     def status(self):
-        """What keeps its person from acting; empty if nothing does."""
+        """What keeps its person from acting; empty if nothing does. Whoever invites an address mustn't learn from it
+        whether there is an account."""
         if self.has_holder:
             return ""
-        if self.accepted_at:
-            return "account closed"
-        return "hasn’t accepted yet" if self.user.is_active else "hasn’t signed up yet"
+        return "account closed" if self.accepted_at else "hasn’t accepted yet"
 
     @property
     def last_day_to_accept(self):

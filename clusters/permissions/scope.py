@@ -22,6 +22,7 @@ BY_SEAT = {Role.MEMBER, Role.PEER, Role.DELEGATE, Role.BUDGET_HOLDER, Role.HELPE
 
 MANAGERS = {Role.CHAIR, Role.ORGANISER}
 """Who manages the working parties and networks of a group."""
+PARTS = ("working_party", "network")
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,7 @@ class Scope:
     - `shared_with`: a many-to-many field, the groups with which it is shared
     - `guests`: a many-to-many field, the groups whose schools take part in what another group runs
     - `shared_by`: its rows that each have a school
-    - `part_of`: for working parties and networks, the group that they are part of
+    - `part_of`: for working parties and networks, and what belongs to them, the group that they are part of
     """
 
     person: str | None = None
@@ -90,14 +91,15 @@ class Scope:
             found |= _roles_at(roles, "school", line.school_id)
         return found
 
-    def conditions(self, model, roles, allowed):
-        """Conditions under which the person with these `roles` has one of the `allowed` roles on a row of `model`, by
-        where it belongs: one for all of the row's own columns, and one for each way through another table."""
+    def conditions(self, roles, allowed):
+        """Conditions under which the person with these `roles` has one of the `allowed` roles on a row, by where it
+        belongs: one for all of the row's own columns, and one for each way through another table."""
         ways = [{f"{path}__in": ids} for kind, path in self.places if (ids := roles.places_with(kind, allowed))]
         if self.person and Role.SELF in allowed:
             ways.append({self.person: roles.user_id})
         if self.part_of and Role.MANAGER in allowed and (ids := roles.places_with("group", MANAGERS)):
-            ways.append({f"{self.part_of}__in": ids, "kind__in": model.PARTS})
+            kind = self.part_of.replace("managed_by_id", "kind")
+            ways.append({f"{self.part_of}__in": ids, f"{kind}__in": PARTS})
         for person in [path for role, path in self.insiders if role in allowed]:
             for kind, path in self.homes:
                 if ids := set(roles.places_with(kind, BELONGING)) - set(roles.places_with(kind, allowed)):
@@ -157,7 +159,7 @@ class ScopedQuerySet(models.QuerySet):
             return self
         scope, allowed = self.model.SCOPE, WHO_MAY[may]
         roles = roles_for(user, allowed)
-        conditions, sharing = scope.conditions(self.model, roles, allowed), scope.sharing_conditions(roles, allowed)
+        conditions, sharing = scope.conditions(roles, allowed), scope.sharing_conditions(roles, allowed)
         if len(conditions) == 1 and not sharing:
             return self.filter(*conditions)
         return self.any_of(*conditions, *sharing)

@@ -263,10 +263,10 @@ WHO_MAY = {
     Permission.GROUP_START_NETWORK: {Role.CHAIR, Role.ORGANISER, Role.OFFICER},
     Permission.JOB_HAND_OVER: {Role.SELF, Role.OFFICER},
     Permission.POST_VIEW: {Role.SELF, Role.COLLEAGUE, Role.NEIGHBOUR, Role.MEMBER, Role.DELEGATE}
-    | {Role.OFFICER, Role.ADVISER}
+    | {Role.MANAGER, Role.OFFICER, Role.ADVISER}
     | GROUP_ROLES,
     Permission.POST_ANSWER: {Role.SELF},
-    Permission.POST_CHANGE: {Role.HEAD, Role.CHAIR, Role.ORGANISER, Role.OFFICER},
+    Permission.POST_CHANGE: {Role.HEAD, Role.CHAIR, Role.ORGANISER, Role.MANAGER, Role.OFFICER},
     Permission.SCHOOL_INVITE_PEOPLE: {Role.HEAD, Role.CHAIR_OF_GOVERNORS, Role.OFFICER},
     Permission.LEADER_INVITE: {Role.CHAIR, Role.CHAIR_OF_GOVERNORS, Role.MANAGER, Role.OFFICER},
     Permission.SCHOOL_SEE_HISTORY: {Role.COLLEAGUE, Role.OFFICER},

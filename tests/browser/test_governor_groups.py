@@ -109,7 +109,7 @@ def the_officer_invites(page):
     look(page)
     press(page, "Send the invitations")
 
-    expect(page.get_by_role("main")).to_contain_text("hasn’t signed up yet")
+    expect(page.get_by_role("main")).to_contain_text("hasn’t accepted yet")
 
 
 def the_representative_joins(page, mail):

@@ -91,7 +91,7 @@ def invite_the_head_teacher(page):
     look(page)
     press(page, "Send the invitation")
 
-    expect(page.get_by_role("main")).to_contain_text("hasn’t signed up yet")
+    expect(page.get_by_role("main")).to_contain_text("hasn’t accepted yet")
 
 
 def accept_the_invitation(page, mail):

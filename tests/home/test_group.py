@@ -80,7 +80,7 @@ def test_who_is_invited_and_who_is_missing_is_said(cast, sign_in):
 
     heads, governors = page_of(sign_in(cast.member), cast.cluster), page_of(sign_in(cast.governor), cast.governors)
 
-    assert "New head (hasn’t signed up yet)" in heads
+    assert "New head (hasn’t accepted yet)" in heads
     assert heads.count("No head teacher on record") == 1
     assert "Governor, Moss Bank, governor" in governors
     assert "No head teacher on record" not in governors

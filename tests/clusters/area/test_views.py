@@ -69,7 +69,7 @@ def test_a_school_without_a_head_says_what_is_known_and_what_to_do(cast, area_pa
 
     page = area_page()
 
-    assert "Invited on Tuesday 20 October 2026, hasn’t signed up yet" in page
+    assert "Invited on Tuesday 20 October 2026, hasn’t accepted yet" in page
     assert "Begins on Monday 1 September 2036" in page
     assert f'{reverse("clusters:invite_to_school", args=[alone.pk])}?job=head">Invite<' in page
     assert f'{reverse("clusters:invite_again", args=[post.pk])}">Invite again<' in page
@@ -107,7 +107,7 @@ def test_groups_with_fewer_than_two_organisers_are_pointed_out(cast, area_page):
 
     page = area_page()
 
-    assert "An invited person (hasn’t signed up yet)" in page
+    assert "An invited person (hasn’t accepted yet)" in page
     assert ">One organiser<" in page
     assert ">No organiser<" in page
     factories.post(cast.member, cast.cluster)

@@ -1,10 +1,12 @@
 """A network of the people who have one role at a cluster's schools."""
 
+import pytest
 from django.urls import reverse
 
 from clusters.models import Group, Post, SchoolInvitation
 from clusters.people import actions as people
 from outbox.models import News
+from tests import factories
 from tests.pages import confirm, press, send, text, today_in
 
 
@@ -47,3 +49,29 @@ def test_a_name_that_is_taken_is_refused(cast, sign_in):
     page = started(cast, sign_in(cast.organiser), job="teacher", name=cast.cluster.name.upper())
 
     assert "There’s already a group with this name." in text(page)
+
+
+@pytest.fixture
+def offered(cast):
+    """An invitation to run a network of the cluster, in which the cluster's organiser has no role."""
+    network = factories.cluster()
+    network.kind, network.phase, network.managed_by = "network", "", cast.cluster
+    network.save()
+    return people.offer(network, job="organiser", email="sam@example.org", name="Sam Okoro", by=cast.officer)
+
+
+def test_whoever_manages_a_network_can_withdraw_an_invitation_to_run_it(cast, sign_in, offered):
+    manager, withdraw = sign_in(cast.organiser), reverse("end_post", args=[offered.pk])
+    assert withdraw in text(manager.get(offered.group.get_absolute_url()))
+    assert sign_in(cast.member).get(withdraw).status_code == 404
+
+    send(manager, withdraw)
+
+    offered.refresh_from_db()
+    assert offered.is_over
+
+
+def test_a_cluster_that_another_group_manages_keeps_its_people_to_itself(cast, sign_in, offered):
+    Group.objects.filter(pk=offered.group_id).update(kind="cluster", phase="primary")
+
+    assert sign_in(cast.organiser).get(reverse("end_post", args=[offered.pk])).status_code == 404

@@ -280,7 +280,7 @@ def test_officers_appoint_and_remove_fellow_officers_but_never_the_last(cast, si
 
     confirm(officer, send(officer, page, **filled(job=Job.OFFICER)))
     post = Post.objects.offered().get(authority=cast.ashworth)
-    assert "Jo Smith, governance officer (hasn’t signed up yet)" in text(officer.get(page))
+    assert "Jo Smith, governance officer (hasn’t accepted yet)" in text(officer.get(page))
     actions.accept(post, by=post.user)
     type(post.user).objects.filter(pk=post.user_id).update(is_active=True, joined_at=timezone.now())
     send(officer, at("end_post", post))

@@ -89,7 +89,7 @@ def test_a_colleague_sees_people_of_today_and_later_with_those_who_are_invited(c
     shown = page_of(sbm, cast.moss_bank)
 
     assert "Head teacher, Moss Bank" in shown
-    assert "A new clerk<small>Clerk to the governors (hasn’t signed up yet)" in shown
+    assert "A new clerk<small>Clerk to the governors (hasn’t accepted yet)" in shown
     assert "A later head<small>Head teacher<br>From 1 September 2099" in shown
     assert "A former head" not in shown
     assert "No head teacher on record" not in shown
