@@ -126,8 +126,11 @@ def asks_again(changed):
 
 
 @transaction.atomic
-def cancel(meeting, *, reason, by):
-    """Cancel `meeting` and tell everyone invited why. Raises ValidationError once it has begun."""
+def cancel(meeting, *, reason, keeps_agenda=False, by):
+    """Cancel `meeting` and tell everyone invited why. If it `keeps_agenda`, that moves to the group's next meeting.
+    Raises ValidationError once it has begun."""
+    for item in meeting.agenda.accepted() if keeps_agenda else ():
+        agenda_actions.put_off(item, by=by)
     meeting = Meeting.objects.locked(meeting)
     _refuse_unless_open(meeting)
     meeting.cancelled_at = meeting.changed_at = timezone.now()

@@ -11,3 +11,13 @@ class CancelForm(forms.Form):
         help_text="Everyone who was invited reads this",
         missing="Enter a reason for cancelling the meeting",
     )
+    keeps_agenda = forms.BooleanField(
+        label="Move its agenda to the next meeting",
+        help_text="With its papers and the schools’ views. If no meeting is booked yet, it waits for one",
+        required=False,
+    )
+
+    def __init__(self, data, *, meeting):
+        super().__init__(data)
+        if not meeting.agenda.accepted().exists():
+            del self.fields["keeps_agenda"]

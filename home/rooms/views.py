@@ -33,7 +33,7 @@ def cancel_meeting(request, meeting):
     people = count(len(invited_to(meeting).people), "person", "people")
     return form_page(
         request,
-        CancelForm(request.POST or None),
+        CancelForm(request.POST or None, meeting=meeting),
         lambda form: actions.cancel(meeting, **form.cleaned_data, by=request.user),
         title="Cancel this meeting?",
         lead=format_html(
@@ -45,7 +45,6 @@ def cancel_meeting(request, meeting):
         happens=[
             f"{people} get an email now, with your reason",
             "It’s removed from everyone’s calendar",
-            "Its agenda isn’t carried over, so first move anything that should wait for the next meeting",
         ],
         refusal=meeting.why_closed,
         button=f"Cancel and tell {people}",

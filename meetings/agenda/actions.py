@@ -75,7 +75,8 @@ def put_off(item, *, by):
     item = AgendaItem.objects.get(pk=item.pk)
     if item.put_off_at or item.meeting_id != meeting.pk:
         return None  # a second press
-    following = Meeting.objects.of_group(meeting.group).open().filter(starts_at__gt=meeting.starts_at).first()
+    later = Meeting.objects.of_group(meeting.group).open().filter(starts_at__gt=meeting.starts_at)
+    following = later.select_for_update(no_key=True).first()  # so that nobody adds to it or cancels it meanwhile
     if following:
         _put_last(item, following)
     else:

@@ -2,6 +2,7 @@ from datetime import timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from common.editing import Overtaken
 from meetings import actions as meetings
@@ -10,6 +11,8 @@ from meetings.models import AgendaItem, View
 from outbox.models import News
 from tests import factories
 from tests.meetings.changing import lines, move
+from tests.pages import send
+from tests.together import at_once
 
 
 def suggest(meeting, text, *, by):
@@ -78,6 +81,29 @@ def test_while_no_next_meeting_is_booked_it_waits_for_one(cast, draft, meeting):
 
     assert lines(next_meeting) == ["Welcome", "Buses"]
     assert not AgendaItem.objects.put_off().exists()
+
+
+@pytest.mark.parametrize(("ticked", "carried"), [({}, []), ({"keeps_agenda": "on"}, ["Transition", "Moderation"])])
+def test_the_agenda_of_a_cancelled_meeting_can_wait_for_the_next(cast, draft, meeting, sign_in, ticked, carried):
+    send(sign_in(cast.organiser), reverse("cancel_meeting", args=[meeting.pk]), reason="Snow", **ticked)
+
+    next_meeting = meetings.schedule(following(draft, meeting), agenda=["Welcome"], by=cast.organiser)
+
+    meeting.refresh_from_db()
+    assert meeting.cancelled_at
+    assert lines(next_meeting) == ["Welcome", *carried]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_agenda_moves_to_a_meeting_while_someone_adds_to_it(cast, draft, meeting):
+    next_meeting = meetings.schedule(following(draft, meeting), by=cast.organiser)
+
+    at_once(
+        lambda: meetings.cancel(meeting, reason="Snow", keeps_agenda=True, by=cast.organiser),
+        lambda: [suggest(next_meeting, f"Buses {number}", by=cast.organiser) for number in range(5)],
+    )
+
+    assert [item.position for item in next_meeting.agenda.all()] == [1, 2, 3, 4, 5, 6, 7]
 
 
 def test_an_item_that_is_reworded_and_moved_keeps_what_hangs_on_it(cast, meeting):
