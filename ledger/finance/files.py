@@ -52,9 +52,14 @@ class Row:
         return self.invoice.cfr_code if is_maintained(self.school) else AAR_CODES.get(self.invoice.cfr_code, "")
 
     @property
+    def vat_pence(self):
+        """The VAT that changes hands: none with a journal transfer."""
+        return self.recharge.payable_pence - self.recharge.net_pence
+
+    @property
     def tax_type(self):
         """Xero's name for the rate: 20%, or 5% if the VAT is under an eighth of the net. A journal has none."""
-        net, vat = self.recharge.net_pence, self.recharge.payable_pence - self.recharge.net_pence
+        net, vat = self.recharge.net_pence, self.vat_pence
         if not vat:
             return "No VAT"
         return f"{5 if net * vat > 0 and 8 * abs(vat) < abs(net) else 20}% (VAT on Income)"
@@ -105,6 +110,7 @@ LAYOUTS = {
             "Debit": lambda row: row.signed(row.recharge.payable_pence) if row.is_payer else None,
             "Credit": lambda row: None if row.is_payer else amount(abs(row.recharge.payable_pence)),
             "Description": lambda row: f"{row.invoice.title}, {row.other}",
+            "Of which VAT": lambda row: amount(row.vat_pence * (-1 if row.recharge.payable_pence < 0 else 1)),
         },
     ),
     "arbor": (
@@ -133,7 +139,7 @@ LAYOUTS = {
             "*UnitAmount": lambda row: amount(row.recharge.net_pence),
             "*AccountCode": lambda row: row.code,
             "*TaxType": lambda row: row.tax_type,
-            "TaxAmount": lambda row: amount(row.recharge.payable_pence - row.recharge.net_pence),
+            "TaxAmount": lambda row: amount(row.vat_pence),
         },
     ),
 }
