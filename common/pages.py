@@ -51,7 +51,8 @@ def form_page(
     - `about`: a template that shows more about the thing, with what it needs in `more`
     - `instead`: (button, act, done) of a second button for a different answer, such as "Decline". What is asked in the
       form isn't needed for it
-    - `told`: the people who get an email about it or, with `in_summary`, a line in their daily summary
+    - `told`: the people who get an email about it or, with `in_summary`, a line in their daily summary. The page
+      leaves its reader out
     - `button`, which is plum where it `stops` something: cancels, closes or removes. Its `kind` is "secondary" where
       `about` has the page's green button
     - `back`: where people came from, a row with a page of its own or whatever `redirect()` takes; that page is called

@@ -87,7 +87,7 @@ def add(request, group):
         AddForm(request.POST or None, request.FILES or None, instance=Document(group=group)),
         act,
         title="Add a document",
-        told=_others(Document(group=group), request.user),
+        told=actions.who_is_told(Document(group=group)),
         in_summary=True,
         button="Add it",
         done="The document has been added.",
@@ -110,7 +110,7 @@ def replace(request, document):
         act,
         title=f"Upload a new version of {document}",
         lead=f"Version {newest.number} ({newest.file_name}) is kept for those who look after the documents.",
-        told=_others(document, request.user),
+        told=actions.who_is_told(document),
         in_summary=True,
         button="Upload it",
         done="The new version has been added.",
@@ -168,10 +168,6 @@ def put_back(request, document):
         back=_list(document.group),
         back_name="Documents",
     )
-
-
-def _others(document, user):
-    return [person for person in actions.who_is_told(document) if person != user]
 
 
 def _list(group):

@@ -103,7 +103,7 @@ def invite(request, meeting):
         return {
             "title": f"Invite {listed([str(group) for group in chosen])}?",
             "lead": "",
-            "told": [person for person in members.who_is_told(*chosen) if person != request.user],
+            "told": members.who_is_told(*chosen),
             "button": "Invite them",
         }
 

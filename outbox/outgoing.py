@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from django.apps import apps
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.db import models, transaction
@@ -17,6 +18,12 @@ def label_of(row):
     if row is None or isinstance(row, str):
         return row or ""
     return f"{row._meta.concrete_model._meta.label_lower}:{row.pk}"
+
+
+def row_of(label):
+    """The row of which `label_of` gave `label`; None if it's empty, or the row is gone."""
+    model, _, pk = label.partition(":")
+    return apps.get_model(model).objects.filter(pk=pk).first() if label else None
 
 
 def in_a_month():

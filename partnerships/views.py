@@ -171,7 +171,7 @@ def add_schools(request, partnership):
             ("Already members", [membership.school for membership in plan.already]),
             ("Left out", form.left_out),
         ]
-        told = [head for school in plan.new for head in heads[school.pk] if head != request.user]
+        told = [head for school in plan.new for head in heads[school.pk]]
         return {
             "title": "Check before you add schools",
             "lead": "",
@@ -215,7 +215,7 @@ def end_membership(request, membership):
             "From that day its people no longer see the partnership’s pages for members",
             "Fees and other costs from before stay as they are",
         ],
-        told=[head for head in actions.who_is_told([school])[school.pk] if head != request.user],
+        told=actions.who_is_told([school])[school.pk],
         in_summary=True,
         button="End the membership",
         stops=True,

@@ -47,8 +47,9 @@ def list_(request):
         closed = {}
         if "day" in request.GET:  # without, it's the next day on which the person's own school is open
             owners = {each.owner for each in page}
-            closed = closures.by_school(owners, day, day)
-            warnings = closures.warnings(owners, day, closed=closed)
+            known = closures.terms_of(owners)
+            closed = closures.by_school(owners, day, day, known=known)
+            warnings = closures.warnings(owners, day, closed=closed, known=known)
         free = times.free_in(page, part, day, closed=closed)
     bookings = Booking.objects.where(user, may=Permission.BOOKING_VIEW).upcoming().for_listing()
     context = {

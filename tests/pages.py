@@ -29,6 +29,11 @@ def text(response):
     return " ".join(response.content.decode().split())
 
 
+def words(response):
+    """What the page says, without its markup."""
+    return " ".join(re.sub(r"<[^>]+>", " ", text(response)).split())
+
+
 def hidden(response):
     """What the page's form sends without anyone typing it."""
     return {name: unescape(value) for name, value in HIDDEN.findall(response.content.decode())}

@@ -139,7 +139,7 @@ def open_(request, course):
         title="Open the course for places",
         rows=[("Sessions", "\n".join(sessions) or "None yet. Schools won’t know when the course is")],
         happens=happens,
-        told=[person for people in told_of_opening(course.groups) for person in people if person != request.user],
+        told=[person for people in told_of_opening(course.groups) for person in people],
         button="Open the course",
         refusal=course.why_closed,
         done="The course is open, and we’re telling the schools.",
@@ -154,7 +154,7 @@ def invite(request, course):
 
     def check(form):
         chosen = form.cleaned_data["groups"]
-        told = [person for people in told_of_opening(chosen) for person in people if person != request.user]
+        told = [person for people in told_of_opening(chosen) for person in people]
         return {
             "title": f"Invite {listed([str(group) for group in chosen])}?",
             "lead": "",

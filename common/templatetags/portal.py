@@ -33,6 +33,12 @@ register.filter("short_pounds", short_pounds)
 
 
 @register.filter
+def without(people, person):
+    """`people` but for `person`."""
+    return [each for each in people or () if each != person]
+
+
+@register.filter
 def with_links(text):
     """`text` with links from its phone numbers, email addresses and web addresses."""
     parts = enumerate(PHONE.split(text))  # every other one is a number

@@ -105,7 +105,7 @@ def send(request, meeting):
             "Schools that weren’t there can object to the decisions",
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
         ],
-        told=[person for person in emails.who_is_told(meeting) if person != request.user],
+        told=emails.who_is_told(meeting),
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],
         refusal=why_not_written(meeting) or (actions.FINISH_ACTIONS if unfinished else ""),
         button="Send them",

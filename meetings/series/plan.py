@@ -20,7 +20,8 @@ class Plan:
     def __init__(self, form, group, *, terms):
         self.typed, self.group = form.cleaned_data, group
         schools, first, last = list(form.schools.values()), timezone.localdate() + ONE_DAY, self.typed["until"]
-        self.closed = closures.by_school(schools, first, last)
+        known = closures.terms_of(schools)
+        self.closed = closures.by_school(schools, first, last, known=known)
         everywhere = {
             day: why
             for day, why in next(iter(self.closed.values()), {}).items()
@@ -29,7 +30,7 @@ class Plan:
         days, self.left_out = form.pattern.days(first, last, terms=terms, closed=everywhere)
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
-        self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed)]
+        self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed, known=known)]
         self.notes += clashes.of_series(self.meetings, schools)
 
     def _host_on(self, day, schools):

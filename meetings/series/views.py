@@ -10,6 +10,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
+from common.facts import facts
 from common.pages import form_page
 from common.wording import count
 from meetings.invited import invited_to
@@ -62,7 +63,10 @@ def _dates(form, plan, *, by):
     return {
         "title": str(form.pattern),
         "lead": f"{count(number, 'meeting')}, {plan.meetings[0].hours}. Nobody is told until you book them.",
-        "rows": [(dates.day(meeting.starts_at), meeting.where or "Online") for meeting in plan.meetings],
+        "rows": [
+            *[(dates.day(meeting.starts_at), meeting.where or "Online") for meeting in plan.meetings],
+            *[(f"{fact.label}, each time", fact.value) for fact in facts(plan.meetings[0], but=("when", "where"))],
+        ],
         "warnings": [*left_out, *plan.notes],
         "happens": ["They’re separate meetings: moving or cancelling one doesn’t affect the others"],
         "told": invited_to(Meeting(group=plan.group, booked_by=by)).people,

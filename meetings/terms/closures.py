@@ -79,12 +79,16 @@ def has_dates_for(day, terms):
     return day.weekday() >= 5 or any(first <= day <= last for first, last in spans)
 
 
-def warnings(schools, first, last=None, *, closed=None):
-    """Sentences for whoever picks the day `first`, or the days from it to `last`: whether these are at a weekend, and
-    which of `schools` are closed, and why. "All 7 schools are closed on Monday 21 December: Christmas holidays."
-    `closed`: as `by_school` gives it, where the page has asked already."""
+def warnings(schools, first, last=None, *, closed=None, known=None):
+    """Sentences for whoever picks the day `first`, or the days from it to `last`: whether these are at a weekend, which
+    of `schools` are closed and why, and whether their term dates are missing.
+
+    A page that has asked already gives `closed`, from `by_school`, and `known`, from `terms_of`.
+    """
     schools, last, names = [school for school in schools if not school.is_partner], last or first, {}
-    closed = closed or by_school(schools, first, last)
+    if not closed:
+        known = terms_of(schools)
+        closed = by_school(schools, first, last, known=known)
     for school in schools:
         for closure in in_a_row({day: why for day, why in closed[school.pk].items() if first <= day <= last}):
             names.setdefault(closure, []).append(str(school))
@@ -92,7 +96,16 @@ def warnings(schools, first, last=None, *, closed=None):
     for closure, those in names.items():
         begins = "on" if closure.first == closure.last else "from"
         said.append(f"{_who(those, len(schools))} closed {begins} {closure.when}: {closure.why}.")
-    return said
+    return said + (_beyond_terms(schools, [first, last], known) if known else [])
+
+
+def _beyond_terms(schools, days, known):
+    """Silent about a council that has entered no terms at all: its schools would have to confirm every day."""
+    entered = [terms for _, terms in (known[school.authority_id] for school in schools) if terms]
+    for day in days:
+        if not all(has_dates_for(day, terms) for terms in entered):
+            return [f"We don’t have the term dates for {dates.near_day(day)}. Check that the schools are open."]
+    return []
 
 
 def page_to_check(schools, day):

@@ -44,7 +44,7 @@ def post_notice(request, authority):
             "lead": "",
             "about": "partnerships/notices/_preview.html",
             "happens": [f"{', '.join(map(str, groups))} can read it {until}"],
-            "told": [person for person in members.who_is_told(*groups) if person != request.user],
+            "told": members.who_is_told(*groups),
             "in_summary": True,
             "button": "Post it",
         }

@@ -100,7 +100,7 @@ def share_story(request, group):
         share,
         title="Share a story",
         lead="What did you do, what changed, and what would you do again?",
-        told=[person for person in members.who_is_told(group) if person != request.user],
+        told=members.who_is_told(group),
         in_summary=True,
         button="Share it",
         done="Your story is shared.",

@@ -9,6 +9,7 @@ from clusters.permissions.table import Role
 from common import calendars, dates
 from common.links import absolute
 from outbox import actions as outbox
+from outbox.outgoing import row_of
 from resources.bookings import times
 from resources.models import Booking
 
@@ -36,6 +37,8 @@ def send(booking, news, *, weeks=(), before="", by):
     """Tell both schools the `news`, such as "Approved", of `booking` and of those in the following `weeks`, and bring
     their calendars up to date. Where the owner needn't approve bookings, it reads of them in its daily summary."""
     to, lending = who_is_told(booking), lenders(booking)
+    without_room = row_of(booking.held_for) if booking.is_off else None
+    has_to_find = borrowers(booking) if without_room else []
     events = [_event_of(each) for each in [booking, *weeks]]
 
     def each(user):
@@ -45,7 +48,8 @@ def send(booking, news, *, weeks=(), before="", by):
             attachments = [calendars.several([(event, "") for event in events], to=user)]
         else:
             attachments = [calendars.invitation(event, to=user) for event in events]
-        return {"decides": decides, "news": subject, "attachments": attachments}
+        own = {"decides": decides, "news": subject, "attachments": attachments}
+        return own | {"without_room": without_room if user in has_to_find else None}
 
     outbox.send(
         "resources/bookings/emails/booking",

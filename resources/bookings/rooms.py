@@ -6,7 +6,9 @@ from django.utils import timezone
 
 from clusters.permissions.table import Permission
 from common import dates
-from outbox.models import label_of
+from meetings import actions as meetings
+from meetings.models import Meeting
+from outbox.outgoing import label_of, row_of
 from resources.bookings import actions
 from resources.models import Booking, Resource
 from resources.schools import schools_that_book
@@ -32,6 +34,18 @@ def _book(room, school, thing, times, *, by):
 
 
 @transaction.atomic
+def announce(booking):
+    """Let the meeting for which `booking` was just approved name its room, as whoever booked it asked. Call it outside
+    the transaction that approves: that locks the room, and a meeting must be locked before its room."""
+    meeting, room, asker = row_of(booking.held_for), booking.resource, booking.booked_by
+    if not isinstance(meeting, Meeting):
+        return  # a session names its room from the start
+    meeting = Meeting.objects.locked(meeting)
+    if booking in Booking.objects.held_for(meeting) and asker.has_perm(Permission.MEETING_MOVE, meeting):
+        meetings.name_room(meeting, room.name, by=asker)
+
+
+@transaction.atomic
 def follow(thing, *, by):
     """Move what is held for `thing` to its new time. A room that can't be had then, or is at another school, is given
     back, and whoever booked it is told; return those. Further days need a room of their own."""
@@ -41,7 +55,7 @@ def follow(thing, *, by):
     for booking in held:
         if (booking.starts_at, booking.ends_at) not in times:
             if not left:
-                actions.cancel(booking, reason=f"“{thing}” isn’t on that day any more.", by=by)
+                _give_back(booking, reason=f"“{thing}” isn’t on that day any more.", by=by)
                 continue
             booking.starts_at, booking.ends_at = left.pop(0)
         try:
@@ -51,7 +65,7 @@ def follow(thing, *, by):
                 actions.move(booking, seen=booking.version, by=by)
         except ValidationError as refusal:
             reason = f"“{thing}” was moved. {' '.join(refusal.messages)}"
-            lost.append(actions.cancel(booking, reason=reason[:300], by=by).resource)
+            lost.append(_give_back(booking, reason=reason[:300], by=by).resource)
     return lost
 
 
@@ -65,7 +79,14 @@ def is_lost(name, thing, lost):
 def release(*things, reason, by):
     """Cancel what is held for any of `things`."""
     for booking in Booking.objects.held_for(*things):
-        actions.cancel(booking, reason=reason, by=by)
+        _give_back(booking, reason=reason, by=by)
+
+
+def _give_back(booking, *, reason, by):
+    """Cancel it as an ordinary booking, so that nobody is asked to find another room."""
+    Resource.objects.locked(booking.resource)  # always before its bookings
+    Booking.objects.filter(pk=booking.pk).update(held_for="")
+    return actions.cancel(booking, reason=reason, by=by)
 
 
 def rooms_for(thing, schools, user):

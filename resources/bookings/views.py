@@ -44,7 +44,8 @@ def booking_page(request, resource):
         booking.copy_terms()
     both = [*([booking.school] if booking.school_id else schools[:1]), resource.owner]
     asked = dates.in_london(booking.starts_at).date() if booking.starts_at else dates.day_in(sent.get("week"))
-    day, closed = _first_day(resource, both, asked)
+    known = closures.terms_of(both)
+    day, closed = _first_day(resource, both, asked, known)
     week = times.Week(resource, day, form.chosen, closed[resource.owner_id])
 
     def check(form):
@@ -69,17 +70,17 @@ def booking_page(request, resource):
         booking=booking,
         schools=schools,
         week=week,
-        closures=closures.warnings(dict.fromkeys(both), week.days[0], week.days[4], closed=closed),
+        closures=closures.warnings(dict.fromkeys(both), week.days[0], week.days[4], closed=closed, known=known),
         how_far=in_miles(metres_between(both[0], resource.owner)),
         facts=facts(resource, but=("description", "place", "capacity", "price")),
     )
 
 
-def _first_day(resource, schools, asked):
+def _first_day(resource, schools, asked, known):
     """The day that was `asked` for; or else the next on which the first of `schools` is open and that leaves enough
     notice. With it, on which days they are closed from then on."""
     first = asked or max(timezone.localdate() + times.DAY, dates.in_london(times.earliest(resource)).date())
-    closed = closures.by_school(schools, first - 6 * times.DAY, first + closures.LONGEST_HOLIDAYS)
+    closed = closures.by_school(schools, first - 6 * times.DAY, first + closures.LONGEST_HOLIDAYS, known=known)
     return asked or school_days.after(first - times.DAY, 1, closed=closed[schools[0].pk]), closed
 
 
@@ -144,6 +145,8 @@ def move(request, booking):
         title=f"Move the booking of {booking.resource}",
         lead=f"Currently {booking.when}.",
         about=NEAREST,
+        warnings=[f"“{booking.purpose}” stays at its time. If you move that instead, the room moves with it."]
+        * bool(booking.held_for),
         happens=[f"{booking.resource.owner} must approve the new time"] if booking.needs_approval else [],
         told=emails.who_is_told(booking),
         button="Move it",
@@ -161,7 +164,9 @@ def decide(request, booking):
 
     def answer(form):
         if form.cleaned_data["decision"] == "approve":
-            return actions.approve(booking, seen=form.cleaned_data["seen"], by=request.user)
+            approved = actions.approve(booking, seen=form.cleaned_data["seen"], by=request.user)
+            rooms.announce(approved)
+            return approved
         return actions.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
 
     return form_page(
@@ -187,6 +192,7 @@ def cancel(request, booking):
         lambda form: actions.cancel(booking, **form.cleaned_data, by=request.user),
         title=f"Cancel the booking of {booking.resource}",
         rows=booking.rows,
+        warnings=[f"“{booking.purpose}” still goes ahead, so it will need another room."] * bool(booking.held_for),
         happens=["Others can book the time straight away"],
         told=emails.who_is_told(booking),
         button="Cancel the booking",

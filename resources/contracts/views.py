@@ -88,7 +88,9 @@ def record_contract(request, group):
             "title": "Check before you record the contract",
             "rows": [(fact.label, fact.value) for fact in facts(form.instance)],
             "happens": ["A school is in the contract once its head teacher or business manager joins"],
-            "told": [f"{person}, {school}" for school, leaders in asked for person in leaders],
+            "told": [
+                f"{person}, {school}" for school, leaders in asked for person in leaders if person != request.user
+            ],
             "button": "Record the contract",
         }
 

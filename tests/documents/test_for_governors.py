@@ -37,7 +37,7 @@ def test_the_page_for_a_new_version_counts_the_governors_who_hear_of_it(cast, si
     send(client, page, file=upload())
 
     assert told().keys() == {cast.member.email, cast.governor.email}
-    assert "2 people see this in their daily summary" in shown
+    assert "2 other people see this in their daily summary" in shown
 
 
 def test_it_is_for_the_governors_of_the_groups_schools_alone(cast, sign_in):

@@ -34,7 +34,7 @@ def add(client, documents, file, **typed):
 
 
 def test_a_document_is_added_and_anyone_saves_it(cast, organiser, documents, client, told):
-    assert "1 person sees this in their daily summary" in text(organiser.get(f"{documents}new/"))
+    assert "1 other person sees this in their daily summary" in text(organiser.get(f"{documents}new/"))
 
     assert "Constitution (PDF" in add(organiser, documents, upload())
 

@@ -11,11 +11,6 @@ from tests.pages import pages_in, text
 page = pages_in("ledger")
 
 
-def words(response):
-    """What the page says, without its markup."""
-    return " ".join(re.sub(r"<[^>]+>", " ", text(response)).split())
-
-
 def row_of(response, name):
     """What the table says about the school `name`."""
     row = next(row for row in re.findall(r"<tr.*?</tr>", text(response)) if name in row)

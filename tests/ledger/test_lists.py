@@ -9,8 +9,8 @@ import pytest
 from django.urls import reverse
 
 from ledger import actions
-from tests.ledger.pages import page, words
-from tests.pages import queries, text
+from tests.ledger.pages import page
+from tests.pages import queries, text, words
 
 
 def test_the_list_shows_what_there_is_to_do_and_leads_there(seven, sign_in, cast):

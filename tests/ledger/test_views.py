@@ -16,8 +16,8 @@ from ledger.models import SharedInvoice
 from ledger.shares.actions import agree, query
 from outbox.models import Email
 from tests import factories
-from tests.ledger.pages import let_the_day_pass, page, share_of, words
-from tests.pages import hidden, press, queries, text
+from tests.ledger.pages import let_the_day_pass, page, share_of
+from tests.pages import hidden, press, queries, text, words
 
 
 @pytest.fixture
@@ -400,7 +400,8 @@ def test_issuing_names_the_schools_whose_silence_counts_and_tells_whoever_paid_t
     told = {str(email.recipient) for email in emails}
     assert told == {str(person) for person in (*seven.heads[:3], seven.organiser)}
     for said in (opened, cancelling):
-        assert "4 people get an email" in said
+        assert "3 other people get an email" in said
+        assert str(seven.organiser) not in said.partition("Who gets an email")[2]
 
 
 def test_withdrawing_and_cancelling_are_confirmed_first(seven, sign_in):

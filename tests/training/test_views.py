@@ -257,7 +257,7 @@ def test_opening_says_first_who_is_told_and_whom_to_contact(cast, draft, sign_in
     shown = text(client.get(page("open", course)))
     done = text(send(client, page("open", course)))
 
-    assert "2 people get an email" in shown
+    assert "2 other people get an email" in shown
     assert "Business manager, Moss Bank" in shown
     assert "Quiet Lane Primary School can’t be told, because nobody there has signed up yet." in shown
     assert "None yet. Schools won’t know when the course is" in shown

@@ -12,11 +12,6 @@ from tests.pages import pages_in, today_in
 LATER = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2035"}
 
 
-def words(response):
-    """What the page says, without its markup."""
-    return " ".join(re.sub(r"<[^>]+>", " ", response.content.decode()).split())
-
-
 page = pages_in("ledger")
 
 

@@ -8,7 +8,8 @@ from django.utils import timezone
 
 from ledger.models import Payment, Recharge, SharedInvoice
 from tests import factories
-from tests.trust.costs import LATER, Costs, invoice, page, words
+from tests.pages import words
+from tests.trust.costs import LATER, Costs, invoice, page
 
 
 @pytest.fixture

@@ -14,7 +14,8 @@ from partnerships.models import FeeScheme
 from resources import tasks
 from resources.models import Booking, Contract, ContractMember, Resource
 from tests import factories
-from tests.trust.costs import Costs, words
+from tests.pages import words
+from tests.trust.costs import Costs
 from training.models import Course, Place, Session
 
 

@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from resources.models import Contract, ContractMember
 from tests import factories
-from tests.pages import today_in
-from tests.trust.costs import Costs, words
+from tests.pages import today_in, words
+from tests.trust.costs import Costs
 
 
 def test_an_officer_who_takes_a_school_out_of_a_group_does_not_read_its_debts(here, sign_in):

@@ -185,7 +185,7 @@ def _closed_schools(form):
 @requires(Permission.COURSE_RUN, on=Event)
 def publish_event(request, event):
     """Let people book, once one has seen who is told."""
-    told, whom = [person for person in event.invited() if person != request.user], lower_first(event.for_whom)
+    whom = lower_first(event.for_whom)
     return form_page(
         request,
         None,
@@ -195,7 +195,7 @@ def publish_event(request, event):
             "Anyone can find the page on the internet and book" if event.is_public else f"Who can book: {whom}",
             f"{count(event.course.maximum, 'person', 'people')} can come. Others join a waiting list",
         ],
-        told=told,
+        told=event.invited(),
         button="Publish it",
         refusal=event.why_closed or ("It’s already been published." if event.is_published else ""),
         done="It’s published, and we’re letting people know.",

@@ -65,7 +65,9 @@ def test_it_says_where_it_lacks_the_term_dates(cast, sign_in, booking, day, is_s
             authority.terms.create(first_day=first_day, last_day=last_day)
     client = sign_in(cast.organiser)
 
-    assert ("We don’t have the term dates" in text(press(client, client.get(booking), day))) == is_said
+    shown = text(press(client, client.get(booking), day))
+
+    assert shown.count("We don’t have the term dates") == shown.count("free if it’s term time") == is_said
 
 
 def test_it_is_booked_as_filled_in_by_londons_clocks(cast, sign_in, booking):

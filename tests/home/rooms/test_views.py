@@ -11,6 +11,7 @@ from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting
 from outbox.models import Email
 from resources import actions as resources
+from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import press, send, text
@@ -138,8 +139,38 @@ def test_a_meeting_that_moves_no_longer_names_the_room_it_loses(cast, sign_in, m
     assert Email.objects.about(meeting).filter(recipient=cast.member).count() == 1
 
 
-def test_a_room_that_its_owner_has_yet_to_approve_is_not_announced(cast, meeting):
-    actions.hold(meeting, room(cast, "Library", needs_approval=True), by=cast.member)
-
+@pytest.mark.parametrize(("decision", "is_named"), [("approve", True), ("reject", False)])
+def test_a_room_is_announced_only_once_its_owner_approves(cast, sign_in, meeting, decision, is_named):
+    Meeting.objects.update(booked_by=cast.member)
+    booking = actions.hold(meeting, room(cast, "Library", needs_approval=True), by=cast.member)
     assert Meeting.objects.get().place == meeting.place
     assert not Email.objects.about(meeting).exists()
+
+    send(sign_in(cast.lender), reverse("resources:decide", args=[booking.pk]), decision=decision, reason="Exams")
+
+    assert (Meeting.objects.get().place == "Library") == Email.objects.about(meeting).exists() == is_named
+
+
+@pytest.mark.parametrize("end", [bookings.reject, bookings.cancel])
+def test_whoever_booked_a_room_that_its_owner_takes_away_is_led_to_the_meeting(cast, meeting, in_hall, emails_to, end):
+    end(in_hall, reason="The roof leaks", by=cast.lender)
+
+    told = emails_to(cast.member)[-1].text
+    assert f"“{meeting}” still goes ahead, and those who are coming haven’t been told." in told
+    assert meeting.get_absolute_url() in told
+    assert "still goes ahead" not in emails_to(cast.lender)[-1].text
+
+
+def test_nobody_is_asked_for_another_room_for_a_cancelled_meeting(cast, meeting, in_hall):
+    actions.cancel(meeting, reason="Snow", by=cast.organiser)
+
+    told = Email.objects.about(in_hall).filter(recipient=cast.member).latest("pk")
+    assert told.subject.startswith("Cancelled")
+    assert "still goes ahead" not in told.text
+
+
+@pytest.mark.parametrize(("page", "said"), [("move", "stays at its time"), ("cancel", "still goes ahead")])
+def test_the_pages_of_a_rooms_booking_say_that_its_meeting_does_not_follow(cast, sign_in, meeting, in_hall, page, said):
+    shown = sign_in(cast.member).get(reverse(f"resources:{page}", args=[in_hall.pk]))
+
+    assert f"“{meeting}” {said}" in text(shown)

@@ -8,8 +8,8 @@ from django.utils import timezone
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from outbox.models import Email
-from tests.ledger.pages import page, row_of, words
-from tests.pages import confirm, queries, text
+from tests.ledger.pages import page, row_of
+from tests.pages import confirm, queries, text, words
 
 
 @pytest.fixture

@@ -10,8 +10,7 @@ from ledger.funds.actions import enter
 from ledger.models import Fund
 from ledger.shares.actions import agree
 from outbox.models import label_of
-from tests.ledger.pages import words
-from tests.pages import queries
+from tests.pages import queries, words
 
 TAKEN_OUT = {"vat_pence": 0, "split": "exact"}
 

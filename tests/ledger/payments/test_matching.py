@@ -12,8 +12,7 @@ from ledger.models import Payment, Recharge
 from ledger.payments.actions import confirm, undo
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
-from tests.ledger.pages import words
-from tests.pages import queries, text
+from tests.pages import queries, text, words
 
 
 @pytest.fixture

@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from ledger import actions
 from ledger.payments.actions import record
-from tests.ledger.pages import page, words
-from tests.pages import queries, today_in
+from tests.ledger.pages import page
+from tests.pages import queries, today_in, words
 
 TYPED = {"pence": "178.58", **today_in("paid_on")}
 

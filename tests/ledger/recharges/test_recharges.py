@@ -24,8 +24,8 @@ from ledger.recharges.actions import remind, set_terms
 from ledger.recharges.document import draw
 from ledger.tasks import remind_of_late_payments
 from tests import factories
-from tests.ledger.pages import page, words
-from tests.pages import hidden, press, queries, text, today_in
+from tests.ledger.pages import page
+from tests.pages import hidden, press, queries, text, today_in, words
 
 PAID = {"reference": "Bank 17", **today_in("paid_on")}
 

@@ -11,8 +11,8 @@ from ledger.corrections.actions import correct
 from ledger.models import Agreement
 from ledger.shares.actions import set_silence_limit
 from tests import factories
-from tests.ledger.pages import let_the_day_pass, page, share_of, words
-from tests.pages import hidden, queries, text
+from tests.ledger.pages import let_the_day_pass, page, share_of
+from tests.pages import hidden, queries, text, words
 
 
 def test_a_head_teacher_agrees_the_share_of_their_school(seven, sign_in):

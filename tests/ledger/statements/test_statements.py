@@ -17,8 +17,8 @@ from ledger.finance.files import file_of
 from ledger.models import Recharge
 from ledger.statements.statement import Statement, years
 from tests import factories
-from tests.ledger.pages import page, words
-from tests.pages import queries
+from tests.ledger.pages import page
+from tests.pages import queries, words
 
 
 def test_a_statement_says_what_each_side_pays_and_what_is_open(seven, sign_in):
@@ -178,6 +178,18 @@ def test_xero_gets_the_vat_that_was_charged(seven, vat, rate):
 
     said = dict(zip(header, row, strict=True))
     assert (said["*UnitAmount"], said["*TaxType"], said["TaxAmount"] * 700) == (100, rate, vat)
+
+
+@pytest.mark.parametrize(("type_", "line"), [("Academy converter", (120, 20)), ("Community school", (100, 0))])
+def test_a_journal_says_how_much_of_each_amount_is_vat(seven, everyones, type_, line):
+    school = seven.schools[1]
+    School.objects.filter(pk=school.pk).update(type=type_)
+    actions.cancel(seven.issued(net_pence=70_000, vat_pence=14_000), reason="Wrong", by=everyones)
+
+    header, rows = file_of(school, Recharge.objects.of_school(school).order_by("pk"), layout="journal")
+
+    paid, credited = (dict(zip(header, row, strict=True)) for row in rows)
+    assert (paid["Debit"], paid["Of which VAT"]) == (credited["Credit"], credited["Of which VAT"]) == line
 
 
 @pytest.mark.parametrize(

@@ -42,7 +42,7 @@ def test_the_page_says_who_gets_them_and_until_when(cast, sign_in, begun):
     asked = client.get(page)
     fill_in(client, page)
 
-    assert "1 person gets an email" in text(asked)
+    assert "1 other person gets an email" in text(asked)
     assert "People can send corrections until Thursday 28 January" in text(asked)
     assert begun.minutes.correct_by == date(2027, 1, 28)
 
@@ -56,7 +56,7 @@ def test_the_page_counts_someone_with_an_action_who_was_not_invited(cast, sign_i
     fill_in(client, page)
 
     assert told().keys() == {cast.member.email, cast.officer.email}
-    assert "2 people get an email" in text(asked)
+    assert "2 other people get an email" in text(asked)
 
 
 def test_everyone_gets_one_email_and_reads_them_from_then_on(cast, sign_in, begun, told):

@@ -10,7 +10,7 @@ from meetings import actions
 from meetings.models import Meeting
 from meetings.series.pattern import HALF_TERM, MONTH, Pattern
 from tests.meetings.changing import move
-from tests.pages import confirm, press, text
+from tests.pages import confirm, press, text, words
 
 TERMS = [
     (date(2026, 10, 31), date(2026, 12, 18)),
@@ -63,8 +63,10 @@ def test_a_fact_that_is_added_to_meetings_is_asked_for_kept_and_sent(cast, terms
     page = client.get(reverse("meetings:book_series", args=[cast.cluster.slug]))
     assert "Room or place" in text(page)
 
-    confirm(client, press(client, page, start="1:30pm", end="3pm", place="Behind the gym"))
+    checked = press(client, page, start="1:30pm", end="3pm", place="Behind the gym")
+    confirm(client, checked)
 
+    assert "Room or place, each time Behind the gym" in words(checked)
     assert Meeting.objects.get().place == "Behind the gym"
     assert "Room or place: Behind the gym" in emails_to(cast.member)[0].body
 

@@ -33,11 +33,18 @@ def inset(cast):
         (date(2027, 3, 26), ["Both schools are closed on Friday 26 March: Easter holidays."]),
         (MAY_DAY, ["Both schools are closed on Monday 3 May: bank holiday."]),
         (date(2027, 8, 2), ["Both schools are closed on Monday 2 August: summer holidays."]),
-        (date(2027, 12, 20), []),  # the next term isn't known
+        (
+            date(2027, 12, 20),
+            ["We don’t have the term dates for Monday 20 December 2027. Check that the schools are open."],
+        ),
     ],
 )
 def test_whoever_picks_a_day_is_warned(terms, inset, schools, day, sentences):
     assert closures.warnings(schools, day) == sentences
+
+
+def test_a_council_without_any_term_dates_causes_no_warning_about_every_day(schools):
+    assert closures.warnings(schools, date(2027, 12, 20)) == []
 
 
 def test_whoever_picks_several_days_is_warned_once_for_each_reason(terms, inset, schools):

@@ -30,7 +30,7 @@ def test_a_member_shares_a_story_and_the_others_are_told(cast, lead, member, pag
         "school": cast.moss_bank.pk,
     }
     assert cast.lead
-    assert "2 people see this in their daily summary" in text(member.get(page("share_story")))
+    assert "2 other people see this in their daily summary" in text(member.get(page("share_story")))
 
     shown = text(send(member, page("share_story"), **typed))
 

@@ -58,7 +58,7 @@ def test_publishing_tells_those_it_is_for(cast, event, sign_in, told):
     client, url = sign_in(cast.organiser), reverse("training:publish_event", args=[event.pk])
     people = [person.email for person in event.invited() if person != cast.organiser]
 
-    assert f"{len(people)} people get an email" in text(client.get(url))
+    assert f"{len(people)} other people get an email" in text(client.get(url))
     send(client, url)
 
     subject = "Book your place: Every child talks, Thursday 11 March"
