@@ -132,7 +132,6 @@ class Group(models.Model):
 
     SCOPE = Scope(group="pk", authority="authority_id", part_of="managed_by_id")
     MAY_SEE = Permission.GROUP_VIEW
-    """The kinds that are part of another group, whose members started them."""
 
     class Kind(models.TextChoices):
         CLUSTER = "cluster", "Cluster"

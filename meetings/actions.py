@@ -129,18 +129,20 @@ def asks_again(changed):
 def cancel(meeting, *, reason, keeps_agenda=False, by):
     """Cancel `meeting` and tell everyone invited why. If it `keeps_agenda`, that moves to the group's next meeting.
     Raises ValidationError once it has begun."""
-    for item in meeting.agenda.accepted() if keeps_agenda else ():
-        agenda_actions.put_off(item, by=by)
+    if keeps_agenda:
+        Group.objects.locked().get(pk=meeting.group_id)  # so that nobody books the next meeting meanwhile
     meeting = Meeting.objects.locked(meeting)
     _refuse_unless_open(meeting)
+    outbox.withdraw(about=meeting)
+    if keeps_agenda:
+        agenda_actions.carry_over(meeting, by=by)
     meeting.cancelled_at = meeting.changed_at = timezone.now()
     meeting.cancelled_by, meeting.cancel_reason = by, reason
     meeting.sequence, meeting.version = meeting.sequence + 1, meeting.version + 1
     meeting.save()
     meeting.reminders.waiting().delete()
-    outbox.withdraw(about=meeting)
     _record(f"cancelled “{meeting}” of {dates.moment(meeting.starts_at)}: {reason}", meeting, by=by)
-    emails.cancelled(meeting, by=by)
+    emails.cancelled(meeting, keeps_agenda=keeps_agenda, by=by)
     return meeting
 
 

@@ -29,9 +29,9 @@ def changed(meeting, changes, *, by):
     _send("changed", meeting, by=by, changes=changes.values())
 
 
-def cancelled(meeting, *, by):
+def cancelled(meeting, *, keeps_agenda=False, by):
     """Say why the meeting won’t take place, and remove it from calendars."""
-    _send("cancelled", meeting, by=by)
+    _send("cancelled", meeting, by=by, keeps_agenda=keeps_agenda)
 
 
 def please_answer(meeting, *, to, once, by=None):

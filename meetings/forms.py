@@ -13,7 +13,7 @@ class CancelForm(forms.Form):
     )
     keeps_agenda = forms.BooleanField(
         label="Move its agenda to the next meeting",
-        help_text="With its papers and the schools’ views. If no meeting is booked yet, it waits for one",
+        help_text="With its papers and the schools’ views. Otherwise it stays with the cancelled meeting",
         required=False,
     )
 

@@ -23,6 +23,7 @@ BY_SEAT = {Role.MEMBER, Role.PEER, Role.DELEGATE, Role.BUDGET_HOLDER, Role.HELPE
 MANAGERS = {Role.CHAIR, Role.ORGANISER}
 """Who manages the working parties and networks of a group."""
 PARTS = ("working_party", "network")
+"""The kinds of group that are part of another, whose members started them."""
 
 
 @dataclass(frozen=True)

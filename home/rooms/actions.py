@@ -20,7 +20,7 @@ def hold(meeting, room, *, by):
     booking = rooms.hold(room, meeting, by=by)
     if room.owner != meeting.host_school:
         moved = copy.copy(meeting)
-        moved.host_school, moved.place = room.owner, room.name
+        moved.host_school, moved.place = room.owner, "" if booking.is_asked else room.name
         meetings.change(moved, seen=meeting.version, by=by)
     elif not booking.is_asked:
         meetings.name_room(meeting, room.name, by=by)

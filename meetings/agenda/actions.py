@@ -31,7 +31,10 @@ def write(meeting, lines):
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
     for item in AgendaItem.objects.filter(meeting__group=meeting.group).put_off():
-        _put_last(item, meeting)
+        if _is_repeated(item, meeting):
+            item.delete()
+        else:
+            _put_last(item, meeting)
 
 
 @transaction.atomic
@@ -75,9 +78,7 @@ def put_off(item, *, by):
     item = AgendaItem.objects.get(pk=item.pk)
     if item.put_off_at or item.meeting_id != meeting.pk:
         return None  # a second press
-    later = Meeting.objects.of_group(meeting.group).open().filter(starts_at__gt=meeting.starts_at)
-    following = later.select_for_update(no_key=True).first()  # so that nobody adds to it or cancels it meanwhile
-    if following:
+    if following := _following(meeting):
         _put_last(item, following)
     else:
         item.position, item.put_off_at = None, timezone.now()
@@ -85,6 +86,27 @@ def put_off(item, *, by):
     _record(f"moved “{item}” from the agenda of “{meeting}” to the next meeting", meeting, by=by)
     _tell_who_brought(item, f"“{item}” has been moved to the next meeting", by=by)
     return following
+
+
+def carry_over(meeting, *, by):
+    """Put off the whole agenda of `meeting`, but for what the next meeting has anyway, such as "Apologies". The
+    caller's transaction has locked the group and the meeting."""
+    following = _following(meeting)
+    for item in meeting.agenda.accepted():
+        if not (following and _is_repeated(item, following)):
+            put_off(item, by=by)
+
+
+def _following(meeting):
+    """The group's next meeting, locked so that nobody adds to it or cancels it meanwhile; None if none is booked."""
+    later = Meeting.objects.of_group(meeting.group).open().filter(starts_at__gt=meeting.starts_at)
+    return later.select_for_update(no_key=True).first()
+
+
+def _is_repeated(item, meeting):
+    """Whether `item` would add nothing to the agenda of `meeting`."""
+    is_there = meeting.agenda.accepted().filter(text__iexact=item.text).exists()
+    return is_there and not (item.detail or item.papers.exists() or item.views.exists())
 
 
 @transaction.atomic

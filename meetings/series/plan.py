@@ -30,7 +30,8 @@ class Plan:
         days, self.left_out = form.pattern.days(first, last, terms=terms, closed=everywhere)
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
-        self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed, known=known)]
+        self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed)]
+        self.notes += closures.beyond_terms(schools, days, known)
         self.notes += clashes.of_series(self.meetings, schools)
 
     def _host_on(self, day, schools):

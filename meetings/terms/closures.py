@@ -96,16 +96,19 @@ def warnings(schools, first, last=None, *, closed=None, known=None):
     for closure, those in names.items():
         begins = "on" if closure.first == closure.last else "from"
         said.append(f"{_who(those, len(schools))} closed {begins} {closure.when}: {closure.why}.")
-    return said + (_beyond_terms(schools, [first, last], known) if known else [])
+    perhaps_open = [day for day in (first, last) if any(day not in closed[school.pk] for school in schools)]
+    return said + (beyond_terms(schools, perhaps_open, known) if known else [])
 
 
-def _beyond_terms(schools, days, known):
-    """Silent about a council that has entered no terms at all: its schools would have to confirm every day."""
-    entered = [terms for _, terms in (known[school.authority_id] for school in schools) if terms]
-    for day in days:
-        if not all(has_dates_for(day, terms) for terms in entered):
-            return [f"We don’t have the term dates for {dates.near_day(day)}. Check that the schools are open."]
-    return []
+def beyond_terms(schools, days, known):
+    """A sentence, in a list, about those `days` for which the `known` terms of `schools` say nothing. Silent about a
+    council that has entered no terms at all: its schools would have to confirm every day that they pick."""
+    entered = [terms for _, terms in (known[each.authority_id] for each in schools if not each.is_partner) if terms]
+    unknown = [day for day in days if not all(has_dates_for(day, terms) for terms in entered)]
+    if not unknown:
+        return []
+    when = dates.near_days(unknown[0], unknown[-1])
+    return [f"We don’t have the term dates for {when}. Check that the schools are open."]
 
 
 def page_to_check(schools, day):

@@ -145,8 +145,7 @@ def move(request, booking):
         title=f"Move the booking of {booking.resource}",
         lead=f"Currently {booking.when}.",
         about=NEAREST,
-        warnings=[f"“{booking.purpose}” stays at its time. If you move that instead, the room moves with it."]
-        * bool(booking.held_for),
+        warnings=_if_held(booking, "The {} stays at its time. If you move that instead, the room moves with it."),
         happens=[f"{booking.resource.owner} must approve the new time"] if booking.needs_approval else [],
         told=emails.who_is_told(booking),
         button="Move it",
@@ -192,7 +191,7 @@ def cancel(request, booking):
         lambda form: actions.cancel(booking, **form.cleaned_data, by=request.user),
         title=f"Cancel the booking of {booking.resource}",
         rows=booking.rows,
-        warnings=[f"“{booking.purpose}” still goes ahead, so it will need another room."] * bool(booking.held_for),
+        warnings=_if_held(booking, "The {} still goes ahead, so it will need another room."),
         happens=["Others can book the time straight away"],
         told=emails.who_is_told(booking),
         button="Cancel the booking",
@@ -214,9 +213,16 @@ def _rows(booking, also):
     return [*booking.rows, *([("And also", "\n".join(also))] if also else [])]
 
 
+def _if_held(booking, warning):
+    """`warning` in a list, with "meeting" or "session" in it, if `booking` is the room of one."""
+    thing, kind = emails.goes_ahead(booking)
+    return [warning.format(kind)] if thing and not booking.why_closed else []
+
+
 def _time_in(request):
     """What the address says of the time: ?date=2027-01-14&start=10am&end=midday."""
-    return request.GET.dict() | {"date": dates.day_in(request.GET.get("date"))}
+    day = dates.day_in(request.GET.get("date"))
+    return request.GET.dict() | {"date": day} if day else {}
 
 
 def _warnings(booking):

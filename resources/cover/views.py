@@ -57,7 +57,7 @@ def ask_cover(request, group):
             return None
         page = {"title": "Check before you ask", "rows": _rows(cover), "warnings": warnings, "button": "Ask for cover"}
         page |= {"about": "resources/supply/_listed.html", "people": people, "day": cover.first_day}
-        return page | _asked(schools)
+        return page | _asked(schools, by=request.user)
 
     cover = CoverRequest(group=group, school=own[0] if own else None, asked_by=request.user)
     form = AskForm(
@@ -77,7 +77,7 @@ def ask_cover(request, group):
         people=SupplyPerson.objects.of_group(group).agreed().on(form.initial["date"]),
         day=form.initial["date"],
         listed_for=f"Supply and specialist staff for {dates.near_day(form.initial['date'])}",
-        told=_asked(asked(cover))["told"] if len(own) == 1 else None,
+        told=_asked(asked(cover), by=request.user)["told"] if len(own) == 1 else None,
         button="Ask them now",
         check=check,
         done="We’re asking the schools that could help. You’ll get an email when one accepts.",
@@ -86,7 +86,7 @@ def ask_cover(request, group):
     )
 
 
-def _asked(schools):
+def _asked(schools, *, by):
     """What a page says of the `schools` that are asked."""
     leaders = members.budget_holders_by_school(schools)
     return {
@@ -96,7 +96,7 @@ def _asked(schools):
             "The first school that accepts names the person who comes, and you get an email",
             "Afterwards you say how many hours it was, and the other school confirms it",
         ],
-        "told": [f"{person}, {school}" for school, people in leaders for person in people],
+        "told": [f"{person}, {school}" for school, people in leaders for person in people if person != by],
     }
 
 

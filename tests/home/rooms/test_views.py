@@ -12,6 +12,7 @@ from meetings.models import Answer, Meeting
 from outbox.models import Email
 from resources import actions as resources
 from resources.bookings import actions as bookings
+from resources.bookings import rooms
 from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import press, send, text
@@ -156,7 +157,7 @@ def test_whoever_booked_a_room_that_its_owner_takes_away_is_led_to_the_meeting(c
     end(in_hall, reason="The roof leaks", by=cast.lender)
 
     told = emails_to(cast.member)[-1].text
-    assert f"“{meeting}” still goes ahead, and those who are coming haven’t been told." in told
+    assert "The meeting still goes ahead, and those who are coming haven’t been told." in told
     assert meeting.get_absolute_url() in told
     assert "still goes ahead" not in emails_to(cast.lender)[-1].text
 
@@ -173,4 +174,30 @@ def test_nobody_is_asked_for_another_room_for_a_cancelled_meeting(cast, meeting,
 def test_the_pages_of_a_rooms_booking_say_that_its_meeting_does_not_follow(cast, sign_in, meeting, in_hall, page, said):
     shown = sign_in(cast.member).get(reverse(f"resources:{page}", args=[in_hall.pk]))
 
-    assert f"“{meeting}” {said}" in text(shown)
+    assert f"The meeting {said}" in text(shown)
+
+
+def test_a_room_at_another_school_is_not_named_before_it_is_approved(cast, meeting):
+    actions.hold(meeting, room(cast, "Library", cast.moss_bank, needs_approval=True), by=cast.organiser)
+
+    assert Meeting.objects.get().where == "Moss Bank Primary School"
+
+
+@pytest.mark.parametrize(("place", "days_later"), [("Hall, by the side door", 0), ("Staff room", 7)])
+def test_approval_leaves_the_place_if_it_has_the_room_or_the_booking_was_moved(
+    cast, meeting, in_hall, place, days_later
+):
+    Meeting.objects.update(booked_by=cast.member, place=place)
+    later = timedelta(days=days_later)
+    in_hall.starts_at, in_hall.ends_at = in_hall.starts_at + later, in_hall.ends_at + later
+    bookings.move(in_hall, seen=in_hall.version, by=cast.member)
+
+    rooms.announce(bookings.approve(in_hall, by=cast.lender))
+
+    assert Meeting.objects.get().place == place
+
+
+def test_moving_a_booking_begins_at_its_own_day(cast, sign_in, in_hall):
+    form = sign_in(cast.member).get(reverse("resources:move", args=[in_hall.pk])).context["form"]
+
+    assert str(form["date"].value()) == "2027-01-14"

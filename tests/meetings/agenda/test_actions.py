@@ -94,6 +94,31 @@ def test_the_agenda_of_a_cancelled_meeting_can_wait_for_the_next(cast, draft, me
     assert lines(next_meeting) == ["Welcome", *carried]
 
 
+@pytest.mark.parametrize("is_booked", [True, False])
+def test_an_agenda_that_moves_repeats_only_what_has_papers(cast, draft, meeting, emails_to, is_booked):
+    def book():
+        return meetings.schedule(following(draft, meeting), agenda=["Transition", "moderation"], by=cast.organiser)
+
+    factories.paper(meeting.agenda.get(text="Transition"))
+    booked = is_booked and book()
+
+    meetings.cancel(meeting, reason="Snow", keeps_agenda=True, by=cast.organiser)
+
+    assert "Its agenda moves to the next meeting." in emails_to(cast.member)[-1].text
+    assert lines(booked or book()) == ["Transition", "moderation", "Transition"]
+    assert not AgendaItem.objects.put_off().exists()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_nothing_stays_behind_that_is_added_while_the_agenda_moves(cast, meeting):
+    at_once(
+        lambda: meetings.cancel(meeting, reason="Snow", keeps_agenda=True, by=cast.organiser),
+        lambda: [suggest(meeting, f"Buses {number}", by=cast.organiser) for number in range(5)],
+    )
+
+    assert lines(meeting) == []
+
+
 @pytest.mark.django_db(transaction=True)
 def test_an_agenda_moves_to_a_meeting_while_someone_adds_to_it(cast, draft, meeting):
     next_meeting = meetings.schedule(following(draft, meeting), by=cast.organiser)

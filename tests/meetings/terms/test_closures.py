@@ -43,6 +43,15 @@ def test_whoever_picks_a_day_is_warned(terms, inset, schools, day, sentences):
     assert closures.warnings(schools, day) == sentences
 
 
+def test_one_sentence_names_all_the_days_beyond_the_terms_but_no_bank_holiday(terms, schools):
+    assert closures.warnings(schools, date(2028, 1, 10), date(2028, 1, 14)) == [
+        "We don’t have the term dates for 10 to 14 January 2028. Check that the schools are open."
+    ]
+    assert closures.warnings(schools, date(2028, 5, 1)) == [
+        "Both schools are closed on Monday 1 May 2028: bank holiday."
+    ]
+
+
 def test_a_council_without_any_term_dates_causes_no_warning_about_every_day(schools):
     assert closures.warnings(schools, date(2027, 12, 20)) == []
 

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from outbox.models import Email
 from resources import actions as resources
+from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
 from tests.pages import press, text
 from tests.training.changing import change_session, fresh, name
@@ -122,6 +123,18 @@ def test_a_room_is_held_for_each_day(cast, weekly):
 
     held = Booking.objects.live().order_by("starts_at").values_list("starts_at", flat=True)
     assert list(held) == [start for start, _ in weekly.days[1:]]
+
+
+def test_whoever_loses_the_room_of_one_day_is_led_to_the_session(cast, weekly, emails_to):
+    hall = Resource(owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False)
+    resources.offer(hall, groups=[cast.cluster], by=cast.lender)
+    actions.hold_room(weekly, hall, by=cast.member)
+
+    bookings.cancel(Booking.objects.latest("starts_at"), reason="Exams", by=cast.lender)
+
+    told = emails_to(cast.member)[-1].text
+    assert "The session still goes ahead" in told
+    assert weekly.get_absolute_url() in told
 
 
 def test_one_stretch_of_several_days_reads_as_days_in_the_form(cast, session, sign_in):
