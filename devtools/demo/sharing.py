@@ -18,6 +18,7 @@ def build(made):
     _minibus([north, made["Northmoor Primary Heads"]])
     _hall_and_laboratory([made["Secondary cluster"], made["Northmoor Together"]])
     _people_and_kit([north])
+    _meeting_room([north])
     _westfold([made["Westfold cluster"]])
 
 
@@ -109,6 +110,20 @@ def _people_and_kit(groups):
         needs_approval=False,
     )
     _book(kit, 990001, "Forest week, year 2", 15, 8, 17)
+
+
+def _meeting_room(groups):
+    """Brook Lane's, which the cluster's meetings and courses can hold."""
+    _offer(
+        990002,
+        "Community room",
+        Kind.ROOM,
+        groups,
+        description="A long table, a screen and a kettle.",
+        place="By the main entrance",
+        capacity=20,
+        needs_approval=False,
+    )
 
 
 def _westfold(groups):
