@@ -9,7 +9,7 @@ class FundingConfig(AppConfig):
     def ready(self):
         """Let the ledger keep what is awarded in its fund."""
         from funding.payments.models import promised_from  # noqa: PLC0415 - models need the apps to be ready
-        from ledger.funds.models import OTHER_PROMISES  # noqa: PLC0415
+        from ledger.funds.models import OTHER_PROMISES  # noqa: PLC0415 - models need the apps to be ready
 
         if promised_from not in OTHER_PROMISES:  # Django may call this again
             OTHER_PROMISES.append(promised_from)

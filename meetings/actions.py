@@ -126,15 +126,15 @@ def asks_again(changed):
 
 
 @transaction.atomic
-def cancel(meeting, *, reason, keeps_agenda=False, by):
-    """Cancel `meeting` and tell everyone invited why. If it `keeps_agenda`, that moves to the group's next meeting.
+def cancel(meeting, *, reason, moves_agenda=False, by):
+    """Cancel `meeting` and tell everyone invited why. With `moves_agenda` its agenda goes to the group's next meeting.
     Raises ValidationError once it has begun."""
-    if keeps_agenda:
+    if moves_agenda:
         Group.objects.locked().get(pk=meeting.group_id)  # so that nobody books the next meeting meanwhile
     meeting = Meeting.objects.locked(meeting)
     _refuse_unless_open(meeting)
     outbox.withdraw(about=meeting)
-    if keeps_agenda:
+    if moves_agenda:
         agenda_actions.carry_over(meeting, by=by)
     meeting.cancelled_at = meeting.changed_at = timezone.now()
     meeting.cancelled_by, meeting.cancel_reason = by, reason
@@ -142,7 +142,7 @@ def cancel(meeting, *, reason, keeps_agenda=False, by):
     meeting.save()
     meeting.reminders.waiting().delete()
     _record(f"cancelled “{meeting}” of {dates.moment(meeting.starts_at)}: {reason}", meeting, by=by)
-    emails.cancelled(meeting, keeps_agenda=keeps_agenda, by=by)
+    emails.cancelled(meeting, moves_agenda=moves_agenda, by=by)
     return meeting
 
 

@@ -29,9 +29,9 @@ def changed(meeting, changes, *, by):
     _send("changed", meeting, by=by, changes=changes.values())
 
 
-def cancelled(meeting, *, keeps_agenda=False, by):
+def cancelled(meeting, *, moves_agenda=False, by):
     """Say why the meeting won’t take place, and remove it from calendars."""
-    _send("cancelled", meeting, by=by, keeps_agenda=keeps_agenda)
+    _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
 
 
 def please_answer(meeting, *, to, once, by=None):

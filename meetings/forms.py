@@ -11,7 +11,7 @@ class CancelForm(forms.Form):
         help_text="Everyone who was invited reads this",
         missing="Enter a reason for cancelling the meeting",
     )
-    keeps_agenda = forms.BooleanField(
+    moves_agenda = forms.BooleanField(
         label="Move its agenda to the next meeting",
         help_text="With its papers and the schools’ views. Otherwise it stays with the cancelled meeting",
         required=False,
@@ -20,4 +20,4 @@ class CancelForm(forms.Form):
     def __init__(self, data, *, meeting):
         super().__init__(data)
         if not meeting.agenda.accepted().exists():
-            del self.fields["keeps_agenda"]
+            del self.fields["moves_agenda"]

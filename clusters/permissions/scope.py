@@ -99,7 +99,7 @@ class Scope:
         if self.person and Role.SELF in allowed:
             ways.append({self.person: roles.user_id})
         if self.part_of and Role.MANAGER in allowed and (ids := roles.places_with("group", MANAGERS)):
-            kind = self.part_of.replace("managed_by_id", "kind")
+            kind = self.part_of.replace("managed_by_id", "kind")  # the same way to the group, but to its kind
             ways.append({f"{self.part_of}__in": ids, f"{kind}__in": PARTS})
         for person in [path for role, path in self.insiders if role in allowed]:
             for kind, path in self.homes:

@@ -40,8 +40,8 @@ def change(meeting, *, seen, by):
 
 
 @transaction.atomic
-def cancel(meeting, *, reason, keeps_agenda=False, by):
+def cancel(meeting, *, reason, moves_agenda=False, by):
     """Cancel `meeting` as `meetings.cancel` does, and its room."""
-    meeting = meetings.cancel(meeting, reason=reason, keeps_agenda=keeps_agenda, by=by)
+    meeting = meetings.cancel(meeting, reason=reason, moves_agenda=moves_agenda, by=by)
     rooms.release(meeting, reason=reason, by=by)
     return meeting

@@ -83,7 +83,8 @@ def warnings(schools, first, last=None, *, closed=None, known=None):
     """Sentences for whoever picks the day `first`, or the days from it to `last`: whether these are at a weekend, which
     of `schools` are closed and why, and whether their term dates are missing.
 
-    A page that has asked already gives `closed`, from `by_school`, and `known`, from `terms_of`.
+    A page that has asked already gives `closed`, from `by_school`, and `known`, from `terms_of`. Without `known` it
+    has to say itself which term dates are missing.
     """
     schools, last, names = [school for school in schools if not school.is_partner], last or first, {}
     if not closed:

@@ -3,14 +3,12 @@
 from urllib.parse import urlencode
 
 from django.urls import reverse
-from django.utils import timezone
 
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Role
 from common import calendars, dates
 from common.links import absolute
 from outbox import actions as outbox
-from outbox.outgoing import row_of
 from resources.bookings import times
 from resources.models import Booking
 
@@ -34,20 +32,12 @@ def who_is_told(booking):
     return list(dict.fromkeys([*lending, *borrowers(booking)]))
 
 
-def goes_ahead(booking):
-    """(what `booking` is held for, "meeting" or "session") while that is still to come; otherwise (None, "")."""
-    thing = row_of(booking.held_for)
-    if thing and not thing.cancelled_at and thing.ends_at > timezone.now():
-        return thing, thing._meta.verbose_name
-    return None, ""
-
-
 def send(booking, news, *, weeks=(), before="", by):
     """Tell both schools the `news`, such as "Approved", of `booking` and of those in the following `weeks`, and bring
     their calendars up to date. Where the owner needn't approve bookings, it reads of them in its daily summary."""
     to, lending = who_is_told(booking), lenders(booking)
-    without_room, kind = goes_ahead(booking) if booking.is_off else (None, "")
-    has_to_find = borrowers(booking) if without_room else []
+    without_room = booking.needed_for() if booking.is_off else None
+    who_finds_another = borrowers(booking) if without_room else []
     events = [_event_of(each) for each in [booking, *weeks]]
 
     def each(user):
@@ -58,7 +48,7 @@ def send(booking, news, *, weeks=(), before="", by):
         else:
             attachments = [calendars.invitation(event, to=user) for event in events]
         own = {"decides": decides, "news": subject, "attachments": attachments}
-        return own | {"without_room": without_room if user in has_to_find else None}
+        return own | {"without_room": without_room if user in who_finds_another else None}
 
     outbox.send(
         "resources/bookings/emails/booking",
@@ -72,7 +62,7 @@ def send(booking, news, *, weeks=(), before="", by):
         booking=booking,
         weeks=weeks,
         before=before,
-        kind=kind,
+        kind=without_room and without_room._meta.verbose_name,
         another=_elsewhere(booking) if booking.resource.withdrawn_at else booking.resource.get_absolute_url(),
     )
     others = [user for user in lending if user not in to]

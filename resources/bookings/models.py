@@ -17,7 +17,7 @@ from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
 from common import dates
 from common.facts import facts
-from outbox.models import label_of
+from outbox.outgoing import label_of, row_of
 from resources.prices import Unit
 from resources.uses.models import Used, UsedQuerySet
 
@@ -317,6 +317,11 @@ class Booking(Used):
         if self.ends_at > timezone.now():
             return f"You can confirm the use from {dates.moment(self.ends_at)}."
         return ""
+
+    def needed_for(self):
+        """The meeting or session whose room this is, unless that is cancelled or over. One query, if there is one."""
+        thing = row_of(self.held_for)
+        return thing if thing and not thing.cancelled_at and thing.ends_at > timezone.now() else None
 
     def copy_terms(self):
         """Take over today's price, gap and approval from the resource. They hold whatever its owner changes later."""

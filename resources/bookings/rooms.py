@@ -41,8 +41,8 @@ def announce(booking):
     if not isinstance(meeting, Meeting):
         return  # a session names its room from the start
     meeting = Meeting.objects.locked(meeting)
-    is_for_it = Booking.objects.held_for(meeting).filter(pk=booking.pk, starts_at=meeting.starts_at).exists()
-    if is_for_it and room.name not in meeting.place and asker.has_perm(Permission.MEETING_MOVE, meeting):
+    is_at_its_time = Booking.objects.held_for(meeting).filter(pk=booking.pk, starts_at=meeting.starts_at).exists()
+    if is_at_its_time and room.name not in meeting.place and asker.has_perm(Permission.MEETING_MOVE, meeting):
         meetings.name_room(meeting, room.name, by=asker)
 
 

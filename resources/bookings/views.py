@@ -215,8 +215,8 @@ def _rows(booking, also):
 
 def _if_held(booking, warning):
     """`warning` in a list, with "meeting" or "session" in it, if `booking` is the room of one."""
-    thing, kind = emails.goes_ahead(booking)
-    return [warning.format(kind)] if thing and not booking.why_closed else []
+    thing = None if booking.why_closed else booking.needed_for()
+    return [warning.format(thing._meta.verbose_name)] if thing else []
 
 
 def _time_in(request):

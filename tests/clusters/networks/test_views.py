@@ -53,14 +53,12 @@ def test_a_name_that_is_taken_is_refused(cast, sign_in):
 
 @pytest.fixture
 def offered(cast):
-    """An invitation to run a network of the cluster, in which the cluster's organiser has no role."""
-    network = factories.cluster()
-    network.kind, network.phase, network.managed_by = "network", "", cast.cluster
-    network.save()
-    return people.offer(network, job="organiser", email="sam@example.org", name="Sam Okoro", by=cast.officer)
+    """An invitation to run a working party of the cluster, in which the cluster's organiser has no role."""
+    party = factories.working_party(cast.cluster)
+    return people.offer(party, job="organiser", email="sam@example.org", name="Sam Okoro", by=cast.officer)
 
 
-def test_whoever_manages_a_network_can_withdraw_an_invitation_to_run_it(cast, sign_in, offered):
+def test_whoever_manages_a_working_party_can_withdraw_an_invitation_to_run_it(cast, sign_in, offered):
     manager, withdraw = sign_in(cast.organiser), reverse("end_post", args=[offered.pk])
     assert withdraw in text(manager.get(offered.group.get_absolute_url()))
     assert sign_in(cast.member).get(withdraw).status_code == 404

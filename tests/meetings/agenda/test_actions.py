@@ -83,7 +83,7 @@ def test_while_no_next_meeting_is_booked_it_waits_for_one(cast, draft, meeting):
     assert not AgendaItem.objects.put_off().exists()
 
 
-@pytest.mark.parametrize(("ticked", "carried"), [({}, []), ({"keeps_agenda": "on"}, ["Transition", "Moderation"])])
+@pytest.mark.parametrize(("ticked", "carried"), [({}, []), ({"moves_agenda": "on"}, ["Transition", "Moderation"])])
 def test_the_agenda_of_a_cancelled_meeting_can_wait_for_the_next(cast, draft, meeting, sign_in, ticked, carried):
     send(sign_in(cast.organiser), reverse("cancel_meeting", args=[meeting.pk]), reason="Snow", **ticked)
 
@@ -102,7 +102,7 @@ def test_an_agenda_that_moves_repeats_only_what_has_papers(cast, draft, meeting,
     factories.paper(meeting.agenda.get(text="Transition"))
     booked = is_booked and book()
 
-    meetings.cancel(meeting, reason="Snow", keeps_agenda=True, by=cast.organiser)
+    meetings.cancel(meeting, reason="Snow", moves_agenda=True, by=cast.organiser)
 
     assert "Its agenda moves to the next meeting." in emails_to(cast.member)[-1].text
     assert lines(booked or book()) == ["Transition", "moderation", "Transition"]
@@ -112,7 +112,7 @@ def test_an_agenda_that_moves_repeats_only_what_has_papers(cast, draft, meeting,
 @pytest.mark.django_db(transaction=True)
 def test_nothing_stays_behind_that_is_added_while_the_agenda_moves(cast, meeting):
     at_once(
-        lambda: meetings.cancel(meeting, reason="Snow", keeps_agenda=True, by=cast.organiser),
+        lambda: meetings.cancel(meeting, reason="Snow", moves_agenda=True, by=cast.organiser),
         lambda: [suggest(meeting, f"Buses {number}", by=cast.organiser) for number in range(5)],
     )
 
@@ -124,7 +124,7 @@ def test_an_agenda_moves_to_a_meeting_while_someone_adds_to_it(cast, draft, meet
     next_meeting = meetings.schedule(following(draft, meeting), by=cast.organiser)
 
     at_once(
-        lambda: meetings.cancel(meeting, reason="Snow", keeps_agenda=True, by=cast.organiser),
+        lambda: meetings.cancel(meeting, reason="Snow", moves_agenda=True, by=cast.organiser),
         lambda: [suggest(next_meeting, f"Buses {number}", by=cast.organiser) for number in range(5)],
     )
 
