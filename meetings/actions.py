@@ -127,8 +127,8 @@ def asks_again(changed):
 
 @transaction.atomic
 def cancel(meeting, *, reason, moves_agenda=False, by):
-    """Cancel `meeting` and tell everyone invited why. With `moves_agenda` its agenda goes to the group's next meeting.
-    Raises ValidationError once it has begun."""
+    """Cancel `meeting` and tell everyone invited, with the `reason` if there is one. With `moves_agenda` its agenda
+    goes to the group's next meeting. Raises ValidationError once it has begun."""
     if moves_agenda:
         Group.objects.locked().get(pk=meeting.group_id)  # so that nobody books the next meeting meanwhile
     meeting = Meeting.objects.locked(meeting)
@@ -141,7 +141,8 @@ def cancel(meeting, *, reason, moves_agenda=False, by):
     meeting.sequence, meeting.version = meeting.sequence + 1, meeting.version + 1
     meeting.save()
     meeting.reminders.waiting().delete()
-    _record(f"cancelled “{meeting}” of {dates.moment(meeting.starts_at)}: {reason}", meeting, by=by)
+    why = f": {reason}" if reason else ""
+    _record(f"cancelled “{meeting}” of {dates.moment(meeting.starts_at)}{why}", meeting, by=by)
     emails.cancelled(meeting, moves_agenda=moves_agenda, by=by)
     return meeting
 

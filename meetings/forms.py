@@ -7,17 +7,17 @@ from common.forms import ReasonField
 
 class CancelForm(forms.Form):
     reason = ReasonField(
-        label="Why are you cancelling the meeting?",
+        label="Tell them why",
         help_text="Everyone who was invited reads this",
-        missing="Enter a reason for cancelling the meeting",
+        required=False,
     )
     moves_agenda = forms.BooleanField(
         label="Move its agenda to the next meeting",
-        help_text="With its papers and the schools’ views. Otherwise it stays with the cancelled meeting",
+        help_text="With papers, views and suggested items. Otherwise it stays with the cancelled meeting",
         required=False,
     )
 
     def __init__(self, data, *, meeting):
         super().__init__(data)
-        if not meeting.agenda.accepted().exists():
+        if not meeting.agenda.not_put_off().exists():
             del self.fields["moves_agenda"]

@@ -308,7 +308,7 @@ class Meeting(models.Model):
     def why_closed(self):
         """Why it can no longer be answered, moved and cancelled; empty while it can."""
         if self.cancelled_at:
-            return f"This meeting was cancelled: {self.cancel_reason}"
+            return "This meeting was cancelled" + (f": {self.cancel_reason}" if self.cancel_reason else ".")
         return "This meeting has begun, so it can’t be answered, changed or cancelled." if self.has_begun else ""
 
 

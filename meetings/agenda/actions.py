@@ -89,10 +89,10 @@ def put_off(item, *, by):
 
 
 def carry_over(meeting, *, by):
-    """Put off the whole agenda of `meeting`, but for what the next meeting has anyway, such as "Apologies". The
-    caller's transaction has locked the group and the meeting."""
+    """Put off the agenda of `meeting` and what was suggested for it, but for what the next meeting has anyway, such as
+    "Apologies". The caller's transaction has locked the group and the meeting."""
     following = _following(meeting)
-    for item in meeting.agenda.accepted():
+    for item in meeting.agenda.not_put_off():
         if not (following and _is_repeated(item, following)):
             put_off(item, by=by)
 

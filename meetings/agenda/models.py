@@ -24,6 +24,10 @@ class AgendaItemQuerySet(ScopedQuerySet):
         """What waits until the group's next meeting is booked, the first first."""
         return self.filter(put_off_at__isnull=False).order_by("put_off_at", "pk")
 
+    def not_put_off(self):
+        """What is accepted, in order, and then what is suggested."""
+        return self.filter(put_off_at__isnull=True).order_by("position", "pk")
+
     def next_position(self):
         """The number of an item that is put last, on the agenda of one meeting."""
         return (self.aggregate(last=models.Max("position"))["last"] or 0) + 1

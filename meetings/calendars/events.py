@@ -9,7 +9,7 @@ def event_of(meeting, agenda=None):
     """The event of `meeting`. Needs its group and host school, and its `agenda` unless that is given."""
     title, group, host = meeting.title, str(meeting.group), meeting.host_school
     address = [host.street, host.town, host.postcode] if host else []
-    said = [f"Cancelled: {meeting.cancel_reason}"] if meeting.cancelled_at else []
+    said = [f"Cancelled: {meeting.cancel_reason or 'no reason given'}"] if meeting.cancelled_at else []
     said += [f"{fact.label}: {fact.value}" for fact in facts(meeting, but=("when", "where"))]
     agenda = meeting.agenda.all() if agenda is None else agenda  # a feed fetches those of all meetings at once
     planned = [item for item in agenda if item.is_accepted and not item.is_unplanned]

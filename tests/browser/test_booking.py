@@ -62,7 +62,7 @@ def test_a_meeting_from_booking_to_cancelling_on_a_phone(open_page, sign_in_page
 
     follow(page, "Cancel the meeting")
     look(page)
-    page.get_by_label("Why are you cancelling the meeting?").fill("Snow")
+    page.get_by_label("Tell them why").fill("Snow")
     press(page, "Cancel and tell 2 people")
     expect(page.get_by_text("The meeting is cancelled.")).to_be_visible()
     look(page)

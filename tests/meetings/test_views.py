@@ -11,7 +11,8 @@ from meetings import actions
 from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting
 from tests import factories
-from tests.pages import pages_in, send, text
+from tests.meetings.changing import move
+from tests.pages import pages_in, press, send, text
 
 page = pages_in("meetings")
 
@@ -166,9 +167,27 @@ def test_a_meeting_takes_few_queries(cast, sign_in, draft, more_schools, count, 
 def test_cancelling_asks_for_the_reason_and_says_who_is_told(cast, sign_in, meeting):
     client = sign_in(cast.organiser)
 
-    asked = send(client, reverse("cancel_meeting", args=[meeting.pk]), reason=" ")
-    assert "Enter a reason for cancelling the meeting" in text(asked)
-    assert "Cancel and tell 2 people" in text(asked)
+    assert "Cancel and tell 2 people" in text(client.get(reverse("cancel_meeting", args=[meeting.pk])))
     send(client, reverse("cancel_meeting", args=[meeting.pk]), reason="Snow")
 
+    assert Meeting.objects.get().cancel_reason == "Snow"
+
+
+def test_a_meeting_is_cancelled_without_a_reason(cast, sign_in, meeting, emails_to):
+    shown = text(send(sign_in(cast.organiser), reverse("cancel_meeting", args=[meeting.pk])))
+
+    assert "cancelled this meeting on Monday 23 November.</p>" in shown
+    assert "on Thursday 14 January 2027, 1:30pm.\n" in emails_to(cast.member)[-1].text
+
+
+def test_a_meeting_that_was_moved_meanwhile_is_shown_again_before_it_is_cancelled(cast, sign_in, meeting):
+    client = sign_in(cast.organiser)
+    opened = client.get(reverse("cancel_meeting", args=[meeting.pk]))
+    move(meeting, by=cast.officer)
+
+    again = press(client, opened, reason="Snow")
+
+    assert "This has changed since you opened the page" in text(again)
+    assert not Meeting.objects.get().cancelled_at
+    press(client, again)
     assert Meeting.objects.get().cancel_reason == "Snow"

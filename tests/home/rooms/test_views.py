@@ -73,13 +73,14 @@ def test_a_room_that_someone_has_then_is_given_back_and_the_mover_told(cast, sig
     assert Booking.objects.live().get() == taken
 
 
-def test_cancelling_the_meeting_frees_the_room(cast, sign_in, meeting):
+@pytest.mark.parametrize(("reason", "kept"), [("Snow", "Snow"), ("", "The meeting is cancelled")])
+def test_cancelling_the_meeting_frees_the_room(cast, sign_in, meeting, reason, kept):
     client = sign_in(cast.organiser)
     hold(client, meeting, room(cast))
 
-    send(client, reverse("cancel_meeting", args=[meeting.pk]), reason="Snow")
+    send(client, reverse("cancel_meeting", args=[meeting.pk]), reason=reason)
 
-    assert Booking.objects.get().reason == "Snow"
+    assert (Booking.objects.get().state, Booking.objects.get().reason) == ("cancelled", kept)
 
 
 def test_a_room_at_another_school_moves_the_meeting_there(cast, sign_in, meeting):

@@ -83,8 +83,11 @@ def test_while_no_next_meeting_is_booked_it_waits_for_one(cast, draft, meeting):
     assert not AgendaItem.objects.put_off().exists()
 
 
-@pytest.mark.parametrize(("ticked", "carried"), [({}, []), ({"moves_agenda": "on"}, ["Transition", "Moderation"])])
+@pytest.mark.parametrize(
+    ("ticked", "carried"), [({}, []), ({"moves_agenda": "on"}, ["Transition", "Moderation", "Buses"])]
+)
 def test_the_agenda_of_a_cancelled_meeting_can_wait_for_the_next(cast, draft, meeting, sign_in, ticked, carried):
+    suggest(meeting, "Buses", by=cast.member)
     send(sign_in(cast.organiser), reverse("cancel_meeting", args=[meeting.pk]), reason="Snow", **ticked)
 
     next_meeting = meetings.schedule(following(draft, meeting), agenda=["Welcome"], by=cast.organiser)
