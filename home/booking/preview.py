@@ -136,6 +136,12 @@ class Preview:
         return not all(map(self._availability.has_term_dates, self.days))
 
     @property
+    def month_lacks_term_dates(self):
+        """The same of any day that can be picked in the month that shows."""
+        days = [day.on for _, days in self.weeks for day in days if day.number is not None and not day.why_closed]
+        return not all(map(self._availability.has_term_dates, days))
+
+    @property
     def has_earlier_months(self):
         return self.month.first > timezone.localdate()
 

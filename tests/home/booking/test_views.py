@@ -68,6 +68,8 @@ def test_it_says_where_it_lacks_the_term_dates(cast, sign_in, booking, day, is_s
     shown = text(press(client, client.get(booking), day))
 
     assert shown.count("We don’t have the term dates") == shown.count("free if it’s term time") == is_said
+    assert ("Check it’s term time" in shown.partition('id="sum-more"')[2]) == is_said
+    assert ("Some of these days may be in the holidays" in shown) == is_said
 
 
 def test_it_is_booked_as_filled_in_by_londons_clocks(cast, sign_in, booking):
