@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass
 
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpResponse
@@ -18,7 +17,7 @@ from clusters.schools.models import tell_apart
 from common.exports import csv_response
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import form_page
+from common.pages import form_page, press
 from common.pagination import id_in, page_of
 from common.wording import count, listed
 from ledger.finance.files import file_of
@@ -111,7 +110,7 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
     form = PaidForm(request.POST or None, recharges=chosen)
     here = f"{url}?show={tab.name}" + (f"&page={page.number}" if page.has_previous() else "")
     if "remind" in request.POST:
-        _remind(request, chosen)
+        press(request, lambda: actions.remind(chosen, by=request.user), _who_is_reminded)
         return redirect(here)
     may_act, ticks_all = _may_record(request.user, page), request.GET.get("all") == str(page.number)
     at_first = [str(row.pk) for row in may_act if ticks_all or row.invoice_id == invoice]
@@ -148,11 +147,10 @@ def _may_record(user, recharges):
     return {each for each in recharges if each.unrecorded_pence and user.has_perm(Permission.RECHARGE_RECORD, each)}
 
 
-def _remind(request, recharges):
-    if reminded := actions.remind(recharges, by=request.user):
-        messages.success(request, f"We’re reminding {listed(str(recharge.payer) for recharge in reminded)}.")
-    else:
-        messages.info(request, "They were reminded in the last day, or have nothing to pay.")
+def _who_is_reminded(recharges):
+    if not recharges:
+        return "They were reminded in the last day, or have nothing to pay."
+    return f"We’re reminding {listed(dict.fromkeys(str(recharge.payer) for recharge in recharges))}."
 
 
 @requires(Permission.RECHARGE_VIEW, on=Recharge)
