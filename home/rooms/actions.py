@@ -8,6 +8,7 @@ from django.db import transaction
 from meetings import actions as meetings
 from meetings.models import Meeting
 from resources.bookings import rooms
+from resources.models import Booking
 
 
 @transaction.atomic
@@ -17,6 +18,7 @@ def hold(meeting, room, *, by):
     meeting = Meeting.objects.locked(meeting)
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
+    former = [each.resource for each in Booking.objects.held_for(meeting) if each.resource != room]
     booking = rooms.hold(room, meeting, by=by)
     if room.owner != meeting.host_school:
         moved = copy.copy(meeting)
@@ -24,6 +26,8 @@ def hold(meeting, room, *, by):
         meetings.change(moved, seen=meeting.version, by=by)
     elif not booking.is_asked:
         meetings.name_room(meeting, room.name, by=by)
+    elif any(rooms.is_named(each, meeting.place) for each in former):
+        meetings.name_room(meeting, "", by=by)  # it has given that room back
     return booking
 
 

@@ -1,5 +1,7 @@
 """Rooms that are held for a meeting or a session of a course: they move with it, and are cancelled with it."""
 
+import re
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -41,9 +43,15 @@ def announce(booking):
     if not isinstance(meeting, Meeting):
         return  # a session names its room from the start
     meeting = Meeting.objects.locked(meeting)
-    is_at_its_time = Booking.objects.held_for(meeting).filter(pk=booking.pk, starts_at=meeting.starts_at).exists()
-    if is_at_its_time and room.name not in meeting.place and asker.has_perm(Permission.MEETING_MOVE, meeting):
+    throughout = {"starts_at__lte": meeting.starts_at, "ends_at__gte": meeting.ends_at}
+    is_held = Booking.objects.held_for(meeting).filter(pk=booking.pk, **throughout).exists()
+    if is_held and not is_named(room, meeting.place) and asker.has_perm(Permission.MEETING_MOVE, meeting):
         meetings.name_room(meeting, room.name, by=asker)
+
+
+def is_named(room, place):
+    """Whether `place` mentions `room`: "Main hall, by the side door" mentions "Hall", but "Room 12" not "Room 1"."""
+    return bool(re.search(rf"(?<!\w){re.escape(room.name)}(?!\w)", place, re.IGNORECASE))
 
 
 @transaction.atomic

@@ -184,18 +184,45 @@ def test_a_room_at_another_school_is_not_named_before_it_is_approved(cast, meeti
     assert Meeting.objects.get().where == "Moss Bank Primary School"
 
 
-@pytest.mark.parametrize(("place", "days_later"), [("Hall, by the side door", 0), ("Staff room", 7)])
-def test_approval_leaves_the_place_if_it_has_the_room_or_the_booking_was_moved(
-    cast, meeting, in_hall, place, days_later
-):
+@pytest.mark.parametrize(
+    ("place", "starts", "ends", "named"),
+    [
+        ("Main hall, by the side door", 0, 0, "Main hall, by the side door"),
+        ("Hallway", 0, 0, "Hall"),
+        ("Staff room", -30, 30, "Hall"),
+        ("Staff room", 30, 30, "Staff room"),
+        ("Staff room", 0, -30, "Staff room"),
+    ],
+)
+def test_approval_names_a_room_that_is_booked_for_the_whole_meeting(cast, meeting, in_hall, place, starts, ends, named):
     Meeting.objects.update(booked_by=cast.member, place=place)
-    later = timedelta(days=days_later)
-    in_hall.starts_at, in_hall.ends_at = in_hall.starts_at + later, in_hall.ends_at + later
+    in_hall.starts_at += timedelta(minutes=starts)
+    in_hall.ends_at += timedelta(minutes=ends)
     bookings.move(in_hall, seen=in_hall.version, by=cast.member)
 
     rooms.announce(bookings.approve(in_hall, by=cast.lender))
 
-    assert Meeting.objects.get().place == place
+    assert Meeting.objects.get().place == named
+
+
+def test_approval_changes_no_meeting_that_the_asker_may_not_change(cast, meeting, in_hall):
+    Meeting.objects.update(place="Staff room")
+
+    rooms.announce(bookings.approve(in_hall, by=cast.lender))
+
+    assert Meeting.objects.get().place == "Staff room"
+
+
+def test_a_meeting_no_longer_names_the_room_that_it_gave_back_to_ask_for_another(cast, meeting):
+    Meeting.objects.update(booked_by=cast.member)
+    given_back = actions.hold(meeting, room(cast, "Room 12"), by=cast.member)
+
+    asked = actions.hold(meeting, room(cast, "Room 1", needs_approval=True), by=cast.member)
+
+    assert Meeting.objects.get().where == "Brook Lane Primary School"
+    assert not Booking.objects.get(pk=given_back.pk).held_for
+    rooms.announce(bookings.approve(asked, by=cast.lender))
+    assert Meeting.objects.get().place == "Room 1"
 
 
 def test_moving_a_booking_begins_at_its_own_day(cast, sign_in, in_hall):
