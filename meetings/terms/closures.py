@@ -97,7 +97,9 @@ def warnings(schools, first, last=None, *, closed=None, known=None):
     for closure, those in names.items():
         begins = "on" if closure.first == closure.last else "from"
         said.append(f"{_who(those, len(schools))} closed {begins} {closure.when}: {closure.why}.")
-    perhaps_open = [day for day in (first, last) if any(day not in closed[school.pk] for school in schools)]
+    perhaps_open = [
+        day for day in school_days.weekdays(first, last) if any(day not in closed[each.pk] for each in schools)
+    ]
     return said + (beyond_terms(schools, perhaps_open, known) if known else [])
 
 
@@ -108,7 +110,7 @@ def beyond_terms(schools, days, known):
     unknown = [day for day in days if not all(has_dates_for(day, terms) for terms in entered)]
     if not unknown:
         return []
-    when = dates.near_days(unknown[0], unknown[-1])
+    when = " to ".join(dict.fromkeys([dates.near_day(unknown[0]), dates.near_day(unknown[-1])]))
     return [f"We don’t have the term dates for {when}. Check that the schools are open."]
 
 

@@ -44,9 +44,10 @@ def test_whoever_picks_a_day_is_warned(terms, inset, schools, day, sentences):
 
 
 def test_one_sentence_names_all_the_days_beyond_the_terms_but_no_bank_holiday(terms, schools):
-    assert closures.warnings(schools, date(2028, 1, 10), date(2028, 1, 14)) == [
-        "We don’t have the term dates for 10 to 14 January. Check that the schools are open."
-    ]
+    assert closures.warnings(schools, date(2027, 12, 13), date(2028, 1, 3))[-1] == (
+        "We don’t have the term dates for Monday 20 December 2027 to Friday 31 December 2027. "
+        "Check that the schools are open."
+    )
     assert closures.warnings(schools, date(2028, 5, 1)) == [
         "Both schools are closed on Monday 1 May 2028: bank holiday."
     ]
