@@ -2,7 +2,9 @@
 
 from django import forms
 
+from common import dates
 from common.forms import ReasonField
+from meetings.models import Meeting
 
 
 class CancelForm(forms.Form):
@@ -12,7 +14,7 @@ class CancelForm(forms.Form):
         required=False,
     )
     moves_agenda = forms.BooleanField(
-        label="Move its agenda to the next meeting",
+        label="Keep its agenda for the next meeting that is booked",
         help_text="With papers, views and suggested items. Otherwise it stays with the cancelled meeting",
         required=False,
     )
@@ -21,3 +23,6 @@ class CancelForm(forms.Form):
         super().__init__(data)
         if not meeting.agenda.not_put_off().exists():
             del self.fields["moves_agenda"]
+        elif following := Meeting.objects.following(meeting).first():
+            day = dates.near_day(following.starts_at)
+            self.fields["moves_agenda"].label = f"Move its agenda to the meeting on {day}"

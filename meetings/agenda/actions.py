@@ -31,7 +31,7 @@ def write(meeting, lines):
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
     for item in AgendaItem.objects.filter(meeting__group=meeting.group).put_off():
-        if _is_repeated(item, meeting):
+        if _is_repeated(item, items):
             item.delete()
         else:
             _put_last(item, meeting)
@@ -92,21 +92,21 @@ def carry_over(meeting, *, by):
     """Put off the agenda of `meeting` and what was suggested for it, but for what the next meeting has anyway, such as
     "Apologies". The caller's transaction has locked the group and the meeting."""
     following = _following(meeting)
+    planned = list(following.agenda.accepted()) if following else []
     for item in meeting.agenda.not_put_off():
-        if not (following and _is_repeated(item, following)):
+        if not _is_repeated(item, planned):
             put_off(item, by=by)
 
 
 def _following(meeting):
     """The group's next meeting, locked so that nobody adds to it or cancels it meanwhile; None if none is booked."""
-    later = Meeting.objects.of_group(meeting.group).open().filter(starts_at__gt=meeting.starts_at)
-    return later.select_for_update(no_key=True).first()
+    return Meeting.objects.following(meeting).select_for_update(no_key=True).first()
 
 
-def _is_repeated(item, meeting):
-    """Whether `item` would add nothing to the agenda of `meeting`."""
-    is_there = meeting.agenda.accepted().filter(text__iexact=item.text).exists()
-    return is_there and not (item.detail or item.papers.exists() or item.views.exists())
+def _is_repeated(item, planned):
+    """Whether `item` is a bare line that is among the `planned` items already."""
+    is_there = any(each.text.lower() == item.text.lower() for each in planned)
+    return is_there and not (item.brought_by_id or item.detail or item.papers.exists() or item.views.exists())
 
 
 @transaction.atomic

@@ -11,7 +11,7 @@ from meetings.models import AgendaItem, View
 from outbox.models import News
 from tests import factories
 from tests.meetings.changing import lines, move
-from tests.pages import send
+from tests.pages import send, text
 from tests.together import at_once
 
 
@@ -98,11 +98,18 @@ def test_the_agenda_of_a_cancelled_meeting_can_wait_for_the_next(cast, draft, me
 
 
 @pytest.mark.parametrize("is_booked", [True, False])
-def test_an_agenda_that_moves_repeats_only_what_has_papers(cast, draft, meeting, emails_to, is_booked):
+@pytest.mark.parametrize("has", ["paper", "view", "detail", "owner"])
+def test_an_agenda_that_moves_leaves_out_only_bare_repeats(cast, draft, meeting, emails_to, is_booked, has):
     def book():
         return meetings.schedule(following(draft, meeting), agenda=["Transition", "moderation"], by=cast.organiser)
 
-    factories.paper(meeting.agenda.get(text="Transition"))
+    item = meeting.agenda.filter(text="Transition")
+    {
+        "paper": lambda: factories.paper(item.get()),
+        "view": lambda: actions.give_views(meeting, cast.moss_bank, {item.get().pk: "Too soon"}, by=cast.member),
+        "detail": lambda: item.update(detail="Agree a date"),
+        "owner": lambda: item.update(brought_by=cast.member),
+    }[has]()
     booked = is_booked and book()
 
     meetings.cancel(meeting, reason="Snow", moves_agenda=True, by=cast.organiser)
@@ -110,6 +117,31 @@ def test_an_agenda_that_moves_repeats_only_what_has_papers(cast, draft, meeting,
     assert "Its agenda moves to the next meeting." in emails_to(cast.member)[-1].text
     assert lines(booked or book()) == ["Transition", "moderation", "Transition"]
     assert not AgendaItem.objects.put_off().exists()
+
+
+@pytest.mark.parametrize("is_booked", [True, False])
+def test_a_line_that_an_agenda_has_twice_moves_twice(cast, draft, is_booked):
+    meeting = meetings.schedule(draft(), agenda=["Break", "Buses", "Break"], by=cast.organiser)
+    booked = is_booked and meetings.schedule(following(draft, meeting), by=cast.organiser)
+
+    meetings.cancel(meeting, reason="Snow", moves_agenda=True, by=cast.organiser)
+
+    assert lines(booked or meetings.schedule(following(draft, meeting), by=cast.organiser)) == [
+        "Break",
+        "Buses",
+        "Break",
+    ]
+
+
+def test_cancelling_says_to_which_meeting_the_agenda_would_go(cast, draft, meeting, sign_in):
+    client, url = sign_in(cast.organiser), reverse("cancel_meeting", args=[meeting.pk])
+    assert "Keep its agenda for the next meeting that is booked" in text(client.get(url))
+    replacement = meetings.schedule(draft(title="Online instead"), by=cast.organiser)
+    assert "Move its agenda to the meeting on Thursday 14 January" in text(client.get(url))
+
+    send(client, url, moves_agenda="on")
+
+    assert lines(replacement) == ["Transition", "Moderation"]
 
 
 @pytest.mark.django_db(transaction=True)
