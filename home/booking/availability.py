@@ -38,10 +38,10 @@ class Availability:
             for school, starts_at, ends_at in taken:
                 self._taken[dates.in_london(starts_at).date()].append((school, starts_at, ends_at, what))
 
-    def has_term_dates(self, day):
-        """Whether the councils of all schools have entered their term dates for `day`."""
+    def lacks_term_dates(self, days):
+        """Whether the council of any school hasn't entered its term dates for one of `days`."""
         authorities = {school.authority_id for school in self.schools if not school.is_partner}
-        return all(closures.has_dates_for(day, self._terms[authority][1]) for authority in authorities)
+        return any(closures.unknown_days(days, self._terms[authority][1]) for authority in authorities)
 
     def free_on(self, day, times=None):
         """The schools that are free on `day`: between the two `times`, or all day."""

@@ -130,16 +130,16 @@ class Preview:
         days = [day for _, days in self.weeks for day in days if day.number is not None and not day.why_closed]
         return busy.address([day.times for day in days if day.times])
 
-    @property
+    @cached_property
     def lacks_term_dates(self):
         """Whether nobody can say if a chosen day is in the holidays."""
-        return not all(map(self._availability.has_term_dates, self.days))
+        return self._availability.lacks_term_dates(self.days)
 
     @property
     def month_lacks_term_dates(self):
         """The same of any day that can be picked in the month that shows."""
         days = [day.on for _, days in self.weeks for day in days if day.number is not None and not day.why_closed]
-        return not all(map(self._availability.has_term_dates, days))
+        return self._availability.lacks_term_dates(days)
 
     @property
     def has_earlier_months(self):

@@ -72,11 +72,11 @@ def terms_of(schools):
     return _terms_in({school.authority_id for school in schools})
 
 
-def has_dates_for(day, terms):
-    """Whether `terms` say if schools are open on `day`: it's in one of them, in their holidays, or at a weekend."""
+def unknown_days(days, terms):
+    """The weekdays among `days` that are neither in one of `terms` nor in their holidays."""
     holidays = [*holidays_between(terms), *_summer_after(terms)]
     spans = [(term.first_day, term.last_day) for term in terms] + [(each.first, each.last) for each in holidays]
-    return day.weekday() >= 5 or any(first <= day <= last for first, last in spans)
+    return [day for day in days if day.weekday() < 5 and not any(first <= day <= last for first, last in spans)]
 
 
 def warnings(schools, first, last=None, *, closed=None, known=None):
@@ -106,8 +106,9 @@ def warnings(schools, first, last=None, *, closed=None, known=None):
 def beyond_terms(schools, days, known):
     """A sentence, in a list, about those `days` for which the `known` terms of `schools` say nothing. Silent about a
     council that has entered no terms at all: its schools would have to confirm every day that they pick."""
-    entered = [terms for _, terms in (known[each.authority_id] for each in schools if not each.is_partner) if terms]
-    unknown = [day for day in days if not all(has_dates_for(day, terms) for terms in entered)]
+    authorities = {school.authority_id for school in schools if not school.is_partner}
+    entered = [terms for authority, (_, terms) in known.items() if authority in authorities and terms]
+    unknown = sorted({day for terms in entered for day in unknown_days(days, terms)})
     if not unknown:
         return []
     when = " to ".join(dict.fromkeys([dates.near_day(unknown[0]), dates.near_day(unknown[-1])]))
