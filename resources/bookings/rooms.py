@@ -50,8 +50,8 @@ def announce(booking):
 
 
 def is_named(room, place):
-    """Whether `place` mentions `room`: "Main hall, by the side door" mentions "Hall", but "Room 12" not "Room 1"."""
-    return bool(re.search(rf"(?<!\w){re.escape(room.name)}(?!\w)", place, re.IGNORECASE))
+    """Whether `place` begins with the name of `room`: "The hall, by the side door" is "Hall", "Sports hall" isn't."""
+    return bool(re.match(rf"(the )?{re.escape(room.name)}(?!\w)", place, re.IGNORECASE))
 
 
 @transaction.atomic
@@ -80,7 +80,7 @@ def follow(thing, *, by):
 
 def is_lost(name, thing, lost):
     """Whether `name` is one of the rooms that `thing` has just `lost` at a school, and it has no room left."""
-    was_named = thing.host_school and any(room.name == name for room in lost)
+    was_named = thing.host_school and any(is_named(room, name) for room in lost)
     return bool(was_named) and not Booking.objects.held_for(thing).exists()
 
 

@@ -127,8 +127,9 @@ def in_hall(cast, meeting):
     return actions.hold(meeting, room(cast, needs_approval=True), by=cast.member)
 
 
-@pytest.mark.parametrize(("typed", "named"), [("Hall", ""), ("Staff room", "Staff room")])
+@pytest.mark.parametrize(("typed", "named"), [("Hall, by the side door", ""), ("Staff room", "Staff room")])
 def test_a_meeting_that_moves_no_longer_names_the_room_it_loses(cast, sign_in, meeting, in_hall, typed, named):
+    Meeting.objects.update(place="Hall, by the side door")
     Resource.objects.update(closes_at="17:00")
     client = sign_in(cast.organiser)
     Email.objects.all().delete()
@@ -187,7 +188,8 @@ def test_a_room_at_another_school_is_not_named_before_it_is_approved(cast, meeti
 @pytest.mark.parametrize(
     ("place", "starts", "ends", "named"),
     [
-        ("Main hall, by the side door", 0, 0, "Main hall, by the side door"),
+        ("The hall, by the side door", 0, 0, "The hall, by the side door"),
+        ("Sports hall", 0, 0, "Hall"),
         ("Hallway", 0, 0, "Hall"),
         ("Staff room", -30, 30, "Hall"),
         ("Staff room", 30, 30, "Staff room"),
