@@ -64,6 +64,17 @@ def test_nothing_is_marked_for_others_or_without_a_reference(seven, sign_in):
     assert not Payment.objects.exists()
 
 
+def test_a_second_press_of_remind_is_answered_like_the_first(seven, sign_in):
+    seven.issued()
+    let_it_be_late()
+    client, late = sign_in(seven.heads[0]), Recharge.objects.unpaid().get(debtor_school=seven.schools[1])
+    sent = hidden(client.get(reverse("ledger:owed"))) | {"remind": late.pk}
+
+    said = [words(client.post(reverse("ledger:owed"), sent, follow=True)) for _ in range(2)]
+
+    assert ["We’re reminding School 102." in page for page in said] == [True, True]
+
+
 def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emails_to, time_machine):
     time_machine.move_to(timezone.now().replace(hour=12))  # nobody is reminded at night
     seven.issued()
