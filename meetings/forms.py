@@ -4,7 +4,6 @@ from django import forms
 
 from common import dates
 from common.forms import ReasonField
-from meetings.models import Meeting
 
 
 class CancelForm(forms.Form):
@@ -15,14 +14,14 @@ class CancelForm(forms.Form):
     )
     moves_agenda = forms.BooleanField(
         label="Keep its agenda for the next meeting that is booked",
-        help_text="With papers, views and suggested items. Otherwise it stays with the cancelled meeting",
+        help_text="Papers and the schools’ views go with it, and suggested items are added to it",
         required=False,
     )
 
-    def __init__(self, data, *, meeting):
+    def __init__(self, data, *, meeting, following):
         super().__init__(data)
         if not meeting.agenda.not_put_off().exists():
             del self.fields["moves_agenda"]
-        elif following := Meeting.objects.following(meeting).first():
+        elif following:
             day = dates.near_day(following.starts_at)
             self.fields["moves_agenda"].label = f"Move its agenda to the meeting on {day}"

@@ -134,8 +134,8 @@ class MeetingQuerySet(ScopedQuerySet):
         return earlier.filter(starts_at__lt=meeting.starts_at)
 
     def following(self, meeting):
-        """The other open meetings of the group of `meeting` that start no earlier than it does, the next first."""
-        return self.of_group(meeting.group).open().filter(starts_at__gte=meeting.starts_at).exclude(pk=meeting.pk)
+        """Later meetings of the same group that are open, the next one first."""
+        return self.of_group(meeting.group).open().filter(starts_at__gt=meeting.starts_at)
 
     def begun_after(self, meeting):
         """Later meetings of the same group that have begun, the latest first."""

@@ -28,14 +28,15 @@ def hold_room(request, meeting):
 def cancel_meeting(request, meeting):
     """Cancel a meeting, and tell everyone who is invited."""
     people = count(len(invited_to(meeting).people), "person", "people")
+    following = Meeting.objects.following(meeting).first()
     return form_page(
         request,
-        CancelForm(request.POST or None, meeting=meeting),
+        CancelForm(request.POST or None, meeting=meeting, following=following),
         lambda form: actions.cancel(meeting, **form.cleaned_data, by=request.user),
         title="Cancel this meeting?",
         about="home/rooms/_meeting.html",
         meeting=meeting,
-        shows=(f"{meeting.when}, {people}", HAS_CHANGED),
+        shows=(f"{meeting.when}, {people}, {following and following.when}", HAS_CHANGED),
         happens=[f"We email {people} now", "It’s removed from everyone’s calendar"],
         refusal=meeting.why_closed,
         button=f"Cancel and tell {people}",

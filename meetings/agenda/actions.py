@@ -2,6 +2,7 @@
 
 import re
 from functools import partial
+from itertools import groupby
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -30,11 +31,14 @@ def write(meeting, lines):
         text, minutes = found.groups() if found else (line, None)
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
-    for item in AgendaItem.objects.filter(meeting__group=meeting.group).put_off():
-        if _is_repeated(item, items):
-            item.delete()
-        else:
-            _put_last(item, meeting)
+    waiting = AgendaItem.objects.filter(meeting__group=meeting.group).put_off()
+    for _, of_one_meeting in groupby(waiting, key=lambda item: item.meeting_id):
+        planned = list(meeting.agenda.accepted())
+        for item in of_one_meeting:
+            if _is_repeated(item, planned):
+                item.delete()
+            else:
+                _put_last(item, meeting)
 
 
 @transaction.atomic

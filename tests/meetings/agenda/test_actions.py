@@ -11,7 +11,7 @@ from meetings.models import AgendaItem, View
 from outbox.models import News
 from tests import factories
 from tests.meetings.changing import lines, move
-from tests.pages import send, text
+from tests.pages import press, send, text
 from tests.together import at_once
 
 
@@ -126,22 +126,32 @@ def test_a_line_that_an_agenda_has_twice_moves_twice(cast, draft, is_booked):
 
     meetings.cancel(meeting, reason="Snow", moves_agenda=True, by=cast.organiser)
 
-    assert lines(booked or meetings.schedule(following(draft, meeting), by=cast.organiser)) == [
-        "Break",
-        "Buses",
-        "Break",
-    ]
+    booked = booked or meetings.schedule(following(draft, meeting), by=cast.organiser)
+    assert lines(booked) == ["Break", "Buses", "Break"]
 
 
 def test_cancelling_says_to_which_meeting_the_agenda_would_go(cast, draft, meeting, sign_in):
     client, url = sign_in(cast.organiser), reverse("cancel_meeting", args=[meeting.pk])
-    assert "Keep its agenda for the next meeting that is booked" in text(client.get(url))
-    replacement = meetings.schedule(draft(title="Online instead"), by=cast.organiser)
-    assert "Move its agenda to the meeting on Thursday 14 January" in text(client.get(url))
+    opened = client.get(url)
+    assert "Keep its agenda for the next meeting that is booked" in text(opened)
+    booked_meanwhile = meetings.schedule(following(draft, meeting), by=cast.organiser)
 
-    send(client, url, moves_agenda="on")
+    again = press(client, opened, moves_agenda="on")
 
-    assert lines(replacement) == ["Transition", "Moderation"]
+    assert "Move its agenda to the meeting on Thursday 11 February" in text(again)
+    assert lines(booked_meanwhile) == []
+    press(client, again)
+    assert lines(booked_meanwhile) == ["Transition", "Moderation"]
+
+
+def test_a_line_that_two_cancelled_meetings_had_moves_once(cast, draft, meeting):
+    later = meetings.schedule(following(draft, meeting), agenda=["Transition", "Buses"], by=cast.organiser)
+    for each in (later, meeting):
+        meetings.cancel(each, reason="Snow", moves_agenda=True, by=cast.organiser)
+
+    booked = meetings.schedule(following(draft, later), by=cast.organiser)
+
+    assert sorted(lines(booked)) == ["Buses", "Moderation", "Transition"]
 
 
 @pytest.mark.django_db(transaction=True)
