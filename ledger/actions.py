@@ -124,20 +124,18 @@ def to_ask_again(shares, recharges, before, recharges_before):
 
 
 def _keep_answers(invoice, before, recharges_before, *, by):
-    """Keep what each school answered to its share in `before`, unless it is `to_ask_again`. An open question stays even
+    """Keep what each school answered to its share in `before`, unless it is `to_ask_again`. A question stays even
     then, or the school's silence would count."""
     shares = list(invoice.shares.by_member())
     again = to_ask_again(shares, new_recharges(invoice, shares), before.values(), recharges_before)
-    questions = {school for school, old in before.items() if old.answer and old.answer.is_question}
+    questions = {school for school, old in before.items() if old.answer and old.answer.queried_at}
     kept = [share for share in to_ask(again, by=by) if share.school in questions]
     gone = [share for share in shares if (share in again and share not in kept) or not share.needs_agreement]
     Agreement.objects.filter(share__in=gone).delete()
     for share in shares:
         old = before.get(share.school)
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
-            old.answer.reply = f"Your share is now {pounds(share.gross_pence)}."
-            old.answer.replied_at, old.answer.replied_by = timezone.now(), by
-            old.answer.save()
+            _reply_with_amount(old.answer, share, by=by)
     if again := _agree_own(again, by=by):
         _refuse(who_cannot_agree(invoice.shares.by_member(), new_recharges(invoice)))
         invoice.asked_at, invoice.answer_by, invoice.reminded_at = timezone.now(), earliest_answer_day(invoice), None
@@ -146,6 +144,15 @@ def _keep_answers(invoice, before, recharges_before, *, by):
         Email.objects.about(invoice).filter(recipient__in=people).withdraw()
         shares = with_silence(invoice.shares.with_answers())
         emails.asked(invoice, shares, new_recharges(invoice), only=again, before=before, why="Changed", by=by)
+
+
+def _reply_with_amount(answer, share, *, by):
+    """Answer a school's question with its new `share`, unless someone has written a reply."""
+    begins = "Your share is now"
+    if answer.is_question or answer.reply.startswith(begins):
+        answer.reply = f"{begins} {pounds(share.gross_pence)}."
+        answer.replied_at, answer.replied_by = timezone.now(), by
+        answer.save()
 
 
 def check(invoice):

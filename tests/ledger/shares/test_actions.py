@@ -8,10 +8,11 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from clusters.models import HistoryLine, Membership, Post
+from common.money import pounds
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import Share, SharedInvoice
-from ledger.shares.actions import agree, query, remind, remind_in_time, set_silence_limit
+from ledger.shares.actions import agree, query, remind, remind_in_time, reply, set_silence_limit
 from ledger.shares.models import with_silence
 from ledger.tasks import remind_of_shares
 from outbox.models import label_of
@@ -202,18 +203,35 @@ def test_facts_about_shares_take_no_queries(seven, django_assert_num_queries):
             assert not share.is_agreed
 
 
-def test_a_school_with_a_question_is_not_taken_to_be_silent_once_its_share_has_risen(seven):
+def add_to_invoice(seven, pence):
+    invoice = SharedInvoice.objects.get()
+    invoice.net_pence += pence
+    payers = {seven.schools[0]: (invoice.net_pence, invoice.vat_pence)}
+    return actions.redraft(invoice, parts=seven.parts, payers=payers, by=seven.organiser)
+
+
+@pytest.mark.parametrize("changes", [[700], [700, 1400], [-700, 1400]])
+def test_a_school_with_a_question_is_not_taken_to_be_silent_once_its_share_has_risen(seven, changes):
     Membership.objects.update(accepted_at=timezone.now() - timedelta(days=9))
     Post.objects.update(accepted_at=timezone.now() - timedelta(days=9))
     query(share_of(seven.asked(), seven.schools[1]), reason="We booked one place", by=seven.heads[1])
-    invoice = SharedInvoice.objects.get()
-    invoice.net_pence += 700
-    payers = {seven.schools[0]: (invoice.net_pence, invoice.vat_pence)}
 
-    actions.redraft(invoice, parts=seven.parts, payers=payers, by=seven.organiser)
+    for pence in changes:
+        invoice = add_to_invoice(seven, pence)
     let_the_day_pass()
 
+    share = share_of(invoice, seven.schools[1])
+    assert share.answer.reply == f"Your share is now {pounds(share.gross_pence)}."
     with pytest.raises(ValidationError, match=str(seven.schools[1])):
         actions.issue(SharedInvoice.objects.get(), by=seven.organiser)
     agree(share_of(invoice, seven.schools[1]), by=seven.heads[1])
     assert actions.issue(SharedInvoice.objects.get(), by=seven.organiser).is_issued
+
+
+def test_a_written_reply_stays_when_the_share_rises(seven):
+    share = query(share_of(seven.asked(), seven.schools[1]), reason="We booked one place", by=seven.heads[1])
+    reply(share, text="It is shared equally", by=seven.organiser)
+
+    invoice = add_to_invoice(seven, 700)
+
+    assert share_of(invoice, seven.schools[1]).answer.reply == "It is shared equally"
