@@ -223,6 +223,7 @@ class SharedInvoice(models.Model):
             models.CheckConstraint(condition=Q(cfr_code__in=["", *CfrCode.values]), name="invoice_cfr_code_is_known"),
             models.CheckConstraint(
                 condition=Q(corrects__isnull=False)
+                | Q(cancels__isnull=False)
                 | Q(net_pence__gte=0, vat_pence__gte=0)
                 | Q(net_pence__lte=0, vat_pence__lte=0),
                 name="invoice_net_and_vat_point_the_same_way",

@@ -1,6 +1,7 @@
 """Issue recharges: number them, set by when they are to be paid, take credits off what is open and include
 small amounts that waited. Remind those who are late."""
 
+from collections import Counter
 from datetime import timedelta
 
 from django.db import transaction
@@ -40,16 +41,19 @@ def issue(invoice, recharges, terms):
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
     # A small amount of the original may have gone into a later recharge, to be paid with that.
-    carriers = {each.paid_with.pk for each in original.recharges.exclude(included_in=None)} if original else set()
-    open_ = _open_between(recharges, original, carriers)
+    carried = Counter()
+    for small in original.recharges.exclude(included_in=None) if original else ():
+        carried[small.paid_with.pk] += abs(small.payable_pence)
+    open_ = _open_between(recharges, original, list(carried))
     Recharge.objects.bulk_create(recharges)
     changed = []
     for recharge in recharges:
         earlier = open_.get(recharge.pair, [])
-        for row in earlier:
-            is_same = original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.cancels_correction_of)
-            if is_same or row.pk in carriers:
-                _take_off(recharge, row)
+        for row in sorted(earlier, key=lambda row: row.pk in carried):
+            if original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.cancels_correction_of):
+                _take_off(recharge, row, most=row.unrecorded_pence)
+            elif row.pk in carried:  # the rest of it is another invoice's
+                _take_off(recharge, row, most=min(row.unrecorded_pence, carried[row.pk]))
             elif recharge.left_pence:
                 _include(row, recharge, terms)
         changed += [recharge, *earlier] if earlier else []
@@ -73,11 +77,11 @@ def _open_between(recharges, original, carriers):
     return found
 
 
-def _take_off(credit, earlier):
-    """Set `credit` against what is left of `earlier` and not recorded as paid, as far as one points the other way."""
+def _take_off(credit, earlier, *, most):
+    """Set `credit` against at `most` so many pence of `earlier`, as far as one points the other way."""
     if credit.left_pence * earlier.left_pence >= 0:
         return
-    moved = min(abs(credit.left_pence), earlier.unrecorded_pence) * (1 if earlier.left_pence > 0 else -1)
+    moved = min(abs(credit.left_pence), most) * (1 if earlier.left_pence > 0 else -1)
     is_part_used = earlier.is_part_paid or earlier.payable_pence < earlier.left_pence < 0  # or deducted elsewhere
     earlier.left_pence -= moved
     credit.left_pence += moved

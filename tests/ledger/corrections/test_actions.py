@@ -10,8 +10,9 @@ from accounts.models import User
 from ledger import actions
 from ledger.corrections.actions import correct, last_correction, shares_now
 from ledger.funds.actions import enter
-from ledger.models import Recharge, SharedInvoice
+from ledger.models import PaymentTerms, Recharge, SharedInvoice
 from ledger.payments.actions import record
+from ledger.recharges.actions import set_terms
 from tests import factories
 
 
@@ -230,3 +231,27 @@ def test_a_school_that_has_changed_council_is_not_refunded_vat_that_it_never_pai
     seven.issued(correct(invoice, totals=(63_000, 12_600), parts=seven.parts, reason="Less", by=seven.organiser))
 
     assert Recharge.objects.unpaid().get(debtor_school=school).left_pence == 9_000
+
+
+def test_a_correction_that_moves_pence_from_the_cost_to_its_vat_can_be_cancelled(seven, invoice, steward):
+    correction = correct(invoice, parts=seven.parts, reason="VAT", totals=(105_000, 20_000), by=seven.organiser)
+
+    for each in (seven.issued(correction), invoice):
+        actions.cancel(each, reason="Wrong supplier", by=steward)
+
+    assert not Recharge.objects.unpaid().exists()
+
+
+@pytest.mark.parametrize(("is_paid", "left"), [(False, [4200, 14_800]), (True, [4000, -4800])])
+def test_a_credit_takes_from_another_invoice_at_most_the_small_amount_that_it_carries(seven, is_paid, left):
+    decision, school = factories.decision(seven.cluster, seven.organiser), seven.schools[1]
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    small = seven.issued(net_pence=1_400, vat_pence=0)
+    seven.issued(net_pence=28_000, vat_pence=0)
+    more = seven.issued(correct(small, parts=seven.parts, reason="Mistyped", totals=(140_000, 0), by=seven.organiser))
+    if is_paid:
+        seven.pay(more.recharges.get(debtor_school=school))
+
+    seven.issued(correct(small, parts=seven.parts, reason="Credit note", totals=(105_000, 0), by=seven.organiser))
+
+    assert [each.left_pence for each in Recharge.objects.unpaid().filter(debtor_school=school).order_by("pk")] == left
