@@ -157,21 +157,24 @@ def cancel(place, *, by):
     place.save()
     what = "cancelled a place" if before.is_held else "left the waiting list"
     _record(f"{what} on “{course}” for {place.school}", course, place.school, by=by)
-    is_taken = bool(fill_from_waiting_list(course, by=by))
+    is_taken = bool(fill_from_waiting_list(course, given_back=before, by=by))
     place.refresh_from_db(fields=["still_pays"])
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)
     return place
 
 
-def fill_from_waiting_list(course, *, by):
-    """Move schools up while places are left, in the caller's transaction with the course locked. Return the places."""
+def fill_from_waiting_list(course, *, given_back=None, by):
+    """Move schools up while places are left, in the caller's transaction with the course locked. Return the places.
+    A school that only gets the place that it has just `given_back` has no more time to cancel than it had."""
     if not _takes_people(course):
         return []
     moved_up = list(course.places.waiting().select_related("school")[: _left(course)])
     for place in moved_up:
         place.course, place.session = course, _only_session(course, 1)
         place.reserved_at, place.version = timezone.now(), place.version + 1
-        if not course.places.of_school(place.school).filter(still_pays=True).exists():
+        if given_back and place.school and place.school == given_back.school:
+            place.also_free_until = given_back.also_free_until
+        elif not course.places.of_school(place.school).filter(still_pays=True).exists():
             place.also_free_until = timezone.localdate() + TIME_TO_CANCEL
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)

@@ -387,3 +387,15 @@ def test_a_school_whose_session_is_cancelled_can_cancel_free_for_a_while(cast, o
     assert not places.cancel(soon, by=cast.sbm).still_pays
     now.move_to("2027-01-22T09:00Z")
     assert places.cancel(late, by=cast.sbm).still_pays
+
+
+def test_a_school_gains_no_time_to_cancel_by_waiting_for_its_own_place(cast, course, reserve, now):
+    reserve(cast.brook_lane, 2)
+    (held,) = reserve(cast.moss_bank)
+    (waiting,) = reserve(cast.moss_bank)
+    now.move_to(datetime.combine(course.free_until, datetime.min.time(), UTC))
+
+    places.cancel(held, by=cast.sbm)
+
+    waiting.refresh_from_db()
+    assert (waiting.is_held, waiting.free_until) == (True, course.free_until)
