@@ -14,6 +14,7 @@ from common.facts import Change, changes, describe_changes
 from outbox import actions as outbox
 from resources.bookings import rooms
 from training import emails
+from training.costs.actions import invoice_of
 from training.models import Course, Session, Swap
 from training.places import actions as places
 from training.places.models import TIME_TO_CANCEL, Place
@@ -245,7 +246,7 @@ def cancel_session(session, *, reason, by):
     session.sequence, session.version = session.sequence + 1, session.version + 1
     session.save()
     _record(f"cancelled the session of “{course}” on {dates.moment(session.starts_at)}: {reason}", course, by=by)
-    emails.session_cancelled(session, taken, free_until=free_until, by=by)
+    emails.session_cancelled(session, taken, free_until=None if invoice_of(course) else free_until, by=by)
     rooms.release(session, reason=reason, by=by)
     return session
 

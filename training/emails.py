@@ -85,7 +85,8 @@ def session_changed(session, changes, *, dropped=(), by):
 
 
 def session_cancelled(session, places, *, free_until, by):
-    """The schools that had `places` in the session choose another. Whoever was to come is told not to."""
+    """The schools that had `places` in the session choose another. Whoever was to come is told not to. `free_until`
+    is None once the cost has been shared."""
     course, why = session.course, session.cancel_reason
     to, files = who_books({place.school for place in places}), _notes(course, places, why=why)
     said = {"session": session, "free_until": free_until, "has_others": course.sessions.open().exists()}

@@ -22,6 +22,7 @@ from meetings.terms import closures
 from outbox.models import Email
 from resources.bookings.views import room_page
 from training import actions
+from training.costs.actions import invoice_of
 from training.emails import told_of_opening
 from training.forms import (
     CancelCourseForm,
@@ -315,6 +316,9 @@ def hold_session_room(request, session):
 def cancel_session(request, session):
     """Cancel a session, with the reason that its schools read."""
     places = count(session.taken, "place")
+    or_cancel = "or cancel for free"
+    if invoice_of(session.course):
+        or_cancel = "or cancel. The cost has already been shared, so they pay unless the shared invoice is changed"
     return form_page(
         request,
         CancelForm(request.POST or None),
@@ -322,7 +326,7 @@ def cancel_session(request, session):
         title="Cancel a session",
         lead=f"{session}, {session.where}. To hold it at another time, change it instead.",
         happens=[
-            f"Schools keep the {places} in it, and choose another session or cancel for free"
+            f"Schools keep the {places} in it, and choose another session {or_cancel}"
             if session.taken
             else "Nobody is told, because nobody is booked on it"
         ],

@@ -12,6 +12,7 @@ from outbox.models import label_of
 from tests import factories
 from tests.pages import confirm, send, text
 from tests.training.changing import name
+from training import actions
 from training.costs.actions import ATTENDED, BOOKED, share_cost
 from training.places import actions as places
 
@@ -105,3 +106,20 @@ def test_the_parts_are_checked_before_the_invoice_is_saved(cast, course, reserve
     assert saved.redirect_chain == [(invoice.get_absolute_url(), 302)]
     assert (invoice.invoice_reference, invoice.invoiced_on) == ("S-1", date(2027, 1, 14))
     assert client.get(page).url == invoice.get_absolute_url()
+
+
+@pytest.mark.parametrize("is_shared", [False, True])
+def test_a_cancelled_session_promises_no_free_cancelling_once_the_cost_is_shared(
+    cast, course, session, reserve, share, sign_in, emails_to, is_shared
+):
+    reserve(cast.moss_bank)
+    actions.confirm(course, by=cast.organiser)
+    if is_shared:
+        share()
+    client, url = sign_in(cast.organiser), reverse("training:cancel_session", args=[session.pk])
+    shown = text(client.get(url))
+
+    send(client, url, reason="The trainer is ill")
+
+    for said in (shown, emails_to(cast.sbm)[-1].text):
+        assert ("for free" in said, "The cost has already been shared" in said) == (not is_shared, is_shared)
