@@ -1,8 +1,11 @@
 """A school writes a request, saves it for later, and sends it."""
 
+import pytest
+from django.urls import reverse
+
 from funding.models import FundingRequest
 from tests.funding.conftest import WORDS
-from tests.pages import hidden, text
+from tests.pages import hidden, press, text
 
 COSTS = {"line-TOTAL_FORMS": "2", "line-INITIAL_FORMS": "0", "line-0-what": "Teaching assistant, hours"}
 COSTS |= {"line-0-number": "72", "line-0-each_pence": "15.50"}
@@ -69,3 +72,15 @@ def test_a_request_that_is_sent_twice_is_there_once(money, cast, sign_in):
 
     assert len({answer.url for answer in answers}) == 1
     assert FundingRequest.objects.count() == 1
+
+
+@pytest.mark.parametrize("changed", ["lines", "partners"])
+def test_what_a_colleague_changed_meanwhile_is_not_replaced_without_a_warning(money, cast, sign_in, changed):
+    asks, client = money.draft(), sign_in(cast.member)
+    opened = client.get(reverse("funding:write", args=[asks.pk]))
+    if changed == "lines":
+        asks.lines.update(what="Books")
+    else:
+        asks.partners.add(cast.brook_lane)
+
+    assert "This request has changed since you opened it" in text(press(client, opened, "save"))
