@@ -67,7 +67,9 @@ class LeavingForm(forms.Form):
             self.fields["next_name"].help_text = asks
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]
-        self.offices = {f"office-{each.pk}": each for each in members.offices_that_end_with(post)}
+        offices = members.offices_that_end_with(post, on=self._chosen_end())
+        self.offices = {f"office-{each.pk}": each for each in offices}
+        self._post = post
         self.followups = {f"action-{each.pk}": each for each in followups_left_by(post)}
         people, in_office = {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
@@ -95,6 +97,13 @@ class LeavingForm(forms.Form):
             if followup.due_on:
                 self.fields[name].help_text = f"By {dates.day(followup.due_on)}"
 
+    def _chosen_end(self):
+        """The first day without the post, by what was sent; None without a valid day."""
+        try:
+            return _day_after(self.fields["last_on"].clean(self["last_on"].data)) if self.is_bound else None
+        except ValidationError:
+            return None
+
     def _person(self, people, group, leaver, label, nobody, *, but=(), colleagues=None, required=True):
         """A choice of the people near `group`, who are looked up once, without `but` (their ids). With
         `colleagues`, only they and those in the group are offered, unless there are none."""
@@ -117,15 +126,27 @@ class LeavingForm(forms.Form):
             raise ValidationError("The last day must be today or later, within the next two years")
         return day
 
+    def clean(self):
+        """If their job at another school ends first, more offices end than the page asked about."""
+        for name, office in self.offices.items():
+            is_unasked = name in self.fields and name not in self.data
+            if is_unasked and office not in members.offices_that_end_with(self._post):
+                self.add_error(name, "This role ends on that day too. Choose who takes over, or “Nobody yet”")
+
     @property
     def settled(self):
         """What `actions.leave` takes."""
         said, last_on = self.cleaned_data, self.cleaned_data["last_on"]
         return {
-            "ends_on": last_on if last_on == timezone.localdate() else last_on + timedelta(days=1),
+            "ends_on": _day_after(last_on),
             "successors": {office: said[name] for name, office in self.offices.items() if said.get(name)},
             "owners": {followup: said[name] for name, followup in self.followups.items()},
             "next_name": said.get("next_name", ""),
             "next_email": said.get("next_email", ""),
             "note": said.get("note"),
         }
+
+
+def _day_after(last_on):
+    """The first day without a post whose last day is `last_on`. One that ends today ends at once."""
+    return last_on if last_on == timezone.localdate() else last_on + timedelta(days=1)

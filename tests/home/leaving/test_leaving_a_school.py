@@ -182,3 +182,18 @@ def test_nobody_else_is_asked_once_a_successor_has_accepted(cast, sign_in, chair
 
     assert "has already agreed to take over" in text(refused)
     assert chairing.successors.count() == 1
+
+
+def test_it_asks_who_takes_over_a_role_that_ends_because_another_job_ends_first(cast, sign_in, chairing):
+    factories.post(cast.member, cast.brook_lane, Job.HEAD, ends_on=timezone.localdate() + timedelta(days=7))
+    client, last_on = sign_in(cast.member), timezone.localdate() + timedelta(days=14)
+    opened = client.get(page_of(cast.member, cast.moss_bank))
+    assert "Who takes over as" not in text(opened)
+
+    asked = press(client, opened, last_on_day=last_on.day, last_on_month=last_on.month, last_on_year=last_on.year)
+
+    assert "This role ends on that day too" in text(asked)
+    assert not Post.objects.get(pk=chairing.pk).ends_on
+    press(client, asked, **{f"office-{chairing.pk}": cast.organiser.pk})
+    assert chairing.successors.get().user == cast.organiser
+    assert Post.objects.get(pk=chairing.pk).ends_on == last_on + timedelta(days=1)
