@@ -1,11 +1,10 @@
 """Issue recharges: number them, set by when they are to be paid, take credits off what is open and include
 small amounts that waited. Remind those who are late."""
 
-from collections import Counter
 from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from clusters import history
@@ -34,42 +33,51 @@ def issue(invoice, recharges, terms):
     A credit first lowers what is left of the same shared invoice. Small amounts that waited for a next recharge between
     the two are paid with this one.
     """
-    original, numbers = invoice.cancels or invoice.corrects, {}
+    numbers = {}
     for recharge in recharges:
         creditor = recharge.creditor
         numbers[creditor] = recharge.number = 1 + (numbers.get(creditor) or Recharge.objects.last_number(creditor))
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
-    # A small amount of the original may have gone into a later recharge, to be paid with that.
-    carried = Counter()
-    for small in original.recharges.exclude(included_in=None) if original else ():
-        carried[small.paid_with.pk] += abs(small.payable_pence)
-    open_ = _open_between(recharges, original, list(carried))
+    lowered = _to_lower(invoice)
+    open_ = _open_between(recharges, lowered)
     Recharge.objects.bulk_create(recharges)
     changed = []
     for recharge in recharges:
         earlier = open_.get(recharge.pair, [])
-        for row in sorted(earlier, key=lambda row: row.pk in carried):
-            if original and original.pk in (row.invoice_id, row.invoice.corrects_id, row.cancels_correction_of):
-                _take_off(recharge, row, most=row.unrecorded_pence)
-            elif row.pk in carried:  # the rest of it is another invoice's
-                _take_off(recharge, row, most=min(row.unrecorded_pence, carried[row.pk]))
+        for row in sorted(earlier, key=lambda row: lowered.index(row.pk) if row.pk in lowered else len(lowered)):
+            if row.pk in lowered:
+                _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
         changed += [recharge, *earlier] if earlier else []
     Recharge.objects.bulk_update(changed, CHANGING)
 
 
-def _open_between(recharges, original, carriers):
-    """{pair: recharges, locked} that the new `recharges` change: those of the `original` invoice, of its
-    corrections and of the credits that cancelled these, the `carriers`, and small ones that wait for the next."""
-    debtors, open_ones = {recharge.debtor_school_id for recharge in recharges}, Q(due_on=None, to_confirm_pence=0)
-    if original:
-        open_ones |= Q(invoice=original) | Q(invoice__corrects=original) | Q(invoice__cancels__corrects=original)
-        open_ones |= Q(pk__in=carriers)
+def _to_lower(invoice):
+    """The ids of the recharges that the credits of `invoice` come off, in order: those that it cancels, the others of
+    the same shared invoice, and then those with which small amounts of these are paid."""
+    original = invoice.cancels or invoice.corrects
+    if not original:
+        return []
+    related = Recharge.objects.with_changes(original.corrects or original).select_related("included_in")
+    related = list(related.with_paid().order_by("pk"))
+    # What was paid is paid back: it must not come off another invoice, or off the one that a correction was about.
+    paid = {each.pair for each in related if each.paid_pence}
+    unpaid = [each for each in related if each.pair not in paid]
+    cancelled = [each.paid_with for each in related if each.invoice_id == invoice.cancels_id]
+    same = unpaid if original.corrects_id else related
+    return [each.pk for each in [*cancelled, *same, *(each.paid_with for each in unpaid)]]
+
+
+def _open_between(recharges, ids):
+    """{pair: unpaid recharges, locked} that the new `recharges` change: those with `ids`, and small ones that wait for
+    the next."""
+    debtors = {recharge.debtor_school_id for recharge in recharges}
+    open_ones = Q(due_on=None, to_confirm_pence=0) | Q(pk__in=ids)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
     rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
-    rows = rows.annotate(is_part_paid=Exists(paid), cancels_correction_of=F("invoice__cancels__corrects"))
+    rows = rows.annotate(is_part_paid=Exists(paid))
     rows = rows.select_related("invoice").order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):
@@ -77,11 +85,11 @@ def _open_between(recharges, original, carriers):
     return found
 
 
-def _take_off(credit, earlier, *, most):
-    """Set `credit` against at `most` so many pence of `earlier`, as far as one points the other way."""
+def _take_off(credit, earlier):
+    """Set `credit` against what is left of `earlier` and not recorded as paid, as far as one points the other way."""
     if credit.left_pence * earlier.left_pence >= 0:
         return
-    moved = min(abs(credit.left_pence), most) * (1 if earlier.left_pence > 0 else -1)
+    moved = min(abs(credit.left_pence), earlier.unrecorded_pence) * (1 if earlier.left_pence > 0 else -1)
     is_part_used = earlier.is_part_paid or earlier.payable_pence < earlier.left_pence < 0  # or deducted elsewhere
     earlier.left_pence -= moved
     credit.left_pence += moved

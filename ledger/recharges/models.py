@@ -39,6 +39,10 @@ class RechargeQuerySet(ScopedQuerySet):
     def of_group(self, group):
         return self.filter(invoice__group=group)
 
+    def with_changes(self, invoice):
+        """Those of `invoice`, of its corrections, and of the credits that cancelled these."""
+        return self.any_of(Q(invoice=invoice), Q(invoice__corrects=invoice), Q(invoice__cancels__corrects=invoice))
+
     def paid_lately(self):
         """Those that were paid, the latest first."""
         paid = self.filter(left_pence=0, cancelled_at=None, included_in=None)

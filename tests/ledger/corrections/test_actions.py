@@ -242,16 +242,79 @@ def test_a_correction_that_moves_pence_from_the_cost_to_its_vat_can_be_cancelled
     assert not Recharge.objects.unpaid().exists()
 
 
-@pytest.mark.parametrize(("is_paid", "left"), [(False, [4200, 14_800]), (True, [4000, -4800])])
-def test_a_credit_takes_from_another_invoice_at_most_the_small_amount_that_it_carries(seven, is_paid, left):
-    decision, school = factories.decision(seven.cluster, seven.organiser), seven.schools[1]
-    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
-    small = seven.issued(net_pence=1_400, vat_pence=0)
-    seven.issued(net_pence=28_000, vat_pence=0)
-    more = seven.issued(correct(small, parts=seven.parts, reason="Mistyped", totals=(140_000, 0), by=seven.organiser))
+class OneSchool:
+    """Invoices that one school owes in full, in a group where amounts up to £5 wait for the next recharge."""
+
+    def __init__(self, seven):
+        self.seven, self.parts, self.by = seven, {seven.schools[1]: 1}, seven.organiser
+        decision = factories.decision(seven.cluster, self.by)
+        set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=self.by)
+
+    def issued(self, pence):
+        return self.seven.issued(net_pence=pence, vat_pence=0, parts=self.parts)
+
+    def corrected(self, invoice, pence):
+        return self.seven.issued(correct(invoice, parts=self.parts, reason="Mistyped", totals=(pence, 0), by=self.by))
+
+    def cancel(self, *invoices, by=None):
+        for invoice in invoices:
+            actions.cancel(invoice, reason="Not ours", by=by or self.by)
+
+    @property
+    def left(self):
+        return [each.left_pence for each in Recharge.objects.unpaid().order_by("pk")]
+
+
+@pytest.fixture
+def one(seven):
+    return OneSchool(seven)
+
+
+@pytest.mark.parametrize(("is_paid", "left"), [(False, [4200, 14_800]), (True, [4200, -5000])])
+def test_a_credit_leaves_alone_another_invoice_that_carries_a_small_amount(seven, one, is_paid, left):
+    small, _ = one.issued(200), one.issued(4000)
+    more = one.corrected(small, 20_000)
     if is_paid:
-        seven.pay(more.recharges.get(debtor_school=school))
+        seven.pay(more.recharges.get())
 
-    seven.issued(correct(small, parts=seven.parts, reason="Credit note", totals=(105_000, 0), by=seven.organiser))
+    one.corrected(small, 15_000)
 
-    assert [each.left_pence for each in Recharge.objects.unpaid().filter(debtor_school=school).order_by("pk")] == left
+    assert one.left == left
+
+
+def test_small_corrections_come_off_the_recharge_that_carries_them(one):
+    small = one.issued(100)
+    one.corrected(small, 600)
+    one.corrected(small, 1000)
+    one.issued(4000)
+
+    one.corrected(small, 100)
+
+    assert one.left == [4100]
+
+
+def test_nothing_is_left_of_small_amounts_that_are_cancelled_in_another_order(one):
+    first, second, third = one.issued(100), one.issued(450), one.issued(450)
+
+    one.cancel(one.corrected(first, 700), first, second, third)
+
+    assert one.left == []
+
+
+def test_nothing_is_left_once_corrections_up_and_down_are_cancelled(seven, one):
+    invoice = one.issued(700)
+    up, down = one.corrected(invoice, 4000), one.corrected(invoice, 900)
+
+    one.cancel(down, by=seven.heads[1])
+    one.cancel(up, invoice)
+
+    assert one.left == []
+
+
+def test_what_was_paid_of_a_cancelled_correction_is_paid_back(seven, one):
+    more = one.corrected(one.issued(10_000), 20_000)
+    seven.pay(more.recharges.get())
+
+    one.cancel(more, by=seven.heads[0])
+
+    assert one.left == [10_000, -10_000]
