@@ -93,6 +93,7 @@ def write(request, asks):
 def _checksum(asks):
     """A short text that changes with anything that a colleague or the panel can change."""
     said = [getattr(asks, name) for name in [*RequestForm.Meta.fields, "asked_pence", "sent_at"] if name != "partners"]
+    said += asks.answers
     said += asks.lines.order_by("pk").values_list("what", "number", "each_pence")
     said += sorted(asks.partners.values_list("pk", flat=True))
     return str(zlib.crc32(str(said).encode()))
