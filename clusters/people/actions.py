@@ -216,9 +216,10 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         post.save(update_fields=["note"])
     for office in offices:
         office = Post.objects.locked(office)
-        if office.ends_on == post.ends_on and office not in successors:
+        day = min(post.ends_on, office.ends_on or post.ends_on)
+        if office.ends_on == day and office not in successors:
             continue
-        _stop(office, max(post.ends_on, office.starts_on), by=by)
+        _stop(office, max(day, office.starts_on), by=by)
         if to := successors.get(office):
             _refuse_outsider(office.group, to)
             if taken := office.successors.accepted().first():

@@ -12,10 +12,10 @@ from meetings.models import Followup
 from resources.staff import actions as staff
 
 
-def followups_left_by(post):
+def followups_left_by(post, *, on=None):
     """The open actions of the person of `post` in groups that they leave with it."""
     open_ = Followup.objects.announced().open().filter(owner=post.user_id)
-    return open_.filter(meeting__group__in=members.groups_left_with(post)).select_related("meeting__group")
+    return open_.filter(meeting__group__in=members.groups_left_with(post, on=on)).select_related("meeting__group")
 
 
 @transaction.atomic
@@ -26,7 +26,7 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     Whoever may invite head teachers invites the next one by this; others suggest one to those who may."""
     for followup, owner in owners.items():
         followups.pass_on(followup, owner=owner, by=by)
-    minutes.release(post.user, since=ends_on, groups=members.groups_left_with(post))
+    minutes.release(post.user, since=ends_on, groups=members.groups_left_with(post, on=ends_on))
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
     staff.stop_with_job(post.user, post.school, ends_on=ends_on, by=by)
     if next_email and by.has_perm(Permission.LEADER_INVITE, post.school):

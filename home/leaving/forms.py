@@ -67,10 +67,9 @@ class LeavingForm(forms.Form):
             self.fields["next_name"].help_text = asks
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]
-        offices = members.offices_that_end_with(post, on=self._chosen_end())
-        self.offices = {f"office-{each.pk}": each for each in offices}
-        self._post = post
-        self.followups = {f"action-{each.pk}": each for each in followups_left_by(post)}
+        self._post, ends_on = post, self._chosen_end()
+        self.offices = {f"office-{each.pk}": each for each in members.offices_that_end_with(post, on=ends_on)}
+        self.followups = {f"action-{each.pk}": each for each in followups_left_by(post, on=ends_on)}
         people, in_office = {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
         for group, job, user in offices.values_list("group", "job", "user"):

@@ -184,7 +184,7 @@ def test_nobody_else_is_asked_once_a_successor_has_accepted(cast, sign_in, chair
     assert chairing.successors.count() == 1
 
 
-def test_it_asks_who_takes_over_a_role_that_ends_because_another_job_ends_first(cast, sign_in, chairing):
+def test_it_asks_who_takes_over_a_role_that_ends_because_another_job_ends_first(cast, sign_in, chairing, action):
     factories.post(cast.member, cast.brook_lane, Job.HEAD, ends_on=timezone.localdate() + timedelta(days=7))
     client, last_on = sign_in(cast.member), timezone.localdate() + timedelta(days=14)
     opened = client.get(page_of(cast.member, cast.moss_bank))
@@ -194,6 +194,19 @@ def test_it_asks_who_takes_over_a_role_that_ends_because_another_job_ends_first(
 
     assert "This role ends on that day too" in text(asked)
     assert not Post.objects.get(pk=chairing.pk).ends_on
-    press(client, asked, **{f"office-{chairing.pk}": cast.organiser.pk})
+    press(client, asked, **dict.fromkeys([f"office-{chairing.pk}", f"action-{action.pk}"], cast.organiser.pk))
+    action.refresh_from_db()
+    assert action.owner == cast.organiser
     assert chairing.successors.get().user == cast.organiser
     assert Post.objects.get(pk=chairing.pk).ends_on == last_on + timedelta(days=1)
+
+
+def test_a_late_last_day_does_not_lengthen_a_role_that_ends_sooner(cast, sign_in, chairing):
+    ends_on, last_on = (timezone.localdate() + timedelta(days=days) for days in (10, 300))
+    Post.objects.filter(pk=chairing.pk).update(ends_on=ends_on)
+    typed = {"last_on_day": last_on.day, "last_on_month": last_on.month, "last_on_year": last_on.year}
+
+    send(sign_in(cast.member), page_of(cast.member, cast.moss_bank), **typed)
+
+    assert cast.member.posts.get(school=cast.moss_bank).last_day == last_on
+    assert Post.objects.get(pk=chairing.pk).ends_on == ends_on
