@@ -30,7 +30,7 @@ def changed(meeting, changes, *, by):
 
 
 def cancelled(meeting, *, moves_agenda=False, by):
-    """Say why the meeting won’t take place, and remove it from calendars."""
+    """Say that the meeting won’t take place, and remove it from calendars."""
     _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
 
 

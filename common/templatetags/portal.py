@@ -34,7 +34,7 @@ register.filter("short_pounds", short_pounds)
 
 @register.filter
 def without(people, person):
-    """`people` but for `person`."""
+    """`people` except `person`."""
     return [each for each in people or () if each != person]
 
 

@@ -125,10 +125,14 @@ class Preview:
         ]
 
     @property
+    def _open_days(self):
+        """The Days of the month that aren't past, and on which some school is open."""
+        return [day for _, days in self.weeks for day in days if day.number is not None and not day.why_closed]
+
+    @property
     def busy(self):
         """Where the page asks on which of the days its reader is busy."""
-        days = [day for _, days in self.weeks for day in days if day.number is not None and not day.why_closed]
-        return busy.address([day.times for day in days if day.times])
+        return busy.address([day.times for day in self._open_days if day.times])
 
     @cached_property
     def lacks_term_dates(self):
@@ -137,9 +141,8 @@ class Preview:
 
     @property
     def month_lacks_term_dates(self):
-        """The same of any day that can be picked in the month that shows."""
-        days = [day.on for _, days in self.weeks for day in days if day.number is not None and not day.why_closed]
-        return self._availability.lacks_term_dates(days)
+        """Whether term dates are missing for any open day of the month."""
+        return self._availability.lacks_term_dates([day.on for day in self._open_days])
 
     @property
     def has_earlier_months(self):

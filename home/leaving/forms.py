@@ -99,7 +99,7 @@ class LeavingForm(forms.Form):
     def _chosen_end(self):
         """The first day without the post, by what was sent; None without a valid day."""
         try:
-            return _day_after(self.fields["last_on"].clean(self["last_on"].data)) if self.is_bound else None
+            return _first_day_gone(self.fields["last_on"].clean(self["last_on"].data)) if self.is_bound else None
         except ValidationError:
             return None
 
@@ -137,7 +137,7 @@ class LeavingForm(forms.Form):
         """What `actions.leave` takes."""
         said, last_on = self.cleaned_data, self.cleaned_data["last_on"]
         return {
-            "ends_on": _day_after(last_on),
+            "ends_on": _first_day_gone(last_on),
             "successors": {office: said[name] for name, office in self.offices.items() if said.get(name)},
             "owners": {followup: said[name] for name, followup in self.followups.items()},
             "next_name": said.get("next_name", ""),
@@ -146,6 +146,6 @@ class LeavingForm(forms.Form):
         }
 
 
-def _day_after(last_on):
+def _first_day_gone(last_on):
     """The first day without a post whose last day is `last_on`. One that ends today ends at once."""
     return last_on if last_on == timezone.localdate() else last_on + timedelta(days=1)

@@ -39,14 +39,14 @@ def issue(invoice, recharges, terms):
         numbers[creditor] = recharge.number = 1 + (numbers.get(creditor) or Recharge.objects.last_number(creditor))
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
-    lowered = _to_lower(invoice)
-    open_ = _open_between(recharges, lowered)
+    to_credit = _recharges_to_credit(invoice)
+    open_ = _open_between(recharges, to_credit)
     Recharge.objects.bulk_create(recharges)
     changed = []
     for recharge in recharges:
         earlier = open_.get(recharge.pair, [])
-        for row in sorted(earlier, key=lambda row: lowered.index(row.pk) if row.pk in lowered else len(lowered)):
-            if row.pk in lowered:
+        for row in sorted(earlier, key=lambda row: to_credit.index(row.pk) if row.pk in to_credit else len(to_credit)):
+            if row.pk in to_credit:
                 _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
@@ -54,7 +54,7 @@ def issue(invoice, recharges, terms):
     Recharge.objects.bulk_update(changed, CHANGING)
 
 
-def _to_lower(invoice):
+def _recharges_to_credit(invoice):
     """The ids of the recharges that the credits of `invoice` come off, in order: those that it cancels, the others of
     the same shared invoice, and then those with which small amounts of these are paid."""
     original = invoice.cancels or invoice.corrects
@@ -62,7 +62,8 @@ def _to_lower(invoice):
         return []
     related = Recharge.objects.with_changes(original.corrects or original).select_related("included_in")
     related = list(related.with_paid().order_by("pk"))
-    # What was paid is paid back: it must not come off another invoice, or off the one that a correction was about.
+    # Once something is paid, a credit is refunded rather than taken off another invoice. Cancelling a correction then
+    # leaves the original invoice alone too.
     paid = {each.pair for each in related if each.paid_pence}
     unpaid = [each for each in related if each.pair not in paid]
     cancelled = [each.paid_with for each in related if each.invoice_id == invoice.cancels_id]
@@ -77,8 +78,7 @@ def _open_between(recharges, ids):
     open_ones = Q(due_on=None, to_confirm_pence=0) | Q(pk__in=ids)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
     rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
-    rows = rows.annotate(is_part_paid=Exists(paid))
-    rows = rows.select_related("invoice").order_by("pk")
+    rows = rows.annotate(is_part_paid=Exists(paid)).order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):
         found.setdefault(row.pair, []).append(row)

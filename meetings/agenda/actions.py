@@ -93,8 +93,8 @@ def put_off(item, *, by):
 
 
 def carry_over(meeting, *, by):
-    """Put off the agenda of `meeting` and what was suggested for it, but for what the next meeting has anyway, such as
-    "Apologies". The caller's transaction has locked the group and the meeting."""
+    """Put off the agenda of `meeting` and what was suggested for it, except lines that the next meeting has too, such
+    as "Apologies". The caller's transaction has locked the group and the meeting."""
     following = _following(meeting)
     planned = list(following.agenda.accepted()) if following else []
     for item in meeting.agenda.not_put_off():
@@ -108,7 +108,7 @@ def _following(meeting):
 
 
 def _is_repeated(item, planned):
-    """Whether `item` is a bare line that is among the `planned` items already."""
+    """Whether `item` is only a title, and one of the `planned` items has the same."""
     is_there = any(each.text.lower() == item.text.lower() for each in planned)
     return is_there and not (item.brought_by_id or item.detail or item.papers.exists() or item.views.exists())
 

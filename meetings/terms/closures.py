@@ -97,10 +97,11 @@ def warnings(schools, first, last=None, *, closed=None, known=None):
     for closure, those in names.items():
         begins = "on" if closure.first == closure.last else "from"
         said.append(f"{_who(those, len(schools))} closed {begins} {closure.when}: {closure.why}.")
-    perhaps_open = [
-        day for day in school_days.weekdays(first, last) if any(day not in closed[each.pk] for each in schools)
-    ]
-    return said + (beyond_terms(schools, perhaps_open, known) if known else [])
+    if known:
+        days = school_days.weekdays(first, last)
+        perhaps_open = [day for day in days if any(day not in closed[school.pk] for school in schools)]
+        said += beyond_terms(schools, perhaps_open, known)
+    return said
 
 
 def beyond_terms(schools, days, known):

@@ -293,7 +293,7 @@ def test_small_corrections_come_off_the_recharge_that_carries_them(one):
     assert one.left == [4100]
 
 
-def test_nothing_is_left_of_small_amounts_that_are_cancelled_in_another_order(one):
+def test_nothing_is_left_once_small_amounts_and_the_recharges_that_carry_them_are_cancelled(one):
     first, second, third = one.issued(100), one.issued(450), one.issued(450)
 
     one.cancel(one.corrected(first, 700), first, second, third)
