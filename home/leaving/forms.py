@@ -130,7 +130,8 @@ class LeavingForm(forms.Form):
         for name, office in self.offices.items():
             is_unasked = name in self.fields and name not in self.data
             if is_unasked and office not in members.offices_that_end_with(self._post):
-                self.add_error(name, "This role ends on that day too. Choose who takes over, or “Nobody yet”")
+                ends = f"The role of {office.title} ends on that day too"
+                self.add_error(name, f"{ends}. Choose who takes over, or “Nobody yet”")
 
     @property
     def settled(self):

@@ -192,7 +192,7 @@ def test_it_asks_who_takes_over_a_role_that_ends_because_another_job_ends_first(
 
     asked = press(client, opened, last_on_day=last_on.day, last_on_month=last_on.month, last_on_year=last_on.year)
 
-    assert "This role ends on that day too" in text(asked)
+    assert "The role of chair of North cluster ends on that day too" in text(asked)
     assert not Post.objects.get(pk=chairing.pk).ends_on
     press(client, asked, **dict.fromkeys([f"office-{chairing.pk}", f"action-{action.pk}"], cast.organiser.pk))
     action.refresh_from_db()
