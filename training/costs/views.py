@@ -5,6 +5,7 @@ from django.shortcuts import redirect
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
+from common import dates
 from common.pages import form_page
 from common.wording import count
 from training.costs import actions
@@ -39,7 +40,17 @@ def _parts(course, typed, user):
         "title": "Check the parts",
         "lead": f"{typed['payer']} pays {course.provider}.",
         "rows": [(school, count(number, "place")) for school, number in places.items()],
+        "warnings": _may_still_change(course) if typed["split"] == actions.BOOKED else [],
         "happens": ["No school is asked to agree before you have seen every share"],
         "button": "Save the invoice",
         "same_invoice": actions.same_invoices(course, typed["invoice_reference"], user),
     }
+
+
+def _may_still_change(course):
+    places = course.places.held().of_schools().for_listing()
+    days = [place.free_until for place in places if place.is_free_to_cancel and not place.why_closed]
+    if not days:
+        return []
+    until = dates.near_day(max(days))
+    return [f"Places can be cancelled for free until {until}. If one is, you’ll have to change this invoice."]

@@ -48,6 +48,8 @@ def reserve(course, school, *, number=1, session=None, by):
     what = " and ".join(filter(None, [reserved, waits]))
     _record(f"{what} on “{course}” for {school}", course, school, by=by)
     emails.reserved(course, school, what, by=by)
+    if held:
+        emails.changed_since_shared(course, f"{school} {reserved}", by=by)
     return places
 
 
@@ -160,6 +162,8 @@ def cancel(place, *, by):
     is_taken = bool(fill_from_waiting_list(course, given_back=before, by=by))
     place.refresh_from_db(fields=["still_pays"])
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)
+    if before.is_held and not place.still_pays:
+        emails.changed_since_shared(course, f"{place.school} {what}", by=by)
     return place
 
 
@@ -180,6 +184,8 @@ def fill_from_waiting_list(course, *, given_back=None, by):
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
     _stop_charging(course, len(moved_up))
     emails.moved_up(course, moved_up, by=by)
+    for school in dict.fromkeys(place.school for place in moved_up):
+        emails.changed_since_shared(course, f"{school} moved up from the waiting list", by=None)
     return moved_up
 
 

@@ -3,7 +3,9 @@
 from clusters import members
 from common import calendars, dates
 from common.facts import facts
+from ledger.shares.emails import managers_of
 from outbox import actions as outbox
+from training.costs.actions import BOOKED, invoice_of
 from training.helpers.emails import who_books
 
 
@@ -38,6 +40,14 @@ def cancelled(before, what, *, still_pays, is_taken, by):
     outbox.tell(f"{school} {what}{pays}", to=to, about=course, by=by)
     if course.confirmed_at:
         uninvite(before, why="your school cancelled the place", by=by)
+
+
+def changed_since_shared(course, what, *, by):
+    """Whoever can change the shared invoice of `course`, in their summary, if it was split by the places booked."""
+    invoice = invoice_of(course)
+    if invoice and invoice.split == BOOKED:
+        line = f"{what} after the cost was shared. Check that the shares are still right"
+        outbox.tell(line, to=managers_of(invoice), about=invoice, by=by)
 
 
 def named(before, place, *, by):

@@ -10,7 +10,7 @@ from ledger import actions as ledger
 from ledger.models import SharedInvoice
 from outbox.models import label_of
 from tests import factories
-from tests.pages import confirm, send, text
+from tests.pages import confirm, send, text, today_in
 from tests.training.changing import name
 from training import actions
 from training.costs.actions import ATTENDED, BOOKED, share_cost
@@ -108,6 +108,20 @@ def test_the_parts_are_checked_before_the_invoice_is_saved(cast, course, reserve
     assert client.get(page).url == invoice.get_absolute_url()
 
 
+@pytest.mark.parametrize(("day", "is_warned"), [(11, True), (12, False)])
+def test_the_page_warns_while_places_can_be_cancelled_for_free(cast, course, reserve, sign_in, now, day, is_warned):
+    reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, day, 9, tzinfo=UTC))
+    typed = {"net_pence": "1250", "vat_pence": "0", "split": "places", "payer": cast.brook_lane.pk}
+
+    checked = send(
+        sign_in(cast.sbm), reverse("training:share_cost", args=[course.pk]), **typed, **today_in("invoiced_on")
+    )
+
+    assert "Check the parts" in text(checked)
+    assert ("Places can be cancelled for free until Friday 11 December" in text(checked)) == is_warned
+
+
 @pytest.mark.parametrize("is_shared", [False, True])
 def test_a_cancelled_session_promises_no_free_cancelling_once_the_cost_is_shared(
     cast, course, session, reserve, share, sign_in, emails_to, is_shared
@@ -123,3 +137,30 @@ def test_a_cancelled_session_promises_no_free_cancelling_once_the_cost_is_shared
 
     for said in (shown, emails_to(cast.sbm)[-1].text):
         assert ("for free" in said, "The cost has already been shared" in said) == (not is_shared, is_shared)
+
+
+def test_whoever_manages_the_invoice_hears_of_places_that_change_after_it(cast, opened, on, share, news_to):
+    course = opened(on(), minimum=1, maximum=2)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    share(course=course)
+
+    places.reserve(course, cast.moss_bank, by=cast.sbm)
+    places.reserve(course, cast.brook_lane, by=cast.organiser)
+    places.cancel(place, by=cast.sbm)
+
+    after = " after the cost was shared. Check that the shares are still right"
+    assert [line.split(": ")[-1].removesuffix(after) for line in news_to(cast.organiser) if after in line] == [
+        f"{cast.moss_bank} reserved 1 place",
+        f"{cast.brook_lane} moved up from the waiting list",
+        f"{cast.moss_bank} cancelled a place",
+    ]
+
+
+def test_a_place_cancelled_too_late_leaves_the_shares_right(cast, reserve, share, news_to, now):
+    (late,) = reserve(cast.moss_bank)
+    share()
+    now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
+
+    places.cancel(late, by=cast.sbm)
+
+    assert not [line for line in news_to(cast.organiser) if "after the cost was shared" in line]
