@@ -21,7 +21,9 @@ from accounts.models import User
 from bench.load import BARE_PORT, PORTAL_PORT, Figures, Page, ask, measure
 from clusters.models import Group
 from clusters.permissions.table import Permission
+from common import school_days
 from meetings.models import CalendarAddress, Meeting
+from meetings.terms import closures
 
 WARMING = 1
 """Seconds in which the workers plan a page's queries, so that they are not timed while they do."""
@@ -158,19 +160,20 @@ def _partnership(group, school, cookies):
 
 
 def _booking(port, path, cookies, school):
-    """A maker of bookings, on one day after another of some years, as the form sends them."""
+    """A maker of bookings, on one school day after another of many years, as the form sends them."""
     _, form = ask(port, Page("", path, cookies=cookies))
     token = re.search(r'name="csrfmiddlewaretoken" value="([^"]+)"', form)[1]
-    start, days = timezone.localdate() + timedelta(days=500), cycle(range(1000))
+    first, last = (timezone.localdate() + timedelta(days=days) for days in (500, 15_000))
+    closed = closures.by_school([school], first, last)[school.pk]
+    days = cycle([day for day in school_days.weekdays(first, last) if day not in closed])
 
     def body():
-        day = start + timedelta(days=next(days))
         return urlencode(
             {
                 "csrfmiddlewaretoken": token,
                 "form_key": uuid.uuid4(),
                 "title": "Head teachers’ meeting",
-                "day": day,
+                "day": next(days),
                 "time": "13:30-15:00",
                 "where": "school",
                 "host_school": school.pk,

@@ -5,6 +5,7 @@ from datetime import datetime, time, timedelta
 from itertools import islice, pairwise
 
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from common import dates
 from common.school_days import weekdays
@@ -28,15 +29,20 @@ class Availability:
         schools = list(invited.posts)
         # The month's first week may begin before it.
         first, last = first.replace(day=1) - timedelta(days=6), last + AHEAD
-        self.schools, self.first, self.last = schools, first, last
+        self.meeting, self.invited, self.schools, self.first, self.last = meeting, invited, schools, first, last
         self._terms = closures.terms_of(schools)
         self.closed = closures.around(schools, first, last, known=self._terms)
-        self._taken = defaultdict(list)
-        meetings = clashes.times_taken(meeting, schools, first, last)
-        trainings = trainings_of(schools, invited.schools_of, first, last)
+
+    @cached_property
+    def _taken(self):
+        """{day: [(school's id, start, end, what it has on)]}."""
+        meetings = clashes.times_taken(self.meeting, self.schools, self.first, self.last)
+        trainings = trainings_of(self.schools, self.invited.schools_of, self.first, self.last)
+        by_day = defaultdict(list)
         for what, taken in [("Another meeting", meetings), ("Training", trainings)]:
             for school, starts_at, ends_at in taken:
-                self._taken[dates.in_london(starts_at).date()].append((school, starts_at, ends_at, what))
+                by_day[dates.in_london(starts_at).date()].append((school, starts_at, ends_at, what))
+        return by_day
 
     def lacks_term_dates(self, days):
         """Whether the council of any school hasn't entered its term dates for one of `days`."""

@@ -157,7 +157,14 @@ def _follow(sent, former, usual, *, by):
 def _page(request, form, act, *, preview, **page):
     """Only the green button, which sends "save", acts. Whatever else is sent shows the page again, and whoever only
     looks has made no mistake yet."""
+
+    def act_once_warned(form):
+        # Someone else may have booked meanwhile, and without JavaScript the page doesn't follow each choice.
+        if unread := [warning for warning in preview.warnings if warning not in request.POST.getlist("warned")]:
+            raise ValidationError(f"{' '.join(unread)} Nobody has been told yet. To go ahead, press the button again.")
+        return act(form)
+
     if request.POST.get("step") != "save":
         form.errors.clear()
     page |= {"preview": preview, "template": "home/booking/book.html"}
-    return form_page(request, form, act, check=lambda form: {"preview": preview}, **page)
+    return form_page(request, form, act_once_warned, check=lambda form: {"preview": preview}, **page)

@@ -139,6 +139,31 @@ def test_pressing_twice_books_once(cast, sign_in, booking):
     assert Email.objects.count() == 2
 
 
+def test_of_two_who_book_the_same_time_the_second_is_warned_first(cast, sign_in, booking):
+    first, second = sign_in(cast.organiser), sign_in(cast.member)
+    page = second.get(booking)
+    press(first, first.get(booking), "save")
+
+    warned = press(second, page, "save", title="Attendance")
+
+    assert "another meeting at that time" in warned.context["form"].non_field_errors()[0]
+    assert Meeting.objects.count() == 1
+    press(second, warned, "save")
+    assert Meeting.objects.latest("pk").title == "Attendance"
+
+
+def test_without_javascript_nobody_moves_a_meeting_to_a_closed_day_unwarned(cast, sign_in, meeting):
+    ClosedDay.objects.create(school=cast.moss_bank, day="2027-01-04", reason="INSET")
+    client = sign_in(cast.organiser)
+
+    warned = press(client, client.get(moving(meeting)), "save", day="2027-01-04")
+
+    assert "is closed on Monday 4 January" in warned.context["form"].non_field_errors()[0]
+    assert Meeting.objects.get().starts_at == meeting.starts_at
+    press(client, warned, "save")
+    assert str(Meeting.objects.get().starts_at.date()) == "2027-01-04"
+
+
 def test_booking_starts_with_the_cluster_of_ones_own_school(cast, sign_in, booking):
     other = factories.cluster("A cluster elsewhere")
     factories.post(cast.organiser, other, Job.ORGANISER)
