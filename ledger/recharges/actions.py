@@ -60,15 +60,16 @@ def _recharges_to_credit(invoice):
     original = invoice.cancels or invoice.corrects
     if not original:
         return []
-    related = Recharge.objects.with_changes(original.corrects or original).select_related("included_in")
+    related = Recharge.objects.with_changes(original.corrects or original).select_related("included_in", "invoice")
     related = list(related.with_paid().order_by("pk"))
-    # Once something is paid, a credit is refunded rather than taken off another invoice. Cancelling a correction then
-    # leaves the original invoice alone too.
-    paid = {each.pair for each in related if each.paid_pence}
+    # Once something is recorded as paid, a credit is refunded rather than taken off another invoice. Cancelling a
+    # correction then leaves the original invoice alone too, but not what other cancellations left open.
+    paid = {each.pair for each in related if each.paid_pence or each.to_confirm_pence}
     unpaid = [each for each in related if each.pair not in paid]
     cancelled = [each.paid_with for each in related if each.invoice_id == invoice.cancels_id]
-    same = unpaid if original.corrects_id else related
-    return [each.pk for each in [*cancelled, *same, *(each.paid_with for each in unpaid)]]
+    same = [each for each in related if not original.corrects_id or each in unpaid or each.invoice.cancels_id]
+    carrying = [each.paid_with for each in unpaid if each.paid_with.left_pence > 0]  # never another invoice's refund
+    return [each.pk for each in [*cancelled, *same, *carrying]]
 
 
 def _open_between(recharges, ids):

@@ -11,7 +11,7 @@ from ledger import actions
 from ledger.corrections.actions import correct, last_correction, shares_now
 from ledger.funds.actions import enter
 from ledger.models import PaymentTerms, Recharge, SharedInvoice
-from ledger.payments.actions import record
+from ledger.payments.actions import confirm, record
 from ledger.recharges.actions import set_terms
 from tests import factories
 
@@ -318,3 +318,45 @@ def test_what_was_paid_of_a_cancelled_correction_is_paid_back(seven, one):
     one.cancel(more, by=seven.heads[0])
 
     assert one.left == [10_000, -10_000]
+
+
+def test_a_credit_leaves_alone_another_invoice_while_a_payment_waits_to_be_confirmed(seven, one):
+    small, other = one.issued(200), one.issued(4000)
+    record(one.corrected(small, 20_000).recharges.get(), reference="J1", by=seven.organiser)
+
+    one.corrected(small, 15_000)
+
+    assert other.recharges.get().left_pence == 4200
+
+
+def test_a_correction_is_not_taken_off_the_refund_of_another_invoice(seven, one):
+    other = one.issued(10_000)
+    seven.pay(other.recharges.get())
+    small = one.issued(200)
+    one.cancel(other, by=seven.heads[0])
+
+    one.corrected(small, 20_000)
+
+    assert one.left == [-9800, 19_800]
+
+
+def test_only_what_was_paid_is_left_once_everything_is_cancelled(seven, one):
+    invoice = one.issued(10_000)
+    confirm(record(invoice.recharges.get(), pence=1000, reference="J1", by=seven.organiser), by=seven.heads[0])
+    up, down = one.corrected(invoice, 50_000), one.corrected(invoice, 5000)
+
+    one.cancel(down, by=seven.heads[1])
+    one.cancel(up, invoice, by=seven.heads[0])
+
+    assert one.left == [-1000]
+
+
+def test_nothing_is_left_of_a_paid_invoice_once_its_corrections_are_cancelled(seven, one):
+    invoice = one.issued(100_000)
+    seven.pay(invoice.recharges.get())
+    down, up = one.corrected(invoice, 60_000), one.corrected(invoice, 100_000)
+
+    one.cancel(up, by=seven.heads[0])
+    one.cancel(down, by=seven.heads[1])
+
+    assert one.left == []
