@@ -177,12 +177,11 @@ def who_is_told(*groups):
     return _people_with(*_ways_into(groups))
 
 
-def groups_left_with(post, *, on=None):
+def groups_left_with(post):
     """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
-    school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs
-    that have ended `on` that day don't count."""
-    others = Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
-    others = others.exclude(ends_on__lte=on) if on else others
+    school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs that
+    they are leaving too don't count."""
+    others = _other_jobs(post).staying()
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
     by_this = Membership.objects.filter(school=post.school_id).values("group")
     by_others = Membership.objects.not_ended().filter(school__in=schools.values("school")).values("group")
@@ -190,9 +189,20 @@ def groups_left_with(post, *, on=None):
     return left.exclude(pk__in=by_others).exclude(authority__in=councils.values("authority"))
 
 
-def offices_that_end_with(post, *, on=None):
+def gone_from(group, post):
+    """The first day on which the person of `post` is no longer in `group`, one of `groups_left_with(post)`: when that
+    job has ended, and any other by which they are in it."""
+    others = _other_jobs(post).filter(Q(school__in=member_schools(group)) | Q(authority=group.authority_id))
+    return max([post.ends_on, *others.exclude(ends_on=None).values_list("ends_on", flat=True)])
+
+
+def _other_jobs(post):
+    return Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
+
+
+def offices_that_end_with(post):
     """The jobs in groups that the person of `post` has only because of that job at a school."""
-    offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post, on=on))
+    offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post))
     return offices.for_guard().order_by("group__name", "pk")
 
 

@@ -198,12 +198,13 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
 
 @transaction.atomic
 def leave(post, *, successors, ends_on=None, note=None, by):
-    """End `post` at a school, as `end` does, and from the same day what its person does in groups because of it.
+    """End `post` at a school, as `end` does, and what its person does in groups because of it: from the same day, or
+    from when they leave their last school in the group.
 
     `successors` is {post in a group: who is asked to take it over}; `note` is for the next person at the school. Nobody
     loses a day over an answer: until someone accepts, the group's other organisers and the governance officers look
     after it."""
-    offices = list(members.offices_that_end_with(post, on=ends_on))
+    offices = list(members.offices_that_end_with(post))
     list(Group.objects.locked().filter(pk__in=[office.group_id for office in offices]).order_by("pk"))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
     if is_saved:  # only the note or the successors change
@@ -216,7 +217,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         post.save(update_fields=["note"])
     for office in offices:
         office = Post.objects.locked(office)
-        day = min(post.ends_on, office.ends_on or post.ends_on)
+        gone = members.gone_from(office.group, post)
+        day = min(gone, office.ends_on or gone)
         if office.ends_on == day and office not in successors:
             continue
         _stop(office, max(day, office.starts_on), by=by)

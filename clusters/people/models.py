@@ -154,6 +154,10 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         there = Post.objects.not_ended().filter(authority__in=authorities)
         return self.exclude(user__in=there.values("user"))
 
+    def staying(self):
+        """Those that nobody is leaving. A term of office counts until its end is announced, as it may be renewed."""
+        return self.filter(Q(ends_on=None) | Q(job__in=GOVERNORS) & ~Q(term_told_on=F("ends_on")))
+
     def with_term_ending(self):
         """Terms of office that end within TERM_NOTICE, of people who joined, about which nobody was told yet."""
         today = timezone.localdate()

@@ -12,10 +12,10 @@ from meetings.models import Followup
 from resources.staff import actions as staff
 
 
-def followups_left_by(post, *, on=None):
+def followups_left_by(post):
     """The open actions of the person of `post` in groups that they leave with it."""
     open_ = Followup.objects.announced().open().filter(owner=post.user_id)
-    return open_.filter(meeting__group__in=members.groups_left_with(post, on=on)).select_related("meeting__group")
+    return open_.filter(meeting__group__in=members.groups_left_with(post)).select_related("meeting__group")
 
 
 @transaction.atomic
@@ -26,11 +26,12 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     Whoever may invite head teachers invites the next one by this; others suggest one to those who may."""
     for followup, owner in owners.items():
         followups.pass_on(followup, owner=owner, by=by)
-    minutes.release(post.user, since=ends_on, groups=members.groups_left_with(post, on=ends_on))
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
+    post.refresh_from_db(fields=["ends_on"])
+    for group in members.groups_left_with(post):
+        minutes.release(post.user, group, since=members.gone_from(group, post))
     staff.stop_with_job(post.user, post.school, ends_on=ends_on, by=by)
     if next_email and by.has_perm(Permission.LEADER_INVITE, post.school):
         people.offer(post.school, job=Job.HEAD, email=next_email, name=next_name, starts_on=ends_on, by=by)
     elif next_email:
-        post.refresh_from_db(fields=["ends_on"])
         emails.successor_suggested(post, next_name, next_email, by=by)

@@ -67,9 +67,8 @@ class LeavingForm(forms.Form):
             self.fields["next_name"].help_text = asks
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]
-        self._post, ends_on = post, self._chosen_end()
-        self.offices = {f"office-{each.pk}": each for each in members.offices_that_end_with(post, on=ends_on)}
-        self.followups = {f"action-{each.pk}": each for each in followups_left_by(post, on=ends_on)}
+        self.offices = {f"office-{each.pk}": each for each in members.offices_that_end_with(post)}
+        self.followups = {f"action-{each.pk}": each for each in followups_left_by(post)}
         people, in_office = {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
         for group, job, user in offices.values_list("group", "job", "user"):
@@ -96,13 +95,6 @@ class LeavingForm(forms.Form):
             if followup.due_on:
                 self.fields[name].help_text = f"By {dates.day(followup.due_on)}"
 
-    def _chosen_end(self):
-        """The first day without the post, by what was sent; None without a valid day."""
-        try:
-            return _first_day_gone(self.fields["last_on"].clean(self["last_on"].data)) if self.is_bound else None
-        except ValidationError:
-            return None
-
     def _person(self, people, group, leaver, label, nobody, *, but=(), colleagues=None, required=True):
         """A choice of the people near `group`, who are looked up once, without `but` (their ids). With
         `colleagues`, only they and those in the group are offered, unless there are none."""
@@ -124,14 +116,6 @@ class LeavingForm(forms.Form):
         if not timezone.localdate() <= day <= timezone.localdate() + FURTHEST_AHEAD:
             raise ValidationError("The last day must be today or later, within the next two years")
         return day
-
-    def clean(self):
-        """If their job at another school ends first, more offices end than the page asked about."""
-        for name, office in self.offices.items():
-            is_unasked = name in self.fields and name not in self.data
-            if is_unasked and office not in members.offices_that_end_with(self._post):
-                ends = f"The role of {office.title} ends on that day too"
-                self.add_error(name, f"{ends}. Choose who takes over, or “Nobody yet”")
 
     @property
     def settled(self):

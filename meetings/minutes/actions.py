@@ -57,10 +57,10 @@ def name_note_taker(meeting, person, *, by):
         emails.take_notes(meeting, by=by)
 
 
-def release(person, *, since, groups):
-    """Leave the minutes that `person` was to write to those who run each of `groups`, for meetings that haven't sent
-    theirs by the day `since`, on which `person` leaves these groups."""
-    theirs = Meeting.objects.filter(note_taker=person, minutes__sent_at=None, group__in=groups)
+def release(person, group, *, since):
+    """Leave the minutes that `person` was to write to those who run `group`, for meetings that haven't sent theirs by
+    the day `since`, on which `person` leaves it."""
+    theirs = Meeting.objects.filter(note_taker=person, minutes__sent_at=None, group=group)
     if since > timezone.localdate():
         theirs = theirs.filter(starts_at__gte=dates.midnight(since))
     theirs.update(note_taker=None)

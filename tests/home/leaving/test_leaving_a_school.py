@@ -32,6 +32,10 @@ def page_of(person, school):
     return reverse("end_post", args=[person.posts.get(school=school).pk])
 
 
+def last_day(day):
+    return {"last_on_day": day.day, "last_on_month": day.month, "last_on_year": day.year}
+
+
 def test_leaving_a_school_hands_on_roles_and_actions_and_ends_access_at_once(cast, sign_in, chairing, action):
     client, page = sign_in(cast.member), page_of(cast.member, cast.moss_bank)
     opened = text(client.get(page))
@@ -158,7 +162,7 @@ def test_a_head_teacher_has_no_say_in_what_a_colleague_does_for_groups_of_other_
 def test_the_last_day_that_was_saved_stays_when_the_page_is_sent_again(cast, sign_in):
     client, page = sign_in(cast.member), page_of(cast.member, cast.moss_bank)
     last = timezone.localdate() + timedelta(days=100)
-    typed = {"last_on_day": last.day, "last_on_month": last.month, "last_on_year": last.year, "note": "Keys"}
+    typed = last_day(last) | {"note": "Keys"}
     send(client, page, **typed, next_email="next@mossbank.example")
 
     opened = client.get(page)
@@ -184,29 +188,33 @@ def test_nobody_else_is_asked_once_a_successor_has_accepted(cast, sign_in, chair
     assert chairing.successors.count() == 1
 
 
-def test_it_asks_who_takes_over_a_role_that_ends_because_another_job_ends_first(cast, sign_in, chairing, action):
-    factories.post(cast.member, cast.brook_lane, Job.HEAD, ends_on=timezone.localdate() + timedelta(days=7))
-    client, last_on = sign_in(cast.member), timezone.localdate() + timedelta(days=14)
-    opened = client.get(page_of(cast.member, cast.moss_bank))
-    assert "Who takes over as" not in text(opened)
+@pytest.mark.parametrize("days", [(7, 14), (14, 7)])
+def test_a_role_ends_with_the_last_of_two_jobs_whichever_is_entered_first(cast, sign_in, chairing, action, days):
+    factories.post(cast.member, cast.brook_lane, Job.HEAD)
+    client, (first, second) = sign_in(cast.member), (timezone.localdate() + timedelta(days=each) for each in days)
+    chosen = dict.fromkeys([f"office-{chairing.pk}", f"action-{action.pk}"], cast.organiser.pk)
 
-    asked = press(client, opened, last_on_day=last_on.day, last_on_month=last_on.month, last_on_year=last_on.year)
-
-    assert "The role of chair of North cluster ends on that day too" in text(asked)
+    send(client, page_of(cast.member, cast.brook_lane), **last_day(first))
     assert not Post.objects.get(pk=chairing.pk).ends_on
-    press(client, asked, **dict.fromkeys([f"office-{chairing.pk}", f"action-{action.pk}"], cast.organiser.pk))
+    send(client, page_of(cast.member, cast.moss_bank), **last_day(second), **chosen)
+
     action.refresh_from_db()
     assert action.owner == cast.organiser
-    assert chairing.successors.get().user == cast.organiser
-    assert Post.objects.get(pk=chairing.pk).ends_on == last_on + timedelta(days=1)
+    assert Post.objects.get(pk=chairing.pk).last_day == max(first, second)
+    assert chairing.successors.get().starts_on == max(first, second) + timedelta(days=1)
+
+
+def test_a_term_of_office_at_another_school_keeps_what_one_does_for_the_group(cast, sign_in, chairing):
+    factories.post(cast.member, cast.brook_lane, Job.GOVERNOR, ends_on=timezone.localdate() + timedelta(days=900))
+
+    assert "Who takes over as" not in text(sign_in(cast.member).get(page_of(cast.member, cast.moss_bank)))
 
 
 def test_a_late_last_day_does_not_lengthen_a_role_that_ends_sooner(cast, sign_in, chairing):
     ends_on, last_on = (timezone.localdate() + timedelta(days=days) for days in (10, 300))
     Post.objects.filter(pk=chairing.pk).update(ends_on=ends_on)
-    typed = {"last_on_day": last_on.day, "last_on_month": last_on.month, "last_on_year": last_on.year}
 
-    send(sign_in(cast.member), page_of(cast.member, cast.moss_bank), **typed)
+    send(sign_in(cast.member), page_of(cast.member, cast.moss_bank), **last_day(last_on))
 
     assert cast.member.posts.get(school=cast.moss_bank).last_day == last_on
     assert Post.objects.get(pk=chairing.pk).ends_on == ends_on
