@@ -140,7 +140,12 @@ def _summary_of(page):
         page[name] = list(page.get(name, ()))  # a generator can be read only once
     said = [page["title"], page["lead"], page["button"], *page["warnings"], *page["happens"]]
     said += [f"{label} {value}" for label, value in page["rows"]]
-    return hashlib.sha256("\n".join(sorted(map(str, said))).encode()).hexdigest()[:16]
+    return checksum(*sorted(map(str, said)))
+
+
+def checksum(*values):
+    """A short text that changes with any of `values`, for `shows` where they are long."""
+    return hashlib.sha256("\n".join(map(str, values)).encode()).hexdigest()[:16]
 
 
 def press(request, act, done=""):

@@ -1,6 +1,5 @@
 """Ask for money: write a request, save it for later, send it to the panel."""
 
-import zlib
 from dataclasses import dataclass
 
 from django.shortcuts import get_object_or_404
@@ -11,7 +10,7 @@ from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.wording import count
 from funding.models import Budget, FundingRequest
 from funding.payments.sharing import describe_parts
@@ -92,11 +91,11 @@ def write(request, asks):
 
 def _checksum(asks):
     """A short text that changes with anything that a colleague or the panel can change."""
-    said = [getattr(asks, name) for name in [*RequestForm.Meta.fields, "asked_pence", "sent_at"] if name != "partners"]
-    said += asks.answers
+    said = [getattr(asks, name) for name in RequestForm.Meta.fields if name != "partners"]
+    said += [asks.asked_pence, asks.sent_at, asks.is_urgent, *asks.answers]
     said += asks.lines.order_by("pk").values_list("what", "number", "each_pence")
     said += sorted(asks.partners.values_list("pk", flat=True))
-    return str(zlib.crc32(str(said).encode()))
+    return checksum(*said)
 
 
 def _request_page(request, asks, *, lines, initial=None, **page):

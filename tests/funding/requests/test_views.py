@@ -74,14 +74,16 @@ def test_a_request_that_is_sent_twice_is_there_once(money, cast, sign_in):
     assert FundingRequest.objects.count() == 1
 
 
-@pytest.mark.parametrize("changed", ["lines", "answers", "partners"])
+@pytest.mark.parametrize("changed", ["lines", "answers", "urgency", "partners"])
 def test_what_a_colleague_changed_meanwhile_is_not_replaced_without_a_warning(money, cast, sign_in, changed):
-    asks, client = money.draft(), sign_in(cast.member)
+    asks, client = money.request() if changed == "urgency" else money.draft(), sign_in(cast.member)
     opened = client.get(reverse("funding:write", args=[asks.pk]))
     if changed == "lines":
         asks.lines.update(what="Books")
     elif changed == "answers":
         FundingRequest.objects.update(answers=[["Who else helps?", "Nobody"]])
+    elif changed == "urgency":
+        FundingRequest.objects.update(round=None)
     else:
         asks.partners.add(cast.brook_lane)
 
