@@ -26,7 +26,7 @@ def name(request):
     return form_page(
         request,
         NameForm(request.POST or None, instance=request.user),
-        lambda form: form.save(),
+        lambda form: form.instance.save(update_fields=["name"]),  # the rest may have changed since it was read
         title="Change your name",
         done="Your name has been changed.",
         back="accounts:settings",

@@ -2,7 +2,10 @@
 
 import pytest
 from allauth.mfa.models import Authenticator
+from django.db import connection
+from django.urls import reverse
 
+from accounts.models import User
 from clusters import history
 from clusters.models import HistoryLine
 from tests import factories
@@ -53,3 +56,18 @@ def test_a_name_can_be_read(sign_in, cast, name, sentence):
     response = sign_in(cast.member).post("/account/settings/name/", {"name": name})
 
     assert sentence in response.content.decode()
+
+
+def test_changing_a_name_does_not_reopen_an_account_that_was_just_closed(cast, sign_in):
+    client = sign_in(cast.member)
+
+    def close_first(execute, sql, *args):
+        if sql.startswith('UPDATE "accounts_user"') and '"name"' in sql:
+            User.objects.filter(pk=cast.member.pk).update(is_active=False)
+        return execute(sql, *args)
+
+    with connection.execute_wrapper(close_first):
+        client.post(reverse("accounts:name"), {"name": "Someone"})
+
+    cast.member.refresh_from_db()
+    assert (cast.member.name, cast.member.is_active) == ("Someone", False)
