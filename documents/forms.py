@@ -54,15 +54,13 @@ class ChangeForm(SharedForm, forms.ModelForm):
 
 
 class ReplaceForm(forms.Form):
-    """A new version. `seen` is the number of the newest one when the page was opened."""
+    """A new version."""
 
     file = UploadField()
     is_quiet = forms.BooleanField(required=False, label="Don’t tell anyone about it")
-    seen = forms.IntegerField(widget=forms.HiddenInput)
 
 
 class AddForm(ReplaceForm, ChangeForm):
     """A new document with its first file."""
 
-    seen = None
     field_order = ["title", "kind", "reach", "file", "is_quiet"]

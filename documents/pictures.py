@@ -2,6 +2,7 @@
 where and when it was taken."""
 
 import io
+import struct
 from dataclasses import dataclass
 
 from django.core.exceptions import ValidationError
@@ -14,6 +15,8 @@ ENDINGS = ("jpg", "jpeg", "png")
 LARGEST, SMALL = (1280, 1280), (720, 432)
 MOST_PIXELS, MOST_AT_ONCE = 60_000_000, 25_000_000
 """More than any phone takes; and for files that can only be read whole, which takes up to 12 bytes for each pixel."""
+UNREADABLE = (AttributeError, OSError, SyntaxError, TypeError, ValueError, struct.error, Image.DecompressionBombError)
+"""What Pillow raises for a damaged picture, or for damaged EXIF data in it."""
 UNKNOWN = "Choose a picture: a JPG or PNG file"
 BROKEN = "The picture can’t be read. Open it, save it as JPG, then choose that"
 TOO_MANY_PIXELS = "The picture is too large. Save a smaller version, then choose it again"
@@ -39,7 +42,7 @@ def drawn_anew(upload):
             found.draft("RGB", LARGEST)  # reads no more of a large JPEG than is needed
             found.thumbnail(LARGEST)
             image = ImageOps.exif_transpose(found)
-    except (OSError, SyntaxError, ValueError, Image.DecompressionBombError) as broken:
+    except UNREADABLE as broken:
         raise ValidationError(BROKEN) from broken
     image = image.convert("RGBA")
     paper = Image.new("RGB", image.size, "white")

@@ -87,6 +87,7 @@ def add(request, group):
         AddForm(request.POST or None, request.FILES or None, instance=Document(group=group)),
         act,
         title="Add a document",
+        happens=["If governors can read it, they see it in their daily summary"],
         told=actions.who_is_told(Document(group=group)),
         in_summary=True,
         button="Add it",
@@ -102,14 +103,16 @@ def replace(request, document):
     newest = document.versions.first()
 
     def act(form):
-        actions.replace(document, form.cleaned_data.pop("file"), by=request.user, **form.cleaned_data)
+        typed = form.cleaned_data
+        actions.replace(document, typed["file"], seen=newest.number, is_quiet=typed["is_quiet"], by=request.user)
 
     return form_page(
         request,
-        ReplaceForm(request.POST or None, request.FILES or None, initial={"seen": newest.number}),
+        ReplaceForm(request.POST or None, request.FILES or None),
         act,
         title=f"Upload a new version of {document}",
         lead=f"Version {newest.number} ({newest.file_name}) is kept for those who look after the documents.",
+        shows=(str(newest.number), actions.MEANWHILE),
         told=actions.who_is_told(document),
         in_summary=True,
         button="Upload it",

@@ -4,7 +4,7 @@ import io
 
 import pytest
 from django.core.exceptions import ValidationError
-from PIL import Image
+from PIL import ExifTags, Image
 
 from documents import pictures
 from tests.documents.files import PNG, checked, photo
@@ -58,3 +58,13 @@ def test_a_small_file_that_is_read_whole_may_hold_fewer_pixels(monkeypatch, kind
 
     with pytest.raises(ValidationError, match="too large"):
         pictures.drawn_anew(checked(f"white.{kind}", white.getvalue()))
+
+
+def test_damaged_exif_data_is_refused_kindly():
+    content, exif = io.BytesIO(), Image.Exif()
+    exif.update({ExifTags.Base.Orientation: 6, ExifTags.Base.Make: "Phone"})
+    text_for_a_number = exif.tobytes().replace(b"\x01\x0f", b"\x01\x1a")  # the make stands under XResolution
+    Image.new("RGB", (8, 8)).save(content, "JPEG", exif=text_for_a_number, dpi=(72, 72))
+
+    with pytest.raises(ValidationError, match="can’t be read"):
+        pictures.drawn_anew(checked("photo.jpg", content.getvalue()))

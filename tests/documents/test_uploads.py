@@ -231,3 +231,12 @@ def test_a_file_to_read_is_taken(file):
 )
 def test_names_are_cleaned(typed, kept):
     assert uploads.clean_name(typed) == kept
+
+
+def test_a_document_in_an_unknown_encoding_is_refused_kindly():
+    content = docx(parts={"word/document.xml": '<?xml version="1.0" encoding="ANSI-X"?><w/>'})
+
+    with pytest.raises(ValidationError) as refusal:
+        checked("minutes.docx", content)
+
+    assert refusal.value.messages == [disguised("docx")]

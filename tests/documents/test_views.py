@@ -126,11 +126,15 @@ def test_a_new_version_is_what_readers_get_and_the_organiser_can_read_the_first(
 
 def test_who_had_not_seen_the_newest_version_replaces_nothing(cast, organiser):
     document = factories.document(cast.cluster, cast.organiser)
+    opened = organiser.get(page("replace", document))
     actions.replace(document, checked(), seen=1, by=cast.organiser)
 
-    response = organiser.post(page("replace", document), {"file": upload(), "seen": 1})
+    refused = press(organiser, opened, file=upload())
 
-    assert "Someone added a newer version while you had this page open." in text(response)
+    assert "Someone added a newer version while you had this page open." in text(refused)
+    assert document.versions.count() == 2
+    press(organiser, refused, file=upload())
+    assert document.versions.count() == 3
 
 
 def test_title_kind_and_readers_can_be_changed(cast, organiser):
