@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group
 from clusters.permissions.roles import roles_of
+from clusters.permissions.table import Permission
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes, simple_fields
 from meetings import emails
@@ -205,7 +206,8 @@ def invite_newcomers(meeting):
     invited = invited_to(meeting)
     newcomers = [user for user in invited.people if user.pk not in told]
     if newcomers:
-        emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by)
+        is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)
+        emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by if is_still_there else None)
         names = ", ".join(map(str, newcomers))
         _record(f"invited {names} to “{meeting}”, who came in after it was booked", meeting, by=None)
 

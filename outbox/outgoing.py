@@ -57,8 +57,8 @@ class OutgoingQuerySet(models.QuerySet):
         return self.filter(state__in=[Outgoing.State.QUEUED, Outgoing.State.FAILED])
 
     def drop_late(self):
-        """Give up those that are no longer worth sending."""
-        late = self.not_sent().filter(expires_at__lte=timezone.now())
+        """Give up those that are no longer worth sending. One that came back was sent in time."""
+        late = self.not_sent().filter(expires_at__lte=timezone.now(), sent_at=None)
         return late.update(state=Outgoing.State.EXPIRED, **self.model.EMPTIED)
 
     def withdraw(self):

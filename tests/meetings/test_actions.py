@@ -344,6 +344,16 @@ def test_to_a_meeting_that_has_begun_nobody_is_invited(cast, meeting, now, email
     assert emails_to(newcomer) == []
 
 
+def test_a_newcomer_is_not_invited_on_behalf_of_someone_who_has_left(cast, meeting, emails_to):
+    newcomer = factories.person()
+    factories.post(newcomer, cast.moss_bank)
+    meeting.booked_by.posts.update(ends_on=timezone.localdate())
+
+    actions.invite_newcomers(meeting)
+
+    assert [email.sender for email in emails_to(newcomer)] == [None]
+
+
 @pytest.mark.django_db(transaction=True)
 def test_two_workers_at_once_invite_a_newcomer_once(cast, meeting, emails_to):
     newcomer = factories.person()

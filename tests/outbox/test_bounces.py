@@ -2,6 +2,7 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from meetings.calendars import replies
 from outbox.delivery import deliver
@@ -72,3 +73,12 @@ def test_a_report_that_is_none_changes_nothing_and_stops_nothing(sent, head):
 
     sent.refresh_from_db()
     assert sent.state == Email.State.SENT
+
+
+def test_one_that_came_back_is_never_said_not_to_have_been_sent_in_time(sent):
+    replies.take(REPORT.format(email=sent, action="failed").encode())
+    Email.objects.update(expires_at=timezone.now())
+
+    deliver()
+
+    assert Email.objects.get().state == Email.State.FAILED
