@@ -1,5 +1,7 @@
 """Open an audit of need, answer it for a school, remind those that haven't answered, close it."""
 
+from datetime import timedelta
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -12,6 +14,7 @@ from partnerships.audits.models import AuditAnswer, NeedsAudit, Ranking, Theme
 
 FEWEST, MOST = 2, 15
 """Themes of one audit."""
+REMIND_AHEAD = timedelta(days=7)
 CLOSED = "This audit of need is closed, so nothing in it can be changed."
 
 
@@ -25,6 +28,8 @@ def open_audit(audit, themes, *, by):
         raise ValidationError({"themes": f"Enter {FEWEST} to {MOST} themes, one on each line."})
     _refuse_past(audit.closes_on)
     Group.objects.lock_open(audit.group)
+    if audit.closes_on <= timezone.localdate() + REMIND_AHEAD:
+        audit.reminded_at = timezone.now()  # or the reminder would follow the invitation within minutes
     constraints.save(audit)
     Theme.objects.bulk_create(Theme(audit=audit, text=text, position=number) for number, text in enumerate(themes))
     _record(f"opened the audit of need for {audit.school_year}, until {dates.day(audit.closes_on)}", audit, by=by)

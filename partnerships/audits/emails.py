@@ -2,7 +2,7 @@
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import Role
+from clusters.permissions.table import Permission, Role
 from common import dates
 from outbox import actions as outbox
 
@@ -20,7 +20,8 @@ def reminder(audit):
     """Ask the schools that haven't answered once more."""
     answered = {answer.school for answer in audit.answers.for_listing()}
     silent = [school for school in members.member_schools(audit.group) if school not in answered]
-    _ask(audit, to=members.budget_holders(silent), by=audit.opened_by, is_reminder=True)
+    by = audit.opened_by if audit.opened_by.has_perm(Permission.PARTNERSHIP_LEAD, audit) else None  # they may have left
+    _ask(audit, to=members.budget_holders(silent), by=by, is_reminder=True)
 
 
 def last_day_changed(audit, *, by):
@@ -30,7 +31,8 @@ def last_day_changed(audit, *, by):
 
 
 def result(audit, *, by):
-    """Tell every member what is needed most."""
+    """Tell every member what is needed most, and stop the emails that still ask."""
+    outbox.withdraw(about=audit)
     first = "; ".join(f"{place}. {theme}" for place, theme in enumerate(audit.themes.ranked()[:3], start=1))
     to = who_is_asked(audit.group)
     outbox.tell(f"What is needed most: {first}", to=to, about=audit, by=by)

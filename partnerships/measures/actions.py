@@ -30,6 +30,7 @@ def change(measure, *, ours, others, seen, by):
     """
     editing.claim(measure, seen=seen)
     constraints.save(measure)
+    measure.comparators.filter(is_ours=True).update(name="")  # another line may be about to take its name
     if names := renamed(measure, others):
         measure.comparators.filter(is_ours=False, name=names[0]).update(name=names[1])
     measure.comparators.filter(is_ours=False).exclude(name__in=others).delete()

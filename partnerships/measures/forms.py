@@ -67,15 +67,15 @@ class FiguresForm(SharedForm, forms.Form):
     def __init__(self, *args, instance, **kwargs):
         self.instance, self.lines = instance, list(instance.comparators.all())
         super().__init__(*args, **kwargs)
-        known = {(line.pk, figure.year): figure for line in self.lines for figure in line.figures.all()}
+        self.known = {(line.pk, figure.year): figure for line in self.lines for figure in line.figures.all()}
         this = years.year_of()
-        first = min([this - 9, *(year - 3 for _, year in known)])
+        first = min([this - 9, *(year - 3 for _, year in self.known)])
         self.years = range(max(first, years.EARLIEST), this + 1)
         for year in self.years:
             for line in self.lines:
                 name, label = _name(line, year), f"{line}, {years.label(year)}"
                 self.fields[name] = FigureField(label=label, decimals=instance.decimals)
-                if figure := known.get((line.pk, year)):
+                if figure := self.known.get((line.pk, year)):
                     self.initial[name] = figures.typed(figure, decimals=instance.decimals)
 
     @property
@@ -85,8 +85,12 @@ class FiguresForm(SharedForm, forms.Form):
 
     @property
     def figures(self):
-        """{(line's id, year): Figure or None} of all that was entered."""
-        return {(line.pk, year): self.cleaned_data[_name(line, year)] for year in self.years for line in self.lines}
+        """{(line's id, year): Figure or None} of all boxes. One that wasn't touched keeps the decimals it hides."""
+        boxes = {(line.pk, year): _name(line, year) for year in self.years for line in self.lines}
+        return {
+            key: self.cleaned_data[name] if name in self.changed_data else self.known.get(key)
+            for key, name in boxes.items()
+        }
 
     @property
     def over_100_percent(self):

@@ -6,7 +6,8 @@ from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
-from common.pages import form_page
+from common.pages import checksum, form_page
+from common.wording import listed
 from partnerships import years
 from partnerships.models import PlanItem
 from partnerships.plans import actions
@@ -29,6 +30,12 @@ def enter_plan(request, group):
         lambda form: actions.enter(school, form.texts, year=year, by=request.user),
         title=f"{school.short_name}’s priorities for {years.label(year)}",
         lead="Your groups see how many schools have the same priority, so that you can work on it together.",
+        shows=(checksum(*sorted(entered)), _saved_meanwhile(entered)),
         back=reverse("plan", args=[group.slug]),
         back_name="Our plan",
     )
+
+
+def _saved_meanwhile(entered):
+    saved = listed([f"“{text}”" for text in sorted(entered)]) if entered else "an empty plan"
+    return f"A colleague has just saved {saved}. Add what you want to keep, then save again."

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group
+from clusters.permissions.table import Permission
 from common import constraints, editing
 from outbox import actions as outbox
 from partnerships.stories.models import Story, StoryPicture
@@ -21,7 +22,8 @@ def share(story, *, picture=None, shows="", by):
     """Share `story` with the people of its group, and tell them; `picture` and `shows` are as in `add_picture`. Raises
     ValidationError in a closed group."""
     Group.objects.lock_open(story.group)
-    story.shared_by = by
+    if not story.shared_by_id:
+        story.shared_by = by
     constraints.save(story)
     _record("shared", story, by=by)
     line = f"{by} shared this story with {story.group}"
@@ -60,11 +62,14 @@ def try_too(story, school, *, has_tried, by):
         raise ValidationError("This story is withdrawn.")
     if story.tried_by.filter(pk=school.pk).exists() == has_tried:
         return  # a second press
+    line = f"{school} tried it too"
     if has_tried:
         story.tried_by.add(school)
-        outbox.tell(f"{school} tried it too", to=[story.shared_by], about=story, by=by)
+        if story.shared_by.has_perm(Permission.PARTNERSHIP_VIEW, story):  # they may have left
+            outbox.tell(line, to=[story.shared_by], about=story, by=by)
     else:
         story.tried_by.remove(school)
+        outbox.take_back(line, about=story)
 
 
 @transaction.atomic

@@ -111,17 +111,28 @@ def write(offer, *, title, changed, figure, school, by):
     if is_same and offer.written_for == school:
         return offer  # a second press
     if is_same and offer.written_for:
-        text = f"{changed}\n\n**{figure}**" if figure else changed
-        story = Story(
-            group=offer.request.group, kind=Story.Kind.SOLUTION, title=title, text=text, school=offer.request.school
-        )
-        offer.story = stories.share(story, by=by)
+        members.refuse_outsiders(offer.request.group, [school])
+        offer.story = stories.share(_story_of(offer, by=by), by=by)
         offer.save()
         return offer
     offer.title, offer.changed, offer.figure, offer.written_for = title, changed, figure, school
     offer.save()
     emails.written(offer, by=by)
     return offer
+
+
+def _story_of(offer, *, by):
+    """It belongs to the school that it's about, whichever agreed last: only that one knows who may be in a picture."""
+    asked = offer.request
+    heads = emails.heads_by_school([asked.school])[asked.school_id]
+    return Story(
+        group=asked.group,
+        school=asked.school,
+        shared_by=heads[0] if heads and by not in heads else by,
+        kind=Story.Kind.SOLUTION,
+        title=offer.title,
+        text=f"{offer.changed}\n\n**{offer.figure}**" if offer.figure else offer.changed,
+    )
 
 
 @transaction.atomic

@@ -17,15 +17,18 @@ def asked(offer, *, by):
 
 def offered(offer, *, by):
     """The school that asked."""
+    outbox.take_back(_cannot_help(offer), about=offer.request)
     _send("offered", offer, offer.request.school, by=by)
 
 
 def declined(offer, *, by):
     """The school that asked."""
     school = offer.request.school
-    outbox.tell(
-        f"{offer.school} can’t help this time", to=heads_by_school([school])[school.pk], about=offer.request, by=by
-    )
+    outbox.tell(_cannot_help(offer), to=heads_by_school([school])[school.pk], about=offer.request, by=by)
+
+
+def _cannot_help(offer):
+    return f"{offer.school} can’t help this time"
 
 
 def accepted(offer, *, by):

@@ -5,6 +5,7 @@ from decimal import Decimal
 from django import forms
 
 from clusters.models import School
+from common.editing import SharedForm
 from common.forms import Choice, DateField, LinesField
 from common.validators import refuse_links, refuse_unlikely
 from partnerships.support.models import HelpDay, HelpOffer, HelpRequest
@@ -83,7 +84,7 @@ class VisitForm(forms.ModelForm):
         fields = ["on", "days", "what"]
 
 
-class WriteForm(forms.ModelForm):
+class WriteForm(SharedForm, forms.ModelForm):
     class Meta:
         model = HelpOffer
         fields = ["title", "changed", "figure"]

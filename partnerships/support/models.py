@@ -172,6 +172,11 @@ class HelpOffer(models.Model):
         """Whether it waits for the school that asked."""
         return bool(self.offered_at) and not (self.declined_at or self.accepted_at or self.request.closed_at)
 
+    @property
+    def who_helped_whom(self):
+        """For the group, which isn't to know what was asked for."""
+        return f"{self.school.short_name} helped {self.request.school.short_name}"
+
     def other(self, school):
         """The other of both schools."""
         return self.school if school == self.request.school else self.request.school

@@ -12,7 +12,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
 from common import dates
-from common.pages import answered_before, form_page
+from common.pages import answered_before, checksum, form_page
 from common.pagination import id_in
 from common.school_days import first_of_year
 from common.wording import count
@@ -207,6 +207,10 @@ def write_what_changed(request, offer):
             if is_asked
             else f"Once you both agree, everyone in {group} can read it",
         ],
+        shows=(
+            checksum(offer.written_for_id, offer.title, offer.changed, offer.figure),
+            "Someone has written this since you opened the page. Please read it first.",
+        ),
         button="Agree" if is_asked else "Send it",
         refusal="This has already been shared with the group." if offer.story else "",
         done=lambda offer: f"Shared with {group}." if offer.story else f"We’re asking {other.short_name}.",

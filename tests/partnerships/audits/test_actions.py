@@ -108,6 +108,31 @@ def test_schools_that_have_not_answered_are_reminded_once_a_week_before(cast, au
     assert [email.recipient for email in reminders] == [cast.organiser] * reminded
 
 
+def test_an_audit_that_is_open_for_a_week_needs_no_reminder(open_audit):
+    open_audit(closes_in=7)
+
+    remind_and_close_audits()
+
+    assert not Email.objects.filter(subject__startswith="Reminder").exists()
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+def test_reminders_come_from_whoever_opened_the_audit_unless_they_have_left(cast, audit, has_left):
+    NeedsAudit.objects.update(closes_on=timezone.localdate())
+    cast.lead.posts.update(ends_on=timezone.localdate() if has_left else None)
+
+    remind_and_close_audits()
+
+    senders = {email.sender for email in Email.objects.filter(subject__startswith="Reminder")}
+    assert senders == {None if has_left else cast.lead}
+
+
+def test_nobody_is_asked_once_it_is_closed(cast, answered):
+    actions.close(answered, by=cast.lead)
+
+    assert {email.state for email in Email.objects.about(answered)} == {Email.State.WITHDRAWN}
+
+
 def test_an_audit_that_has_run_out_closes_by_itself(answered, run_out, history):
     run_out(answered)
 

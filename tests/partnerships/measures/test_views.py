@@ -9,7 +9,7 @@ from common.editing import Overtaken
 from partnerships.measures import actions
 from partnerships.measures.figures import read
 from partnerships.models import Measure
-from tests.pages import confirm, hidden, queries, send, text
+from tests.pages import confirm, hidden, press, queries, send, text
 
 
 def lines():
@@ -137,3 +137,22 @@ def test_a_percentage_over_100_is_checked_first(lead, page, progress_8):
     assert line.figures.get(year=2023).value == Decimal("-0.03")
     confirm(lead, asked)
     assert line.figures.get(year=2023).value == 945
+
+
+def test_two_lines_can_change_names_with_each_other(lead, page, choose):
+    url = page("change_measure", choose("Northmoor", "England"))
+
+    assert "Give every line a different name" in text(press(lead, lead.get(url), others="Northmoor"))
+    press(lead, lead.get(url), ours="England", others="Northmoor")
+
+    assert Measure.objects.get().comparators.get(is_ours=True).name == "England"
+
+
+def test_a_figure_that_nobody_touches_keeps_decimals_that_are_not_shown(lead, page, choose, enter):
+    measure = enter(choose("Northmoor"), {"Northmoor": {2023: "−0.24"}})
+    Measure.objects.update(decimals=1)
+    line = measure.comparators.get()
+
+    press(lead, lead.get(page("figures", measure)), **{f"figure_{line.pk}_2024": "0.1"})
+
+    assert dict(line.figures.values_list("year", "value")) == {2023: Decimal("-0.24"), 2024: Decimal("0.1")}

@@ -31,3 +31,16 @@ def test_a_long_list_of_what_others_work_on_is_cut_and_nothing_of_ones_own_is_lo
 
     assert text(shown).count('name="shared"') == 15
     assert cast.moss_bank.plan_items.get().text == "Zebra crossing"
+
+
+def test_what_a_colleague_saved_meanwhile_is_named_before_it_is_replaced(cast, sign_in):
+    head, sbm = sign_in(cast.member), sign_in(cast.sbm)
+    page = reverse("partnerships:enter_plan", args=[cast.cluster.slug])
+    opened = sbm.get(page)
+    press(head, head.get(page), own="Reading\nAttendance")
+
+    warned = press(sbm, opened, own="New boiler")
+
+    assert "A colleague has just saved “Attendance” and “Reading”." in text(warned)
+    assert "New boiler" in text(warned)
+    assert cast.moss_bank.plan_items.count() == 2

@@ -1,6 +1,7 @@
 """Stories for everyone, and schools that tried the same."""
 
 import pytest
+from django.utils import timezone
 
 from partnerships.models import Story
 from partnerships.stories import actions
@@ -30,7 +31,7 @@ def test_others_learn_nothing_of_a_story_that_is_not_for_them(client, cast, sign
     assert "One minibus" not in text(client.get(cast.partnership.get_absolute_url()))
 
 
-def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page, story):
+def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page, story, news_to):
     head = sign_in(cast.organiser)
     pressed = {"school": cast.brook_lane.pk, "tried": "1"}
     for _ in range(2):
@@ -38,8 +39,18 @@ def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page,
 
     shown = head.get(page("story", story))
     assert f"{cast.brook_lane} tried it too." in text(shown)
+    assert news_to(cast.member) == [f"One minibus: {cast.brook_lane} tried it too"]
     head.post(page("try_story", story), {"school": cast.brook_lane.pk})
     assert not story.tried_by.exists()
+    assert news_to(cast.member) == []
+
+
+def test_an_author_who_has_left_hears_no_more_of_their_story(cast, story, news_to):
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    actions.try_too(Story.objects.get(), cast.brook_lane, has_tried=True, by=cast.organiser)
+
+    assert news_to(cast.member) == []
 
 
 def test_only_a_schools_own_people_let_everyone_read_about_it(client, cast, lead, page, story):

@@ -34,6 +34,13 @@ def offer(cast, ferndale, sign_in):
     return HelpOffer.objects.get()
 
 
+@pytest.fixture
+def writing(cast, offer):
+    """The page on which both write what changed, once Brook Lane helps."""
+    actions.accept(actions.offer(offer, text="Come and see.", by=cast.organiser), by=cast.member)
+    return at("write_what_changed", offer)
+
+
 def test_two_schools_work_together_and_write_what_changed(cast, offer, sign_in):
     helper, asker = sign_in(cast.organiser), sign_in(cast.member)
     assert "Can you help with behaviour?" in text(helper.get("/to-do/"))
@@ -58,7 +65,7 @@ def test_two_schools_work_together_and_write_what_changed(cast, offer, sign_in):
 
     story = Story.objects.get()
     assert "Two schools agreed these words" in text(helper.get(at("change_story", story)))
-    send(helper, at("withdraw_story", story))
+    send(asker, at("withdraw_story", story))
     assert "Write it with Brook Lane" in text(asker.get(at("write_what_changed", offer)))
 
 
@@ -168,3 +175,48 @@ def test_a_visit_is_recorded_afterwards_and_can_be_removed(cast, offer, sign_in)
 
     assert "once it has taken place" in text(early)
     assert not offer.visits.exists()
+
+
+def test_the_story_belongs_to_the_school_that_asked_and_does_not_say_what_for(cast, writing, ferndale, sign_in):
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
+
+    press(helper, helper.get(writing))
+
+    assert Story.objects.get().shared_by == cast.member
+    shown = text(sign_in(ferndale).get(at("support", cast.cluster)))
+    assert "Brook Lane helped Moss Bank" in shown
+    assert "behaviour" not in shown.lower()
+
+
+def test_nobody_agrees_to_or_replaces_words_that_they_have_not_read(cast, writing, sign_in):
+    asker, helper = sign_in(cast.member), sign_in(cast.organiser)
+    send(asker, writing, title="Joint planning", changed="A first draft")
+    opened = helper.get(writing)
+    send(asker, writing, title="Joint planning", changed="Better words")
+
+    warned = press(helper, opened)
+
+    assert "Someone has written this since you opened the page" in text(warned)
+    assert "Better words" in text(warned)
+    assert not Story.objects.exists()
+    press(helper, warned)
+    assert Story.objects.get().text == "Better words"
+
+
+def test_a_school_that_has_left_shares_nothing_with_the_group(cast, writing, sign_in):
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
+    cast.brook_lane.memberships.update(ends_on=timezone.localdate())
+
+    assert press(helper, helper.get(writing)).context["form"].errors
+    assert not Story.objects.exists()
+
+
+def test_a_school_that_offers_after_all_is_not_said_to_have_declined(cast, offer, news_to):
+    actions.decline(offer, by=cast.organiser)
+    assert news_to(cast.member)
+
+    actions.offer(offer, text="We can after all.", by=cast.organiser)
+
+    assert news_to(cast.member) == []
