@@ -315,7 +315,6 @@ def hold_session_room(request, session):
 @requires(Permission.COURSE_RUN, on=Session)
 def cancel_session(request, session):
     """Cancel a session, with the reason that its schools read."""
-    places = count(session.taken, "place")
     or_cancel = "or cancel for free"
     if invoice_of(session.course):
         or_cancel = "or cancel. The cost has already been shared, so they pay unless the shared invoice is changed"
@@ -326,10 +325,11 @@ def cancel_session(request, session):
         title="Cancel a session",
         lead=f"{session}, {session.where}. To hold it at another time, change it instead.",
         happens=[
-            f"Schools keep the {places} in it, and choose another session {or_cancel}"
-            if session.taken
-            else "Nobody is told, because nobody is booked on it"
-        ],
+            f"Schools keep their places, and choose another session {or_cancel}",
+            "They get an email, and so do the people who have it in their calendar",
+        ]
+        if session.taken
+        else ["Nobody is told, because nobody is booked on it"],
         button="Cancel the session",
         stops=True,
         refusal=session.why_closed,

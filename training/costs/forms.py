@@ -19,7 +19,12 @@ class CostForm(forms.Form):
         initial=BOOKED,
         widget=forms.RadioSelect,
     )
-    payer = forms.ModelChoiceField(None, label="Which school pays the provider?", empty_label="Choose a school")
+    payer = forms.ModelChoiceField(
+        None,
+        label="Which school pays the provider?",
+        empty_label="Choose a school",
+        error_messages={"required": "Choose the school that pays the provider"},
+    )
     invoiced_on = DateField(label="Date of the course")
     invoice_reference = forms.CharField(label="Invoice number", required=False, max_length=80)
 
