@@ -1,5 +1,7 @@
 """Erase a person, and keep minutes, decisions and accounts correct: where their name stood, it says what they were."""
 
+import re
+
 from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import connection, models, transaction
@@ -76,8 +78,11 @@ def _delete_what_is_theirs(user):
 
 def _may_mean_others(user):
     """Whether the person's name may also stand for something else, such as "May", "Head teacher" or a school that is
-    named after someone. They typed it themselves, or whoever invited them did."""
-    if len(user.name.split()) < 2 or any(user.name.lower() in job.label.lower() for job in Job):
+    named after someone. They typed it themselves; unless they joined, whoever invited them did."""
+    words = user.name.split()
+    if not user.has_joined or len(words) < 2 or words[0].islower() or words[-1].islower():
+        return True
+    if any(user.name.lower() in job.label.lower() for job in Job):
         return True
     named = (User.objects.exclude(pk=user.pk), School.objects, Group.objects, LocalAuthority.objects)
     return any(rows.filter(name__icontains=user.name).exists() for rows in named)
@@ -86,16 +91,17 @@ def _may_mean_others(user):
 def _replace(model, user, instead, *, means_others):
     """Replace the person's name and address in every text of `model` as `instead` says. Returns in how many places.
 
-    A name that `means_others` is replaced only in rows that lead to the person.
+    In rows that don't lead to the person, the name must have the same capitals, and stays if it `means_others`.
     """
     rows = model.objects.exclude(pk=user.pk) if model is User else model.objects.all()
     to_user = [(field.name, user) for field in model._meta.concrete_fields if field.related_model is User]
     theirs = rows.filter(Q(*to_user, _connector=Q.OR)) if to_user else rows.none()
     number = 0
     for field in text_fields(model):
-        for text, new in instead.items():
+        same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(user.name)})
+        named = theirs if means_others else theirs | same_capitals
+        for text, found in [(user.name, named), (user.email, rows)]:
             if text:
-                found = theirs if means_others and text == user.name else rows
                 found = found.filter(**{f"{field.name}__icontains": text})
-                number += found.update(**{field.name: replaced(field, text, new)})
+                number += found.update(**{field.name: replaced(field, text, instead[text])})
     return number

@@ -1,8 +1,9 @@
 """All that the portal holds about one person, for them to read."""
 
+from django.contrib.postgres.fields import ArrayField
 from django.db import models
 
-from accounts.models import User
+from accounts.models import Invitation, User
 from clusters.models import GroupRequest, RequestMessage
 from outbox.rendering import without_secrets
 from training.models import Certificate
@@ -16,7 +17,7 @@ ABOUT_THEM = {"actor", "given_by", "owner", "person", "recipient", "user"}
 may be about someone else, or that the person may no longer read: what was written there is left out."""
 OWN = {GroupRequest._meta.get_field("asked_by")}
 """Like ABOUT_THEM, but for one kind of row only: "asked_by" elsewhere leads from rows that may be about others."""
-WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField)
+WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField, models.GeneratedField, ArrayField)
 
 
 def relations():
@@ -33,6 +34,8 @@ def data_of(user):
     for relation in relations():
         if relation not in User._meta.related_objects and relation.field.name not in ABOUT_THEM:
             continue  # such as who wrote down that others came
+        if relation.field == Invitation._meta.get_field("invited_by"):
+            continue  # it would say which of the people they invited had an account
         meta, but = relation.related_model._meta, SECRET | OF_OTHERS
         if relation.field.name not in ABOUT_THEM and relation.field not in OWN:
             but = but | {each.name for each in meta.concrete_fields if isinstance(each, WRITTEN) and not each.choices}

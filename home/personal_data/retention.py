@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from django.db.models import Exists, Max, OuterRef, Q
+from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from accounts.models import User
@@ -40,13 +41,15 @@ class Period:
 
 
 def _left(moment):
-    """People whose last job ended before `moment`, or who never took up an invitation that was sent before it.
-    Whoever may still read a group's papers or accounts stays."""
+    """People whose last job or right to read ended before `moment`, or who never took up an invitation that was sent
+    before it. Whoever may still read a group's papers or accounts stays."""
     # Not `accepted()`: support may open a closed account again.
     has_or_is_offered = Q(accepted_at__isnull=False) | Q(offered_at__gte=moment)
     jobs = Post.objects.not_ended().filter(has_or_is_offered, user=OuterRef("pk"))
     people = User.objects.filter(is_staff=False).exclude(email__endswith=ERASED)
-    people = people.annotate(has_job=Exists(jobs), left_on=Max("posts__ends_on"))
+    people = people.annotate(
+        has_job=Exists(jobs), left_on=Greatest(Max("posts__ends_on"), Max("grants_received__ends_on"))
+    )
     reads = Grant.objects.not_ended().filter(to_person=OuterRef("pk"))
     gone = people.filter(~Exists(reads), has_job=False, joined_at__isnull=False, left_on__lt=moment)
     never_came = (

@@ -207,3 +207,25 @@ def test_a_name_goes_as_whoever_invited_them_wrote_it_too(cast, leaver):
 
     other, theirs = HistoryLine.objects.order_by("-pk").values_list("text", flat=True)[:2]
     assert (theirs, other) == (f"invited {FORMER} to be head teacher", "asked Mrs Smith for a quote")
+
+
+@pytest.mark.parametrize(("name", "has_joined"), [("School Office", False), ("not agreed", True), ("Not Agreed", True)])
+def test_nobody_rewrites_the_minutes_of_others_by_a_name(cast, name, has_joined):
+    text = "The increase was not agreed. Tell the School Office."
+    made = factories.decision(cast.foreign_cluster, cast.outsider, text=text)
+    person = factories.new_person("anyone@schools.example", name, joined_at=timezone.now() if has_joined else None)
+    person.save()
+
+    erase(person)
+
+    made.refresh_from_db()
+    assert made.text == text
+
+
+def test_someone_who_only_audited_the_accounts_long_ago_is_erased(cast):
+    auditor, then = factories.person("auditor@schools.example"), {"starts_on": "2020-09-01", "ends_on": "2023-08-31"}
+    cast.cluster.grants.create(what="accounts", to_person=auditor, granted_by=cast.organiser, **then)
+
+    call_command("retention", "--apply", stdout=StringIO())
+
+    assert not User.objects.filter(email=auditor.email).exists()

@@ -71,3 +71,13 @@ def test_people_download_their_own_request_for_a_governor_group(cast, sign_in):
         assert written in own
         assert written not in officers
     assert "Which evening" not in own + officers
+
+
+def test_nobody_downloads_a_meeting_s_words_or_who_had_no_account(cast, sign_in):
+    factories.meeting(cast.cluster, cast.member, cast.brook_lane, title="Zebedee")
+    people.offer(cast.moss_bank, job=Job.TEACHER, email="new@schools.example", name="New", by=cast.member)
+
+    found = sign_in(cast.member).get("/your-data.json").json()
+
+    assert "zebede" not in str([rows for kind, rows in found.items() if kind.startswith("meeting")]).lower()
+    assert "invitation: invited by" not in found
