@@ -19,9 +19,12 @@ class LocalAuthorityQuerySet(ScopedQuerySet):
     def only_planned(self):
         """Those that there are only by another's plan, if any: whoever runs the portal has appointed nobody there, and
         nothing has gone to them by a reorganisation."""
-        posts = apps.get_model("clusters", "Post").objects.filter(authority=OuterRef("pk"), offered_by=None)
+        by_support = Q(offered_by=None) | Q(offered_by__is_superuser=True)
+        posts = apps.get_model("clusters", "Post").objects.filter(by_support, authority=OuterRef("pk"))
         parts = apps.get_model("clusters", "ReorganisationPart").objects.filter(authority=OuterRef("pk"))
-        return self.filter(~Exists(posts), ~Exists(parts.filter(reorganisation__done_at__isnull=False)))
+        return self.filter(
+            ~Exists(posts), ~Exists(parts.filter(reorganisation__done_at__isnull=False)), is_from_plan=True
+        )
 
     def with_an_area(self):
         """Authorities that have clusters, or while there are none, those that have schools."""
@@ -64,6 +67,9 @@ class LocalAuthority(models.Model):
 
     ended_on = models.DateField(
         null=True, blank=True, editable=False, help_text="From this day its schools and groups are all at others"
+    )
+    is_from_plan = models.BooleanField(
+        default=False, db_default=False, editable=False, help_text="Another’s plan added it, or its first officer"
     )
 
     objects = LocalAuthorityQuerySet.as_manager()

@@ -73,7 +73,7 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
             f"Nobody at {authority} could agree. Ask whoever runs the portal to appoint its first governance officer."
         )
     if is_new := not authority.pk:
-        authority.nation = plan.authority.nation
+        authority.nation, authority.is_from_plan = plan.authority.nation, True
         constraints.save(authority)
     part = plan.parts.filter(authority=authority).first() or ReorganisationPart(
         reorganisation=plan, authority=authority, is_new=is_new
@@ -91,6 +91,7 @@ def give(plan, authority, *, schools=(), takes_rest=False, officer=None, name=""
     named.filter(school__in=schools).exclude(reorganisationpart=part).delete()
     part.schools.set(schools)
     if officer:
+        LocalAuthority.objects.filter(pk=authority.pk).update(is_from_plan=True)
         _withdraw_invitations([authority], by=by)
         officer_name, email = officer
         people.offer(authority, job=Job.OFFICER, name=officer_name, email=email, by=by)
@@ -249,7 +250,8 @@ def carry_out(plan):
         part.authority.added_jobs = [*jobs, *(job for job in plan.authority.added_jobs if job not in jobs)]
         part.authority.save(update_fields=["added_jobs"])
     _keep_record(division)
-    for other in Reorganisation.objects.open().filter(authority__in=[part.authority for part in division.moving]):
+    others = Reorganisation.objects.open().filter(authority__in=[part.authority for part in division.moving])
+    for other in others.filter(parts__is_own=False, parts__takes_rest=True):
         _ask_again(other, by=other.planned_by)  # about more than was agreed
     if division.ends:
         _end(plan.authority, followed_by=next(part.authority for part in division.moving if part.takes_rest))
@@ -263,7 +265,11 @@ def _move(part, authority):
     waiting.filter(to_authority=part.authority).delete()
     waiting.update(from_authority=part.authority)
     Group.objects.filter(pk__in=[group.pk for group in part.its_groups]).update(authority=part.authority)
-    School.objects.filter(pk__in=[member.pk for member in members_]).update(authority=part.authority)
+    moving = School.objects.filter(pk__in=[member.pk for member in members_])
+    # Each council numbers its own schools. The next register file brings a new number.
+    taken = part.authority.schools.values("establishment_number")
+    moving.filter(establishment_number__in=taken).update(establishment_number="")
+    moving.update(authority=part.authority)
     text = f"moved it from {authority} to {part.authority}, because councils were reorganised"
     history.record_each(text, schools=members_, groups=part.its_groups, about=part)
 

@@ -53,6 +53,7 @@ def decline(transfer, *, by):
 def _locked(transfer):
     """The request as it is now, while others wait who would decide about it."""
     Transfer.objects.select_for_update(no_key=True).get(pk=transfer.pk)
+    School.objects.select_for_update(no_key=True).get(pk=transfer.school_id)  # another council may ask for it too
     return Transfer.objects.for_guard().get(pk=transfer.pk)
 
 

@@ -22,7 +22,8 @@ class TransferQuerySet(ScopedQuerySet):
 
     def open(self):
         """Those that can still be agreed."""
-        return self.undecided().filter(asked_at__gt=timezone.now() - TIME_TO_ACCEPT)
+        recent = self.undecided().filter(asked_at__gt=timezone.now() - TIME_TO_ACCEPT)
+        return recent.filter(school__authority=models.F("from_authority"))
 
     def undecided(self):
         """Those that nobody decided, even if they expired."""
@@ -81,6 +82,8 @@ class Transfer(models.Model):
         if self.agreed_at or self.declined_at:
             verb, at = ("agreed", self.agreed_at) if self.agreed_at else ("declined", self.declined_at)
             return f"{self.decided_by} {verb} on {dates.day(at)}."
+        if self.school.authority_id != self.from_authority_id:
+            return f"{self.school} has moved to another council."
         if self.last_day < timezone.localdate():
             return f"This request expired on {dates.day(self.last_day)}. A newer register file asks again."
         return ""

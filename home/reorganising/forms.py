@@ -44,7 +44,7 @@ class CouncilForm(forms.Form):
     code = forms.CharField(
         label="Its code",
         required=False,
-        validators=[RegexValidator(r"^\d{3}$", "The code must be three digits, such as 941")],
+        validators=[RegexValidator(r"^[0-9]{3}$", "The code must be three digits, such as 941")],
         widget=forms.TextInput({"class": "govuk-input--width-3", "inputmode": "numeric"}),
         help_text="Three digits, from the Department for Education",
     )

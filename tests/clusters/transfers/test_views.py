@@ -6,7 +6,8 @@ from django.urls import reverse
 from clusters.models import School, Transfer
 from clusters.transfers import actions
 from outbox.models import Email
-from tests.pages import send, text
+from tests import factories
+from tests.pages import press, send, text
 
 
 @pytest.fixture
@@ -59,3 +60,15 @@ def test_the_number_that_its_old_council_gave_it_does_not_move_with_it(cast, tra
 
     assert School.objects.get(pk=cast.moss_bank.pk).dfe_number == ""
     assert "Import the register again to get its new DfE number" in news_to(cast.outsider)[0]
+
+
+def test_a_school_that_has_moved_is_not_given_away_again(cast, sign_in, transfer):
+    third, officer = factories.authority("803", "Third"), sign_in(cast.officer)
+    actions.ask([cast.moss_bank], to=third, by=factories.person())
+    second = Transfer.objects.get(to_authority=third)
+    opened = officer.get(second.get_absolute_url())
+    actions.agree(transfer, by=cast.officer)
+
+    assert "has moved to another council" in text(press(officer, opened))
+    assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.elsewhere
+    assert not Transfer.objects.open().exists()

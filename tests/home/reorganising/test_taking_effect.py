@@ -208,3 +208,42 @@ def test_the_new_officer_is_invited_to_governors_meetings_that_are_booked(cast, 
     invite_newcomers()
 
     assert [email for email in emails_to(officer) if email.template == "meetings/emails/invitation"]
+
+
+def test_a_school_loses_its_number_only_where_another_has_it(cast, tomorrow):
+    School.objects.filter(pk__in=[cast.moss_bank.pk, cast.far_away.pk]).update(establishment_number="2002")
+    School.objects.filter(pk=cast.brook_lane.pk).update(establishment_number="2003")
+    merge(cast, tomorrow)
+    midnight()
+
+    reorganise()
+
+    numbered = School.objects.exclude(establishment_number="")
+    assert {school: school.establishment_number for school in numbered} == {
+        cast.far_away: "2002",
+        cast.brook_lane: "2003",
+    }
+
+
+def test_two_councils_exchange_schools_on_one_day(cast, tomorrow):
+    sides = [(cast.ashworth, cast.officer, cast.moss_bank), (cast.elsewhere, cast.outsider, cast.far_away)]
+    for (own, by, given), (other, agrees, _) in (sides, reversed(sides)):
+        plan = actions.plan(own, takes_effect_on=tomorrow, by=by)
+        plan = actions.ask(actions.give(plan, other, schools=[given], by=by), by=by)
+        actions.agree(plan.parts.get(is_own=False), seen=plan.asked_at.isoformat(), by=agrees)
+    midnight()
+
+    reorganise()
+
+    assert cast.far_away in cast.ashworth.schools.all()
+    assert cast.moss_bank in cast.elsewhere.schools.all()
+
+
+def test_withdrawing_a_plan_dismisses_nobody_at_a_council_that_it_did_not_make(cast, tomorrow):
+    cast.outsider.posts.update(offered_by=factories.person())
+    plan = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer)
+    actions.give(plan, cast.elsewhere, takes_rest=True, by=cast.officer)
+
+    actions.withdraw(plan, by=cast.officer)
+
+    assert cast.elsewhere.posts.current().get().user == cast.outsider
