@@ -27,17 +27,18 @@ def hash_of(token):
 
 
 @transaction.atomic
-def invite(email, name, *, purpose, about=None, by):
+def invite(email, name, *, purpose, about=None, until=None, by):
     """Find or make the person at `email` and invite them; return (user, token).
 
     `purpose` is what they are invited to be, such as "head teacher at Moss Bank Primary School", and `about` the row
     that it is for. The token goes into the email alone. It is None for someone who has joined and needs no invitation.
-    Every link works until one of them has been used. Raises ValidationError if the account was closed.
+    Every link works until one of them has been used, for two weeks, and no longer than the moment `until`. Raises
+    ValidationError if the account was closed.
     """
     user = person_at(email, name)
     if user.has_joined:
         return user, None
-    return user, _open_invitation(user, purpose=purpose, about=about, by=by)
+    return user, _open_invitation(user, purpose=purpose, about=about, until=until, by=by)
 
 
 @transaction.atomic
@@ -48,6 +49,8 @@ def person_at(email, name):
     types another, so that nobody reads what another person typed. Raises ValidationError if their account was closed.
     """
     email = User.objects.normalize_email(email)
+    if len(email) > User._meta.get_field("email").max_length:
+        raise ValidationError("That email address is too long.", code="email")
     user, is_new = User.objects.get_or_create(
         email=email, defaults={"name": name.strip(), "is_active": False, "password": make_password(None)}
     )
@@ -141,7 +144,7 @@ def sign_out_everywhere(user):
         session.end()
 
 
-def _open_invitation(user, *, purpose, about, by):
+def _open_invitation(user, *, purpose, about, until, by):
     """The token of a new invitation of `user`."""
     token, now = secrets.token_urlsafe(TOKEN_BYTES), timezone.now()
     Invitation.objects.create(
@@ -152,7 +155,7 @@ def _open_invitation(user, *, purpose, about, by):
         about=label_of(about),
         token_hash=hash_of(token),
         sent_at=now,
-        expires_at=now + settings.INVITATION_LIFETIME,
+        expires_at=min(filter(None, [until, now + settings.INVITATION_LIFETIME])),
     )
     return token
 

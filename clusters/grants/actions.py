@@ -19,11 +19,13 @@ def give(grant, *, email="", name="", by):
     """Let its group, or the person at `email`, read what `grant` says, and tell them; return it.
 
     Someone who has not joined the portal gets an invitation. Nothing that the caller learns tells the two apart.
-    Raises ValidationError for a closed group, and for a reader who can read it already.
+    Raises ValidationError for a closed group, for `by`, and for a reader who can read it already.
     """
     group = Group.objects.lock_open(grant.group)
     if email:
         grant.to_person, grant.name = _person_at(email, name), name.strip()
+    if grant.to_person == by:
+        raise ValidationError({"email": "Enter someone else’s address. You can’t give yourself access"})
     grant.granted_by = by
     constraints.save(grant)
     until = f", until {dates.day(grant.last_day)}" if grant.ends_on else ""
@@ -90,7 +92,9 @@ def _person_at(email, name):
     refuse would tell that there is such an account."""
     try:
         return accounts.person_at(email, name)
-    except ValidationError:
+    except ValidationError as refusal:
+        if refusal.messages != [accounts.CLOSED]:
+            raise
         return User.objects.get(email=User.objects.normalize_email(email))
 
 

@@ -1,5 +1,7 @@
 """Invite many people at once, and remind those who haven't answered."""
 
+from datetime import datetime, time
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -8,6 +10,7 @@ from accounts import actions as accounts
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.people import emails
+from common import dates
 
 
 @transaction.atomic
@@ -27,7 +30,10 @@ def remind(post):
     try."""
     now = timezone.now()
     if Post.objects.to_remind().filter(pk=post.pk).update(reminded_at=now):
-        _, token = accounts.invite(post.user.email, post.user.name, purpose=post.title, about=post, by=post.offered_by)
+        person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)
+        _, token = accounts.invite(
+            person.email, person.name, purpose=post.title, about=post, until=until, by=post.offered_by
+        )
         emails.invitation(post, token=token, by=post.offered_by, is_reminder=True)
 
 

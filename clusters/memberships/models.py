@@ -115,7 +115,9 @@ class SchoolInvitationQuerySet(ScopedQuerySet):
 
     def open(self):
         """Those that can still be accepted."""
-        return self.unanswered().filter(expires_on__gt=timezone.localdate())
+        return (
+            self.unanswered().filter(expires_on__gt=timezone.localdate()).exclude(school__status=School.Status.CLOSED)
+        )
 
     def unanswered(self):
         """Those that nobody answered or withdrew, even if they expired."""
@@ -189,6 +191,8 @@ class SchoolInvitation(models.Model):
             return f"{self.school} declined this invitation on {dates.day(self.declined_at)}."
         if self.withdrawn_at:
             return f"This invitation was withdrawn on {dates.day(self.withdrawn_at)}."
+        if self.school.is_closed:
+            return f"{self.school} is closed."
         if self.expires_on <= timezone.localdate():
             return f"This invitation expired on {dates.day(self.last_day)}. Ask {self.invited_by} to send a new one."
         return ""

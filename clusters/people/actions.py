@@ -37,8 +37,10 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="",
     if place.is_closed:
         raise ValidationError(f"{place} is closed, so nobody can be given a role there.")
     post = Post.at(place, job=job, starts_on=starts_on or timezone.localdate(), ends_on=ends_on, category=category)
-    if job == Job.HEAD and by and not by.has_perm(Permission.AREA_RUN, place.authority):
-        _refuse_beside_another(post)
+    if other := _head_in_the_way(post, by=by):
+        raise ValidationError(
+            {"starts_on": f"{other.user} is {post.job_in_text} on this day. Choose a later one, or ask an officer"}
+        )
     post.user, post.name = accounts.person_at(email, name), name.strip()
     return _offer(post, by=by)
 
@@ -111,6 +113,8 @@ def accept(post, *, by):
         return post
     if post.problem:
         raise ValidationError(post.problem)
+    if _head_in_the_way(post, by=post.offered_by):
+        raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.ends_on and post.starts_on >= former.ends_on:  # who did it before has left, or will
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
@@ -120,6 +124,8 @@ def accept(post, *, by):
     post.accepted_at = timezone.now()
     post.save()
     outbox.withdraw(about=post)
+    if former and former.is_over and post.offered_by != former.user:
+        _withdraw_offers(former, by=post.offered_by)  # as if they had been removed
     if former:
         _record(f"took over as {post.title} from {former.user}", post, by=by)
         emails.handed_over(post, f"{post.user} is now {post.title}, in place of {former.user}", by=by)
@@ -236,9 +242,13 @@ def _stop(post, ends_on, *, by):
     post.save(update_fields=["ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
+    _withdraw_offers(post, by=by)
+
+
+def _withdraw_offers(post, *, by):
     # What the person offered others at the same place rested on their word. It stands if it expires before they leave.
     place = {"school": post.school, "group": post.group, "authority": post.authority}
-    is_soon = ends_on <= timezone.localdate() + TIME_TO_ACCEPT
+    is_soon = post.ends_on <= timezone.localdate() + TIME_TO_ACCEPT
     offers = Post.objects.offered().filter(offered_by=post.user, **place) if is_soon else Post.objects.none()
     for each in offers | post.successors.offered():
         withdraw(each, by=by)
@@ -291,12 +301,11 @@ def tell_of_term(post):
         emails.term_ends(post)
 
 
-def _refuse_beside_another(post):
-    others = Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post)
-    if other := others.first():
-        raise ValidationError(
-            {"starts_on": f"{other.user} is {post.job_in_text} on this day. Choose a later one, or ask an officer"}
-        )
+def _head_in_the_way(post, *, by):
+    """The post of another head teacher, beside whom `by` may not put `post`; None if there is none."""
+    if post.job != Job.HEAD or not by or by.has_perm(Permission.AREA_RUN, post.school.authority):
+        return None
+    return Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post).first()
 
 
 def _offer(post, *, by):

@@ -35,7 +35,7 @@ class NameField(forms.CharField):
 class AddressField(forms.EmailField):
     def __init__(self, **kwargs):
         widget = forms.EmailInput({"autocomplete": "off", "spellcheck": "false"})
-        super().__init__(widget=widget, **{"label": "Email address", **kwargs})
+        super().__init__(widget=widget, **{"label": "Email address", "max_length": 254, **kwargs})
 
 
 class TermField(DateField):

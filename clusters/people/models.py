@@ -92,7 +92,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         now = timezone.now()
         again = Q(reminded_at__gt=F("offered_at"), reminded_at__lte=now - 2 * A_WEEK)
         first = Q(offered_at__lte=now - A_WEEK) & (Q(reminded_at=None) | Q(reminded_at__lt=F("offered_at")))
-        return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT)
+        return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT, group__closed_at=None)
 
     def unanswered_heads_of(self, authority):
         """Those who were invited to lead a school of `authority` and got no email about it in the last day."""

@@ -125,14 +125,16 @@ def establish_request(request, asked):
         groups.establish(form.instance, with_schools=True, asked=asked, by=request.user)
         return redirect(form.instance)
 
-    schools = count(members.member_schools(cluster).open().count(), "school")
+    councils = list(members.member_schools(cluster).open().values_list("authority", flat=True))
+    schools = count(len(councils), "school")
+    asked_first = ". Schools of other councils are invited first" if set(councils) - {cluster.authority_id} else ""
     return form_page(
         request,
         EstablishForm(request.POST or None, instance=group),
         establish,
         title="Set up a governor group",
         happens=[
-            f"The group is matched to {cluster} and has the same {schools}, from today",
+            f"The group is matched to {cluster} and has the same {schools}, from today{asked_first}",
             f"{listed([each.name for each in cluster.requests.waiting()] or ['Nobody'])} asked for it and will be told",
             "Next you invite representatives, school by school, or their head teachers do. Nobody is invited now",
         ],

@@ -14,6 +14,7 @@ def search(request):
     """What the person finds for `?q=`; of one kind with `?only=`, in one group with `?group=`, more with `?show=`."""
     typed, only, show, group = (request.GET.get(name, "") for name in ("q", "only", "show", "group"))
     typed, show = typed[:100], min(int(show), MOST) if show.isdecimal() and len(show) < 5 else STEP
+    only = only if only.isprintable() else ""
     group = int(group) if group.isdecimal() and len(group) < 10 else 0
     found = Search(request.user, typed, only=only, show=show, group=group)
     asked = {"q": typed, "group": group} if group else {"q": typed}

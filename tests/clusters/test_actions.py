@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from clusters import actions, members
-from clusters.models import Group, HistoryLine, Membership, SchoolInvitation
+from clusters.models import Group, HistoryLine, Membership, School, SchoolInvitation
 from clusters.permissions.table import Job
 from common import editing
 from outbox.models import Email
@@ -292,3 +292,12 @@ def test_nothing_is_kept_of_a_membership_that_never_began(cast):
     actions.take_out(to_come, ends_on=SOON, by=cast.officer)
 
     assert not cast.cluster.memberships.filter(school=cast.far_away).exists()
+
+
+def test_a_school_that_has_closed_since_it_was_invited_does_not_join(cast):
+    actions.put_in(cast.foreign_cluster, [cast.moss_bank], starts_on=timezone.localdate(), by=cast.outsider)
+
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.CLOSED)
+
+    assert SchoolInvitation.objects.get().problem == f"{cast.moss_bank} is closed."
+    assert not SchoolInvitation.objects.open().exists()

@@ -176,3 +176,11 @@ def test_nobody_is_invited_again_to_what_has_ended_nor_is_a_group(cast, sign_in,
     with pytest.raises(ValidationError, match="ended on"):
         actions.resend(grant, by=cast.organiser)
     assert sign_in(cast.organiser).get(reverse("clusters:invite_reader_again", args=[give().pk])).status_code == 404
+
+
+@pytest.mark.parametrize(("email", "sentence"), [(None, "can’t give yourself"), (f"{'a' * 250}@x.example", "too long")])
+def test_nobody_lets_in_themselves_or_an_address_that_cannot_be(cast, email, sentence):
+    grant = Grant(group=cast.cluster, what=Grant.What.ACCOUNTS)
+
+    with pytest.raises(ValidationError, match=sentence):
+        actions.give(grant, email=email or cast.organiser.email, name="External auditor", by=cast.organiser)

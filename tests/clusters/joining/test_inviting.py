@@ -10,7 +10,8 @@ from openpyxl import Workbook
 
 from accounts import actions as accounts
 from clusters.joining import actions
-from clusters.models import Post
+from clusters.models import Group, Post
+from clusters.people import actions as people
 from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
@@ -226,3 +227,22 @@ def test_postal_addresses_and_phone_numbers_are_left_out(cast, schools, page, si
     press(client, press(client, client.get(page), text=pasted))
 
     assert heads() == {("Abbey Road Primary School", "a@x.example", "Ann Lee")}
+
+
+def test_the_link_of_a_late_reminder_ends_with_the_invitation(cast, time_machine):
+    post = people.offer(cast.cluster, job=Job.CLERK, email="new@schools.example", name="New", by=cast.organiser)
+    time_machine.move_to(timezone.now() + timedelta(days=21))
+
+    actions.remind(post)
+
+    assert timezone.localdate(post.user.invitations.latest("pk").expires_at) == post.last_day_to_accept
+
+
+def test_nobody_is_reminded_of_a_role_in_a_closed_group(cast, time_machine):
+    people.offer(cast.cluster, job=Job.CLERK, email="new@schools.example", name="New", by=cast.organiser)
+    time_machine.move_to(timezone.now() + timedelta(days=8))
+    assert Post.objects.to_remind().exists()
+
+    Group.objects.filter(pk=cast.cluster.pk).update(closed_at=timezone.now())
+
+    assert not Post.objects.to_remind().exists()

@@ -362,3 +362,13 @@ def test_whoever_leaves_both_their_schools_stops_organising_the_cluster(cast):
         actions.leave(held, successors={}, ends_on=ends_on, by=cast.organiser)
 
     assert cast.organiser.posts.get(group=cast.cluster).ends_on == ends_on
+
+
+def test_a_chair_of_governors_invitation_puts_no_head_beside_one_who_came_meanwhile(cast):
+    chair, friend = factories.person(), factories.person()
+    factories.post(chair, cast.ferndale, Job.CHAIR_OF_GOVERNORS)
+    offered = actions.offer(cast.ferndale, job=Job.HEAD, email=friend.email, name="A friend", by=chair)
+    factories.post(factories.person(), cast.ferndale, Job.HEAD)
+
+    with pytest.raises(ValidationError, match="Someone else is now head teacher"):
+        actions.accept(offered, by=friend)

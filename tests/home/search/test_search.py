@@ -185,3 +185,7 @@ def test_a_mark_that_someone_typed_stops_no_search(cast, sign_in):
     meeting.agenda.create(position=1, text="A zebra", detail=START)
 
     assert "zebra" in text(sign_in(cast.member).get("/search/", {"q": "zebra"}))
+
+
+def test_a_kind_that_cannot_be_is_ignored(cast, sign_in):
+    assert sign_in(cast.member).get("/search/?q=moss&only=%00").status_code == 200
