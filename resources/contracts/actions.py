@@ -5,6 +5,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Max
 from django.utils import timezone
 
 from clusters import history
@@ -56,6 +57,8 @@ def join(member, *, by):
     member.contract = contract = Contract.objects.locked(member.contract)
     refuse_outsiders(contract.group, [member.school])
     check(member)
+    before = contract.members.filter(school=member.school)  # one that comes back isn't invoiced twice for any day
+    member.invoiced_until = before.aggregate(until=Max("invoiced_until"))["until"]
     constraints.save(member)
     _record(f"joined the contract “{contract}”", contract, school=member.school, by=by)
     emails.joined(member, by=by)

@@ -52,7 +52,8 @@ class ContractForm(forms.ModelForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["payer"].queryset = members.member_schools(self.instance.group)
+        pays_now = School.objects.filter(pk=self.instance.payer_id)  # it may have left the group
+        self.fields["payer"].queryset = members.member_schools(self.instance.group) | pays_now
         self.fields["payer"].empty_label = "Each school pays the supplier itself"
         self.initial["last_day"] = self.instance.ends_on and self.instance.last_day
 

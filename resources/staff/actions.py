@@ -1,6 +1,7 @@
 """Share someone with other schools: build the timetable, ask the schools, agree and leave, be away, charge for it."""
 
 import copy
+from collections import Counter
 from datetime import timedelta
 
 from django.core.exceptions import ValidationError
@@ -12,12 +13,13 @@ from clusters.members import refuse_outsiders
 from clusters.models import Group, Post
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from common import constraints, dates
+from common.school_days import weekdays
 from outbox import actions as outbox
 from outbox.models import label_of
 from resources.prices import Unit
 from resources.staff import emails
 from resources.staff.models import DAY, SharedPerson, SharingSchool, WeeklyTime
-from resources.staff.timetable import month_to_charge
+from resources.staff.timetable import month_to_charge, visits
 from resources.uses.actions import CFR_CODES, issue
 
 LONGEST_ABSENCE = timedelta(days=14)
@@ -217,10 +219,12 @@ def be_away(absence, *, by):
 
 
 def _with_those_nearby(absence):
-    """How long `absence` lasts together with those that its school entered for the two weeks before and after it."""
+    """How many weeks `absence` takes away, together with those that its school entered for the two weeks before and
+    after it. For someone who comes on Thursdays, each Thursday is a week."""
     first, after = absence.starts_on - LONGEST_ABSENCE, absence.ends_on + LONGEST_ABSENCE
     nearby = absence.shared.absences.filter(school=absence.school_id, starts_on__lt=after, ends_on__gt=first)
-    return sum((each.ends_on - each.starts_on for each in [absence, *nearby]), timedelta())
+    days = {day for each in [absence, *nearby] for day in weekdays(each.starts_on, each.last_day)}
+    return timedelta(weeks=max(Counter(day.weekday() for day in days).values(), default=0))
 
 
 @transaction.atomic
@@ -228,7 +232,8 @@ def come_after_all(absence, *, by):
     """Take back what `be_away` kept, as far as it isn't charged. The employer can only do so from today on: no
     school pays for a past day on which it was told, or said, that nobody came."""
     shared = SharedPerson.objects.locked(absence.shared)
-    first = max(absence.starts_on, timezone.localdate() if is_from_today(absence, by=by) else shared.charged_until)
+    earliest = _first_day_to_come(shared) if is_from_today(absence, by=by) else shared.charged_until
+    first = max(absence.starts_on, earliest)
     if first >= absence.ends_on:
         raise ValidationError("These days have passed or have already been charged.")
     same = shared.absences.filter(pk=absence.pk, ends_on__gt=first)
@@ -236,6 +241,11 @@ def come_after_all(absence, *, by):
         absence.starts_on = first
         outbox.withdraw(about=absence)
         emails.away(absence, by=by, is_back=True)
+
+
+def _first_day_to_come(shared):
+    today = timezone.localdate()
+    return today + DAY if any(visit.ends_at <= timezone.now() for visit in visits(shared, today, today)) else today
 
 
 def is_from_today(absence, *, by):

@@ -38,7 +38,7 @@ def away(absence, *, by, is_back=False):
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):
         for sharing in visit.schools:
-            is_open = visit.missed.get(sharing.school_id, AWAY) == AWAY
+            is_open = visit.missed.get(sharing.school_id) == (None if is_back else AWAY)
             if is_open and sharing.counts_on(visit.day) and not sharing.is_employer:
                 missed.setdefault(sharing.school, []).append(visit)
     for school, those in missed.items():

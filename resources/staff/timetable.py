@@ -84,7 +84,8 @@ class Visit:
         return any(each.counts_on(self.day) and self.takes_place_for(each) for each in self.schools)
 
     def takes_place_for(self, sharing):
-        return sharing.school_id not in self.missed and not sharing.has_left_by(self.day)
+        agreed_too_late = sharing.agreed_at and sharing.agreed_at >= self.ends_at
+        return sharing.school_id not in self.missed and not sharing.has_left_by(self.day) and not agreed_too_late
 
 
 @dataclass
@@ -157,7 +158,7 @@ def is_at_work(user, starts_at, ends_at):
     first, last = (dates.in_london(each).date() for each in (starts_at, ends_at))
     return any(
         visit.takes_place and visit.starts_at < ends_at and starts_at < visit.ends_at
-        for shared in SharedPerson.objects.of_person(user).on(first).for_guard()
+        for shared in SharedPerson.objects.of_person(user).filter(starts_on__lte=last, ends_on__gt=first).for_guard()
         for visit in visits(shared, first, last)
     )
 

@@ -60,12 +60,13 @@ def state(row, *, quantity, by):
 @transaction.atomic
 def charge(school):
     """Issue to `school` a recharge from each school whose rooms, things or people it used: one for all that both agreed
-    before this month and that is on no recharge yet. Nobody is asked again. Return the shared invoices."""
+    before this month and that is on no recharge yet. Each group's accounts get their own. Nobody is asked again.
+    Return the shared invoices."""
     uses = {}
     for model in (Booking, CoverRequest):
         for row in model.objects.to_charge().filter(school=school).for_charging():
-            uses.setdefault(row.lender, []).append(row)
-    return [_charge(school, lender, rows) for lender, rows in uses.items() if any(map(_net, rows))]
+            uses.setdefault((row.lender, row.group), []).append(row)
+    return [_charge(school, lender, rows) for (lender, _), rows in uses.items() if any(map(_net, rows))]
 
 
 def _net(row):

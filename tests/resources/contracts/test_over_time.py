@@ -1,0 +1,35 @@
+"""Contracts whose schools come and go."""
+
+from datetime import UTC, date, datetime
+
+from ledger.models import Share
+from resources import tasks
+from resources.contracts import actions
+from resources.models import Contract
+from tests.pages import confirm, press
+from tests.resources.helpers import page
+
+
+def test_a_school_that_comes_back_is_not_invoiced_twice(cast, draft, join, now, sign_in):
+    contract = actions.record(draft(payer=cast.brook_lane), schools=[], by=cast.organiser)
+    member = join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
+    tasks.invoice_contracts()
+    actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
+    now.move_to(datetime(2027, 1, 4, 9, tzinfo=UTC))
+    sbm = sign_in(cast.sbm)
+
+    confirm(sbm, press(sbm, sbm.get(page("join_contract", contract))))
+    tasks.invoice_contracts()
+
+    assert contract.members.filter(school=cast.moss_bank).count() == 2
+    assert [share.net_pence for share in Share.objects.filter(school=cast.moss_bank)] == [60_000]
+
+
+def test_a_change_keeps_a_payer_that_has_left_the_group(cast, draft, sign_in):
+    contract = actions.record(draft(payer=cast.ferndale), schools=[], by=cast.organiser)
+    cast.ferndale.memberships.update(ends_on="2026-11-20")
+    organiser = sign_in(cast.organiser)
+
+    press(organiser, organiser.get(page("change_contract", contract)), note="Ring the help desk")
+
+    assert Contract.objects.values_list("payer", "note").get() == (cast.ferndale.pk, "Ring the help desk")

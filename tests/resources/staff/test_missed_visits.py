@@ -1,0 +1,75 @@
+"""Visits of someone who comes on Thursday mornings, for £114, that don't take place."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from resources.models import Absence
+from resources.staff import actions
+from resources.staff.timetable import is_at_work
+from tests.resources.helpers import at
+
+
+@pytest.fixture
+def away(cast, therapist):
+    """Say that the person doesn't come from one day in January until before another."""
+
+    def said(first, after, *, school=cast.brook_lane, by=cast.lender):
+        days = {"starts_on": date(2027, 1, first), "ends_on": date(2027, 1, after)}
+        return actions.be_away(Absence(shared=therapist, school=school, **days), by=by)
+
+    return said
+
+
+def charged_for_january(therapist, now):
+    now.move_to(datetime(2027, 2, 8, 9, tzinfo=UTC))
+    return sum(each.net_pence for each in actions.charge(therapist))
+
+
+def test_a_school_cannot_stop_paying_for_more_than_two_weeks_day_by_day(cast, add, agree, away):
+    add(cast.moss_bank)
+    agree()
+    for day in (7, 14):
+        away(day, day + 1, school=cast.moss_bank, by=cast.sbm)
+
+    with pytest.raises(ValidationError, match="up to 2 weeks"):
+        away(21, 22, school=cast.moss_bank, by=cast.sbm)
+
+
+def test_a_school_that_agrees_in_the_evening_does_not_pay_for_that_morning(cast, therapist, add, agree, now):
+    add(cast.moss_bank)
+    now.move_to(at(28, 17))
+
+    agree()
+
+    assert charged_for_january(therapist, now) == 0
+
+
+def test_coming_after_all_leaves_out_a_morning_that_is_over(cast, therapist, add, agree, away, now):
+    add(cast.moss_bank)
+    agree()
+    absence = away(28, 31)
+    now.move_to(at(28, 17))
+
+    actions.come_after_all(absence, by=cast.lender)
+
+    assert charged_for_january(therapist, now) == 3 * 11_400
+
+
+def test_nobody_is_said_to_come_after_all_while_still_away(cast, add, agree, away, emails_to):
+    add(cast.moss_bank)
+    agree()
+    short = away(14, 15)
+    away(11, 23)
+
+    actions.come_after_all(short, by=cast.lender)
+
+    assert not [email for email in emails_to(cast.sbm) if "coming after all" in email.subject]
+
+
+def test_they_are_at_work_during_cover_that_begins_before_they_are_shared(cast, therapist, add, agree):
+    add(cast.moss_bank)
+    agree()
+
+    assert is_at_work(therapist.person, datetime(2026, 12, 14, 8, tzinfo=UTC), at(29, 15))
