@@ -153,6 +153,7 @@ def cancel(course, *, reason, seen=None, by):
     rooms.release(*course.sessions.not_cancelled(), reason=reason, by=by)
     if course.opened_at:
         emails.cancelled(course, by=by)
+    course.places.update(person=None)  # they're free for other training at that time
     return course
 
 

@@ -78,6 +78,14 @@ PERIODS = [
         forget=lambda ticket: ticket.delete(),
     ),
     Period(
+        "Emails about events to people without an account",
+        days=28,
+        older_than=lambda moment: Email.objects.older_than(moment).filter(
+            recipient=None, template__startswith="training/tickets/"
+        ),
+        forget=lambda email: email.delete(),
+    ),
+    Period(
         "What schools wrote about pupils when asking for money",
         years=2,
         older_than=FundingRequest.objects.about_pupils_before,

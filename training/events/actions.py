@@ -1,5 +1,7 @@
 """What organisers do with an event. What people do with their own tickets is in training/tickets."""
 
+from datetime import date, datetime
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -101,12 +103,16 @@ def change(event, items, *, seen, by):
     lost = _set_programme(event, items)
     moved = [item for item in items if programme.get(item.pk) != (item.at, item.detail)]
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
-    _record(f"changed “{course}”{': ' if changed else ''}{describe_changes(changed)}", course, by=by)
-    told = event.tickets.confirmed().for_page()
-    told = [ticket for ticket in told if changed or ticket in lost or ticket.pk in chose_moved]
-    ticket_emails.changed(event, told, changed, lost, chose_moved)
+    for_all = {name: change for name, change in changed.items() if name != "join_link"}  # that is for who has a place
+    _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
+    anyone, confirmed = False, list(event.tickets.confirmed().for_page())
+    for has_place, said in [(True, changed), (False, for_all)]:
+        those = [ticket for ticket in confirmed if bool(ticket.place_id) == has_place]
+        told = [ticket for ticket in those if said or ticket in lost or ticket.pk in chose_moved]
+        ticket_emails.changed(event, told, said, lost, chose_moved)
+        anyone |= bool(told)
     tickets.fill(event)
-    return bool(told)
+    return anyone
 
 
 @transaction.atomic
@@ -120,6 +126,7 @@ def cancel(event, *, reason, by):
     outbox.withdraw(about=course)
     _record(f"cancelled “{course}”: {reason}", course, by=by)
     ticket_emails.cancelled(event, event.tickets.confirmed().for_page(), why=reason)
+    course.places.update(person=None)  # they're free for other training at that time
     return event
 
 
@@ -143,7 +150,8 @@ def _set_programme(event, items):
         if known:
             old.remove(known)
     for item, known in left:
-        known = known or next((each for each in old if _is_same(each, item)), None)
+        same = [each for each in old if _is_same(each, item)]  # a workshop may run twice
+        known = known or min(same, key=lambda each: _time_between(each, item), default=None)
         if known in old:
             old.remove(known)
         item.event, item.pk = event, known and known.pk
@@ -159,6 +167,10 @@ def _set_programme(event, items):
 def _is_same(before, after):
     is_renamed = before.at == after.at and before.detail == after.detail != ""
     return is_renamed or before.title == after.title
+
+
+def _time_between(one, other):
+    return abs(datetime.combine(date.min, one.at) - datetime.combine(date.min, other.at))
 
 
 def _record(text, course, *, by):

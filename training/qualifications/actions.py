@@ -48,6 +48,11 @@ def _award_at(place):
     return {"title": course.award, "awarded_by": course.provider, "awarded_on": awarded_on, "renew_by": renew_by}
 
 
+def _remind_afresh(pk, renew_by):
+    """Forget the reminders of the qualification `pk`, if `renew_by` isn't the day that they were about."""
+    RenewalReminder.objects.filter(qualification=pk).exclude(qualification__renew_by=renew_by).delete()
+
+
 def update_from_course(before, course, *, by):
     """Update the qualifications that `course` awarded to match it, in the caller's transaction. Raises
     ValidationError for a change that would take any away, and for whoever attended it themselves."""
@@ -65,7 +70,9 @@ def update_from_course(before, course, *, by):
     for place in places:
         place.course = course
         if place in awarded:
-            Qualification.objects.filter(pk=awarded[place].pk).update(**_award_at(place))
+            award = _award_at(place)
+            _remind_afresh(awarded[place].pk, award["renew_by"])
+            Qualification.objects.filter(pk=awarded[place].pk).update(**award)
         elif is_newly_awarded and (not place.person or place.person.is_active):
             award_or_withdraw(place, by=by)
 
@@ -139,6 +146,7 @@ def keep(qualification, file=None, *, school, by):
     qualification.name = " ".join(qualification.name.split())
     if qualification.user == by or qualification.name.casefold() == str(by).casefold():
         raise ValidationError(OWN)
+    _remind_afresh(qualification.pk, qualification.renew_by)
     qualifications.record(qualification, school=school, by=by)
     if file:
         attach(file, qualification, by=by)

@@ -5,13 +5,14 @@ from django.core.exceptions import ValidationError
 
 from accounts.models import User
 from clusters.models import Qualification
+from common.editing import SharedForm
 from common.forms import DateField, FormLayout
 from common.tables import rows_of
 from documents.forms import UploadField
 from training.models import Place
 
 
-class QualificationForm(forms.ModelForm):
+class QualificationForm(SharedForm, forms.ModelForm):
     """A certificate that someone at `school` has; nobody enters their own."""
 
     file = UploadField(label="Certificate", required=False)
@@ -110,7 +111,7 @@ class ResultsForm(forms.Form):
         new = {}
         if "result" in self.columns and said:
             result = said.pop(0).removesuffix("%").strip()
-            if not result.isdecimal() or int(result) > 100:
+            if not result.isdecimal() or len(result) > 3 or int(result) > 100:
                 raise ValidationError(f"The result of {name} must be a number from 0 to 100, such as 72")
             new["result"] = int(result)
         return new | ({"number": said[0][:60]} if said else {})

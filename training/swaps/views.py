@@ -120,6 +120,8 @@ def _who_pays(place, before, after):
     course = Course.objects.for_guard().get(pk=place.course_id)
     if not course.net_pence:
         return "The course is free"
+    if not course.held:
+        return ""  # the place was cancelled, which the page says
     if invoice_of(course):
         return f"The cost has already been shared, so {before} still pays for it"
     return f"{after} pay{'' if after == 'They' else 's'} for it: {pounds(course.pence_per_place)} as things stand today"

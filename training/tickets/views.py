@@ -54,10 +54,10 @@ def cancel_ticket(request, token):
         None,
         lambda _: actions.cancel(ticket),
         title="Cancel your place?" if ticket.place else "Leave the waiting list?",
-        happens=["Someone else can have it", "We’ll delete your details"],
+        happens=["Someone else can have it", "We’ll delete your booking"],
         button="Cancel my place" if ticket.place else "Leave the waiting list",
         stops=True,
-        done="It’s cancelled, and we’ve deleted your details.",
+        done="It’s cancelled, and we’ve deleted your booking.",
         **_about(ticket) | {"about": ""},
     )
 

@@ -164,3 +164,12 @@ def test_a_place_cancelled_too_late_leaves_the_shares_right(cast, reserve, share
     places.cancel(late, by=cast.sbm)
 
     assert not [line for line in news_to(cast.organiser) if "after the cost was shared" in line]
+
+
+def test_whoever_manages_the_invoice_hears_of_a_place_that_is_given_away(cast, reserve, share, news_to):
+    (place,) = reserve(cast.moss_bank)
+    share()
+
+    places.hand_over(place, cast.ferndale, by=cast.third)
+
+    assert f"took a place over from {cast.moss_bank} after the cost was shared" in news_to(cast.organiser)[-1]

@@ -181,3 +181,11 @@ def test_a_school_that_has_cancelled_its_own_place_can_still_decline(cast, days,
 
     assert "You declined." in text(send(sign_in(cast.organiser), swap.get_absolute_url()))
     assert not Swap.objects.open().exists()
+
+
+def test_the_offer_of_the_only_place_can_be_opened_after_that_was_cancelled(cast, reserve, sign_in):
+    (place,) = reserve(cast.moss_bank)
+    swap = actions.offer(place, cast.brook_lane, by=cast.sbm)
+    places.cancel(place, by=cast.sbm)
+
+    assert sign_in(cast.organiser).get(swap.get_absolute_url()).context["refusal"]

@@ -1,0 +1,69 @@
+"""What becomes of tickets when an event changes or is cancelled."""
+
+from datetime import timedelta
+from io import StringIO
+
+from django.core.management import call_command
+from django.urls import reverse
+from django.utils import timezone
+
+from outbox.models import Email
+from tests.pages import press
+from tests.training.changing import name
+from training import actions as courses
+from training.events import actions as events
+from training.models import Choice
+from training.places import actions as places
+from training.tickets import actions
+
+
+def change(client, event, **typed):
+    press(client, client.get(reverse("training:change_event", args=[event.pk])), **typed)
+
+
+def test_only_those_with_a_place_hear_of_a_new_link(cast, plan, sign_in):
+    event = plan(maximum="1", join_link="https://meet.example/old")
+    actions.book(event, [], by=cast.sbm)
+    actions.confirm(actions.ask(event, [], name="A guest", email="guest@example.org"))
+
+    change(sign_in(cast.organiser), event, join_link="https://meet.example/anew")
+
+    assert [email.recipient for email in Email.objects.filter(body__contains="anew")] == [cast.sbm]
+    assert not event.course.group.history.filter(text__contains="anew").exists()
+
+
+def test_of_a_workshop_that_runs_twice_the_nearest_is_the_one_that_moved(cast, plan, sign_in):
+    event = plan(
+        maximum="9", programme="11am Phonics, room 4\n11am Maths, room 5\n2pm Phonics, room 4\n2pm Art, room 5"
+    )
+    items = {(item.at.hour, item.title): item for item in event.items.all()}
+    actions.book(event, [items[11, "Maths"], items[14, "Phonics"]], by=cast.member)
+
+    programme = "11am Maths, room 5\n11am Music, room 6\n2:15pm Phonics, room 4\n2:15pm Art, room 5"
+    change(sign_in(cast.organiser), event, programme=programme)
+
+    assert {choice.item.title for choice in Choice.objects.all()} == {"Maths", "Phonics"}
+
+
+def test_a_cancelled_event_or_course_keeps_nobody_from_other_training(cast, plan, opened, on):
+    event = plan(date_day="14", date_month="1")
+    actions.book(event, [], by=cast.deputy)
+    events.cancel(event, reason="The speaker is ill", by=cast.organiser)
+
+    for _ in range(2):
+        course = opened(on(14))
+        (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+        name(place, person=cast.deputy, by=cast.sbm)
+        assert course.places.get().person == cast.deputy
+        courses.cancel(course, reason="The trainer is ill", by=cast.organiser)
+
+
+def test_the_address_of_a_guest_who_never_confirmed_goes_from_the_emails_too(event, now):
+    actions.ask(event, [], name="A guest", email="guest@example.org")
+    Email.objects.update(state=Email.State.SENT, sent_at=timezone.now())
+    now.move_to(timezone.now() + timedelta(days=29))
+
+    call_command("retention", "--apply", stdout=StringIO())
+
+    assert not Email.objects.filter(address="guest@example.org").exists()
+    assert Email.objects.exists()
