@@ -6,7 +6,7 @@ from itertools import chain
 from operator import or_
 
 from django.core.exceptions import NON_FIELD_ERRORS, PermissionDenied, ValidationError
-from django.db.models import Q
+from django.db.models import Max, Q
 from django.utils import timezone
 
 from accounts.models import User
@@ -14,6 +14,7 @@ from clusters.models import Group, Membership, Post, ReorganisationPart, School
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
+from clusters.permissions.scope import PARTS
 from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, Job, Role, job_rank
 from clusters.schools.models import school_names
 
@@ -186,14 +187,20 @@ def groups_left_with(post):
     by_this = Membership.objects.filter(school=post.school_id).values("group")
     by_others = Membership.objects.not_ended().filter(school__in=schools.values("school")).values("group")
     left = Group.objects.filter(Q(pk__in=by_this) | Q(managed_by__in=by_this))
-    return left.exclude(pk__in=by_others).exclude(authority__in=councils.values("authority"))
+    left = left.exclude(pk__in=by_others).exclude(managed_by__in=by_others, kind__in=PARTS)
+    return left.exclude(authority__in=councils.values("authority"))
 
 
 def gone_from(group, post):
-    """The first day on which the person of `post` is no longer in `group`, one of `groups_left_with(post)`: when that
-    job has ended, and any other by which they are in it."""
-    others = _other_jobs(post).filter(Q(school__in=member_schools(group)) | Q(authority=group.authority_id))
-    return max([post.ends_on, *others.exclude(ends_on=None).values_list("ends_on", flat=True)])
+    """The first day on which the person of `post`, which ends, is no longer in `group`, one of `groups_left_with`."""
+    return max(post.ends_on, other_jobs_end_on(group, post) or post.ends_on)
+
+
+def other_jobs_end_on(group, post):
+    """The last `ends_on` of the other jobs by which the person of `post` is in `group`; None if there is none."""
+    schools = Membership.objects.not_ended().filter(group__in=_drawn_on_by(group)).values("school")
+    others = _other_jobs(post).filter(Q(school__in=schools) | Q(authority=group.authority_id))
+    return others.aggregate(last=Max("ends_on"))["last"]
 
 
 def _other_jobs(post):
@@ -209,8 +216,11 @@ def offices_that_end_with(post):
 def people_near(group):
     """The people who may be given a post in `group`: those in it, and everyone who works at one of its schools. A
     working party or network also draws on the schools of the group that it is part of."""
-    groups = [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]
-    return _people_with(*_ways_into([group]), Q(school__in=schools_in(groups).order_by()))
+    return _people_with(*_ways_into([group]), Q(school__in=schools_in(_drawn_on_by(group)).order_by()))
+
+
+def _drawn_on_by(group):
+    return [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]
 
 
 def _ways_into(groups, schools=None):

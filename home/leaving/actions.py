@@ -1,6 +1,7 @@
 """Someone leaves a school: their job there ends, and what they do for its groups goes to others."""
 
 from django.db import transaction
+from django.utils import timezone
 
 from clusters import members
 from clusters.people import actions as people
@@ -13,9 +14,15 @@ from resources.staff import actions as staff
 
 
 def followups_left_by(post):
-    """The open actions of the person of `post` in groups that they leave with it."""
+    """The open actions of the person of `post` in groups that they leave with it, but those that are due while
+    another job still keeps them there."""
     open_ = Followup.objects.announced().open().filter(owner=post.user_id)
-    return open_.filter(meeting__group__in=members.groups_left_with(post)).select_related("meeting__group")
+    left = open_.filter(meeting__group__in=members.groups_left_with(post)).select_related("meeting__group")
+    return [each for each in left if not _is_due_before(each, members.other_jobs_end_on(each.meeting.group, post))]
+
+
+def _is_due_before(followup, day):
+    return bool(followup.due_on and day) and timezone.localdate() <= followup.due_on < day
 
 
 @transaction.atomic

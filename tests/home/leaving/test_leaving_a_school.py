@@ -218,3 +218,24 @@ def test_a_late_last_day_does_not_lengthen_a_role_that_ends_sooner(cast, sign_in
 
     assert cast.member.posts.get(school=cast.moss_bank).last_day == last_on
     assert Post.objects.get(pk=chairing.pk).ends_on == ends_on
+
+
+def test_a_role_in_a_working_party_lasts_as_long_as_a_job_at_any_school_of_its_group(cast, sign_in):
+    chair = factories.post(cast.member, factories.working_party(cast.partnership), Job.CHAIR)
+    factories.post(cast.member, cast.brook_lane, Job.HEAD)
+    client, (sooner, later) = sign_in(cast.member), (timezone.localdate() + timedelta(days=each) for each in (7, 200))
+
+    send(client, page_of(cast.member, cast.brook_lane), **last_day(later))
+    send(client, page_of(cast.member, cast.moss_bank), **last_day(sooner))
+
+    assert Post.objects.get(pk=chair.pk).last_day == later
+
+
+def test_an_action_stays_with_someone_whom_another_job_keeps_in_the_group_until_it_is_due(cast, sign_in, action):
+    factories.post(cast.member, cast.brook_lane, Job.TEACHER, ends_on=action.due_on + timedelta(days=1))
+
+    send(sign_in(cast.member), page_of(cast.member, cast.moss_bank), **today_in("last_on"))
+
+    action.refresh_from_db()
+    assert cast.member.posts.get(school=cast.moss_bank).is_over
+    assert action.owner == cast.member
