@@ -62,8 +62,9 @@ class OutgoingQuerySet(models.QuerySet):
         return late.update(state=Outgoing.State.EXPIRED, **self.model.EMPTIED)
 
     def withdraw(self):
-        """Cancel those that have not gone out. Return how many."""
-        return self.not_sent().update(state=Outgoing.State.WITHDRAWN, **self.model.EMPTIED)
+        """Cancel those that have not gone out. Return how many. One that came back stays so, but no longer matters."""
+        self.not_sent().exclude(sent_at=None).update(expires_at=timezone.now())
+        return self.not_sent().filter(sent_at=None).update(state=Outgoing.State.WITHDRAWN, **self.model.EMPTIED)
 
     drop_late.alters_data = withdraw.alters_data = True
 

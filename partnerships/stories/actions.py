@@ -26,7 +26,7 @@ def share(story, *, picture=None, shows="", by):
         story.shared_by = by
     constraints.save(story)
     _record("shared", story, by=by)
-    line = f"{by} shared this story with {story.group}"
+    line = f"{story.shared_by} shared this story with {story.group}"
     outbox.tell(line, to=members.who_is_told(story.group), about=story, by=by)
     if picture:
         add_picture(story, picture, shows=shows, by=by)

@@ -107,11 +107,10 @@ def write(offer, *, title, changed, figure, school, by):
     offer = _locked_accepted(offer)
     if offer.story:
         raise ValidationError("This has already been shared with the group.")
-    is_same = (offer.title, offer.changed, offer.figure) == (title, changed, figure)
+    is_same = (offer.title, offer.changed.splitlines(), offer.figure) == (title, changed.splitlines(), figure)
     if is_same and offer.written_for == school:
         return offer  # a second press
     if is_same and offer.written_for:
-        members.refuse_outsiders(offer.request.group, [school])
         offer.story = stories.share(_story_of(offer, by=by), by=by)
         offer.save()
         return offer
@@ -125,10 +124,16 @@ def _story_of(offer, *, by):
     """It belongs to the school that it's about, whichever agreed last: only that one knows who may be in a picture."""
     asked = offer.request
     heads = emails.heads_by_school([asked.school])[asked.school_id]
+    if gone := {asked.school, offer.school} - set(members.member_schools(asked.group)):
+        raise ValidationError(f"{gone.pop()} has left {asked.group}, so this can’t be shared there.")
+    if not heads:
+        raise ValidationError(f"{asked.school} has no head teacher on the portal. You can share this once it has.")
+    if asked.group.stories.not_withdrawn().filter(title=offer.title).exists():
+        raise ValidationError({"title": "There’s already a story with this title. Choose another one"})
     return Story(
         group=asked.group,
         school=asked.school,
-        shared_by=heads[0] if heads and by not in heads else by,
+        shared_by=by if by in heads else heads[0],
         kind=Story.Kind.SOLUTION,
         title=offer.title,
         text=f"{offer.changed}\n\n**{offer.figure}**" if offer.figure else offer.changed,

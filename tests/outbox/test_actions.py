@@ -91,9 +91,10 @@ def test_an_email_exists_only_if_its_news_does(template, reader):
 
 def test_what_has_not_gone_out_can_be_withdrawn(template, reader, cast):
     name = template("{{ word }}\n\nBody")
-    for word in ("sent", "failed", "queued"):
+    for word, state in {"sent": "sent", "came back": "failed", "failed": "failed", "queued": "queued"}.items():
         outbox.send(name, to=[reader], about=cast.cluster, word=word)
-        Email.objects.filter(subject=word).update(state=word, sent_at=timezone.now())
+        sent_at = timezone.now() if word in ("sent", "came back") else None
+        Email.objects.filter(subject=word).update(state=state, sent_at=sent_at)
     outbox.send(name, to=[reader], about=reader, word="other")
     outbox.tell("Something happened", to=[reader], about=cast.cluster)
 
@@ -101,10 +102,12 @@ def test_what_has_not_gone_out_can_be_withdrawn(template, reader, cast):
 
     assert dict(Email.objects.values_list("subject", "state")) == {
         "sent": "sent",
+        "came back": "failed",
         "failed": "withdrawn",
         "queued": "withdrawn",
         "other": "queued",
     }
+    assert not Email.objects.failed().exists()
     assert not News.objects.exists()
 
 

@@ -193,7 +193,7 @@ def test_nobody_agrees_to_or_replaces_words_that_they_have_not_read(cast, writin
     asker, helper = sign_in(cast.member), sign_in(cast.organiser)
     send(asker, writing, title="Joint planning", changed="A first draft")
     opened = helper.get(writing)
-    send(asker, writing, title="Joint planning", changed="Better words")
+    send(asker, writing, title="Joint planning", changed="Better words\r\non two lines")
 
     warned = press(helper, opened)
 
@@ -201,15 +201,16 @@ def test_nobody_agrees_to_or_replaces_words_that_they_have_not_read(cast, writin
     assert "Better words" in text(warned)
     assert not Story.objects.exists()
     press(helper, warned)
-    assert Story.objects.get().text == "Better words"
+    assert Story.objects.get().text.splitlines() == ["Better words", "on two lines"]
 
 
-def test_a_school_that_has_left_shares_nothing_with_the_group(cast, writing, sign_in):
+@pytest.mark.parametrize("school", ["moss_bank", "brook_lane"])
+def test_a_school_that_has_left_shares_nothing_with_the_group(cast, writing, sign_in, school):
     helper = sign_in(cast.organiser)
     send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
-    cast.brook_lane.memberships.update(ends_on=timezone.localdate())
+    getattr(cast, school).memberships.update(ends_on=timezone.localdate())
 
-    assert press(helper, helper.get(writing)).context["form"].errors
+    assert "has left North cluster" in text(press(helper, helper.get(writing)))
     assert not Story.objects.exists()
 
 
