@@ -22,6 +22,7 @@ from bench.load import BARE_PORT, PORTAL_PORT, Figures, Page, ask, measure
 from clusters.models import Group
 from clusters.permissions.table import Permission
 from common import school_days
+from home.booking.preview import NO_TERM_DATES
 from meetings.models import CalendarAddress, Meeting
 from meetings.terms import closures
 
@@ -179,6 +180,7 @@ def _booking(port, path, cookies, school):
                 "host_school": school.pk,
                 "place": "The hall",
                 "agenda": "Welcome\nTraining",
+                "warned": NO_TERM_DATES,
                 "step": "save",
             }
         )

@@ -44,7 +44,7 @@ def _about_clashes(meeting, invited, by):
         have = "has" if len(busy) == 1 else "have"
         # A meeting that `by` may not see isn't named to them.
         which = f": {other} ({other.group})" if by.has_perm(Permission.MEETING_VIEW, other) else ""
-        yield f"{names} {have} another meeting at that time{which}."
+        yield f"{names} {have} another meeting at that time on {dates.near_day(meeting.starts_at)}{which}."
 
 
 def of_series(meetings, schools):

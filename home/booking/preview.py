@@ -23,6 +23,7 @@ from meetings.models import Meeting
 
 MORE_DAYS = timedelta(days=14)
 """So much longer than usual schools may take to answer."""
+NO_TERM_DATES = "We don’t have the term dates for then. Check that the schools are open."
 
 
 @dataclass(frozen=True)
@@ -171,8 +172,13 @@ class Preview:
     @cached_property
     def warnings(self):
         if not self.is_timed:
-            return []
-        return clashes.warnings(self.meeting, self.invited, by=self.by, closed=self._availability.closed)
+            return self._about_term_dates
+        said = clashes.warnings(self.meeting, self.invited, by=self.by, closed=self._availability.closed)
+        return said + self._about_term_dates
+
+    @property
+    def _about_term_dates(self):
+        return [NO_TERM_DATES] if self.lacks_term_dates else []
 
     @cached_property
     def free(self):
@@ -270,8 +276,8 @@ class PreviewOfSeveral(Preview):
 
     @property
     def warnings(self):
-        """None: beside each day stands how many schools are free."""
-        return []
+        """None about clashes: beside each day stands how many schools are free."""
+        return self._about_term_dates
 
     @property
     def dates(self):

@@ -43,8 +43,8 @@ def test_free_days_and_odd_hours_are_pointed_out(draft, said, fields, sentences)
 
 def test_people_who_are_elsewhere_at_that_time_are_named(cast, draft, meeting, said):
     assert said(draft()) == [
-        "Head teacher, Brook Lane and Head teacher, Moss Bank have another meeting at that time: "
-        "Spring meeting (North cluster)."
+        "Head teacher, Brook Lane and Head teacher, Moss Bank have another meeting at that time "
+        "on Thursday 14 January: Spring meeting (North cluster)."
     ]
     for name in ("A", "B", "C"):
         school = factories.school()
@@ -58,7 +58,9 @@ def test_a_meeting_that_one_may_not_see_is_not_named(cast, draft, said):
     actions.schedule(draft(group=cast.governors, title="Exclusions"), by=cast.officer)
     factories.post(cast.governor, cast.brook_lane)
 
-    assert said(draft(), by=cast.member) == ["Governor, Moss Bank has another meeting at that time."]
+    assert said(draft(), by=cast.member) == [
+        "Governor, Moss Bank has another meeting at that time on Thursday 14 January."
+    ]
 
 
 def test_other_times_cancelled_meetings_and_strangers_are_no_clash(cast, draft, meeting, said):

@@ -67,7 +67,7 @@ def test_it_says_where_it_lacks_the_term_dates(cast, sign_in, booking, day, is_s
 
     shown = text(press(client, client.get(booking), day))
 
-    assert shown.count("We don’t have the term dates") == shown.count("free if it’s term time") == is_said
+    assert shown.count("<p>We don’t have the term dates") == shown.count("free if it’s term time") == is_said
     assert ("Check it’s term time" in shown.partition('id="sum-more"')[2]) == is_said
     assert ("Some of these days may be in the holidays" in shown) == is_said
 
@@ -162,6 +162,18 @@ def test_without_javascript_nobody_moves_a_meeting_to_a_closed_day_unwarned(cast
     assert Meeting.objects.get().starts_at == meeting.starts_at
     press(client, warned, "save")
     assert str(Meeting.objects.get().starts_at.date()) == "2027-01-04"
+
+
+def test_a_warning_about_one_day_does_not_stand_for_another(cast, sign_in, booking):
+    for day in ("2027-01-12", "2027-01-19"):
+        factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day=day)
+    client = sign_in(cast.organiser)
+    warned = press(client, client.get(booking), "2027-01-12")
+    assert "another meeting at that time" in text(warned)
+
+    press(client, warned, "save", day="2027-01-19")
+
+    assert Meeting.objects.count() == 2
 
 
 def test_booking_starts_with_the_cluster_of_ones_own_school(cast, sign_in, booking):

@@ -178,5 +178,5 @@ def test_a_date_that_is_taken_is_not_chosen_at_one_press(cast, sign_in, poll, me
 
     warned = client.post(reverse("meetings:choose_date", args=[poll.dates.get(starts_at=meeting.starts_at).pk]))
 
-    assert "another meeting at that time: Spring meeting" in text(warned)
+    assert "another meeting at that time on Thursday 14 January: Spring meeting" in text(warned)
     assert "The meeting is booked, and the invitations" in text(press(client, warned))
