@@ -29,6 +29,7 @@ def erase(user):
     held = Post.objects.not_ended().filter(user=user)
     if post := held.filter(accepted_at__isnull=False).first():
         raise ValidationError(f"{user} is {post.title}. Remove them from that role first.")
+    typed = {label_of(post): post.name for post in user.posts.exclude(name="")}
     held.delete()
     # What someone did for groups ends with their job at the school, which says more.
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
@@ -40,9 +41,9 @@ def erase(user):
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
-    for post in user.posts.exclude(name=""):  # as whoever invited them typed it, which elsewhere may mean anyone
-        number += HistoryLine.objects.filter(about=label_of(post), text__icontains=post.name).update(
-            text=replaced(HistoryLine._meta.get_field("text"), post.name, instead[user.name])
+    for post, name in typed.items():  # as whoever invited them typed it, which elsewhere may mean anyone
+        number += HistoryLine.objects.filter(about=post, text__icontains=name).update(
+            text=replaced(HistoryLine._meta.get_field("text"), name, instead[user.name])
         )
     user.posts.update(name="")
     for model in apps.get_models():

@@ -229,3 +229,12 @@ def test_someone_who_only_audited_the_accounts_long_ago_is_erased(cast):
     call_command("retention", "--apply", stdout=StringIO())
 
     assert not User.objects.filter(email=auditor.email).exists()
+
+
+def test_the_name_of_someone_who_never_answered_goes_from_the_history(cast):
+    invited = people.offer(cast.moss_bank, job=Job.TEACHER, email="zq@x.example", name="Zelda Quibble", by=cast.member)
+    assert HistoryLine.objects.filter(text__contains="Quibble").exists()
+
+    erase(invited.user)
+
+    assert not HistoryLine.objects.filter(text__contains="Quibble").exists()
