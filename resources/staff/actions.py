@@ -210,7 +210,7 @@ def be_away(absence, *, by):
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
         raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
     if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ABSENCE:
-        problem = f"Enter up to 2 weeks in a row. For longer, ask {shared.employer} to change the timetable, or leave"
+        problem = f"Enter up to 2 weeks of visits. For more, ask {shared.employer} to change the timetable, or leave"
         raise ValidationError({"last_day": problem})
     absence.said_by = by
     constraints.save(absence)
@@ -245,7 +245,8 @@ def come_after_all(absence, *, by):
 
 def _first_day_to_come(shared):
     today = timezone.localdate()
-    return today + DAY if any(visit.ends_at <= timezone.now() for visit in visits(shared, today, today)) else today
+    ends = [visit.ends_at for visit in visits(shared, today, today)]
+    return today + DAY if ends and max(ends) <= timezone.now() else today
 
 
 def is_from_today(absence, *, by):

@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
+from clusters.models import Group
 from common import constraints
 from ledger import actions as ledger
 from ledger.models import CfrCode, SharedInvoice
@@ -66,6 +67,7 @@ def charge(school):
     for model in (Booking, CoverRequest):
         for row in model.objects.to_charge().filter(school=school).for_charging():
             uses.setdefault((row.lender, row.group), []).append(row)
+    list(Group.objects.locked().filter(pk__in=[group.pk for _, group in uses]).order_by("pk"))
     return [_charge(school, lender, rows) for (lender, _), rows in uses.items() if any(map(_net, rows))]
 
 
