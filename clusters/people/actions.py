@@ -37,7 +37,7 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="",
     if place.is_closed:
         raise ValidationError(f"{place} is closed, so nobody can be given a role there.")
     post = Post.at(place, job=job, starts_on=starts_on or timezone.localdate(), ends_on=ends_on, category=category)
-    if other := _head_in_the_way(post, by=by):
+    if other := _heads_in_the_way(post, by=by).first():
         raise ValidationError(
             {"starts_on": f"{other.user} is {post.job_in_text} on this day. Choose a later one, or ask an officer"}
         )
@@ -113,7 +113,7 @@ def accept(post, *, by):
         return post
     if post.problem:
         raise ValidationError(post.problem)
-    if _head_in_the_way(post, by=post.offered_by):
+    if _heads_in_the_way(post, by=post.offered_by).filter(accepted_at__gte=post.offered_at).exists():
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.ends_on and post.starts_on >= former.ends_on:  # who did it before has left, or will
         post.starts_on = max(post.starts_on, timezone.localdate())
@@ -124,8 +124,6 @@ def accept(post, *, by):
     post.accepted_at = timezone.now()
     post.save()
     outbox.withdraw(about=post)
-    if former and former.is_over and post.offered_by != former.user:
-        _withdraw_offers(former, by=post.offered_by)  # as if they had been removed
     if former:
         _record(f"took over as {post.title} from {former.user}", post, by=by)
         emails.handed_over(post, f"{post.user} is now {post.title}, in place of {former.user}", by=by)
@@ -166,6 +164,8 @@ def resend(post, *, by):
     _refuse_unless_offered(post)
     if post.offered_at > timezone.now() - RESEND_AFTER:
         raise ValidationError(f"An invitation was sent to {post.holder} less than a minute ago.")
+    if other := _heads_in_the_way(post, by=by).first():
+        raise ValidationError(f"{other.user} is {post.title}. Only the governance officer can invite another one.")
     _withdraw_links(post)
     post.offered_at, post.offered_by = timezone.now(), by
     post.save(update_fields=["offered_at", "offered_by"])
@@ -242,13 +242,9 @@ def _stop(post, ends_on, *, by):
     post.save(update_fields=["ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
-    _withdraw_offers(post, by=by)
-
-
-def _withdraw_offers(post, *, by):
     # What the person offered others at the same place rested on their word. It stands if it expires before they leave.
     place = {"school": post.school, "group": post.group, "authority": post.authority}
-    is_soon = post.ends_on <= timezone.localdate() + TIME_TO_ACCEPT
+    is_soon = ends_on <= timezone.localdate() + TIME_TO_ACCEPT
     offers = Post.objects.offered().filter(offered_by=post.user, **place) if is_soon else Post.objects.none()
     for each in offers | post.successors.offered():
         withdraw(each, by=by)
@@ -301,11 +297,11 @@ def tell_of_term(post):
         emails.term_ends(post)
 
 
-def _head_in_the_way(post, *, by):
-    """The post of another head teacher, beside whom `by` may not put `post`; None if there is none."""
+def _heads_in_the_way(post, *, by):
+    """The posts of other head teachers, beside whom `by` may not put `post`."""
     if post.job != Job.HEAD or not by or by.has_perm(Permission.AREA_RUN, post.school.authority):
-        return None
-    return Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post).first()
+        return Post.objects.none()
+    return Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post)
 
 
 def _offer(post, *, by):

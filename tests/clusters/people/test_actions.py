@@ -368,7 +368,15 @@ def test_a_chair_of_governors_invitation_puts_no_head_beside_one_who_came_meanwh
     chair, friend = factories.person(), factories.person()
     factories.post(chair, cast.ferndale, Job.CHAIR_OF_GOVERNORS)
     offered = actions.offer(cast.ferndale, job=Job.HEAD, email=friend.email, name="A friend", by=chair)
-    factories.post(factories.person(), cast.ferndale, Job.HEAD)
+    factories.post(factories.person(), cast.ferndale, Job.HEAD, accepted_at=timezone.now())
 
     with pytest.raises(ValidationError, match="Someone else is now head teacher"):
         actions.accept(offered, by=friend)
+
+
+def test_an_officers_invitation_to_a_second_head_outlasts_the_officer(cast):
+    cast.member.posts.update(accepted_at=timezone.now() - timedelta(days=100))
+    offered = actions.offer(cast.moss_bank, job=Job.HEAD, email=cast.deputy.email, name="Deputy", by=cast.officer)
+    cast.officer.posts.update(ends_on=timezone.localdate())
+
+    assert actions.accept(offered, by=cast.deputy).accepted_at

@@ -151,13 +151,3 @@ def test_people_near_the_group_are_those_who_may_take_over(cast):
     factories.post(clerk, cast.cluster, Job.CLERK)
 
     assert list(members.people_near(cast.cluster)) == [clerk, cast.sbm, cast.governor, cast.organiser, cast.member]
-
-
-@pytest.mark.parametrize("is_own_wish", [True, False])
-def test_the_invitations_of_someone_who_is_replaced_by_an_officer_end(cast, is_own_wish):
-    clerk = actions.offer(cast.cluster, job=Job.CLERK, email="new@schools.example", name="New", by=cast.organiser)
-    post, by = cast.organiser.posts.get(group=cast.cluster), cast.organiser if is_own_wish else cast.officer
-
-    actions.accept(actions.hand_over(post, cast.member, by=by), by=cast.member)
-
-    assert Post.objects.get(pk=clerk.pk).is_offered == is_own_wish
