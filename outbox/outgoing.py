@@ -6,7 +6,7 @@ from django.apps import apps
 from django.conf import settings
 from django.contrib.auth import get_user_model
 from django.db import models, transaction
-from django.db.models import Count, Exists, Q
+from django.db.models import Case, Count, Exists, Q, Value, When
 from django.utils import timezone
 
 USEFUL_FOR = timedelta(days=30)
@@ -63,8 +63,8 @@ class OutgoingQuerySet(models.QuerySet):
 
     def withdraw(self):
         """Cancel those that have not gone out. Return how many. One that came back stays so, but no longer matters."""
-        self.not_sent().exclude(sent_at=None).update(expires_at=timezone.now())
-        return self.not_sent().filter(sent_at=None).update(state=Outgoing.State.WITHDRAWN, **self.model.EMPTIED)
+        state = Case(When(sent_at=None, then=Value(Outgoing.State.WITHDRAWN)), default=Value(Outgoing.State.FAILED))
+        return self.not_sent().update(state=state, expires_at=timezone.now(), **self.model.EMPTIED)
 
     drop_late.alters_data = withdraw.alters_data = True
 
