@@ -62,7 +62,7 @@ class OutgoingQuerySet(models.QuerySet):
         return late.update(state=Outgoing.State.EXPIRED, **self.model.EMPTIED)
 
     def withdraw(self):
-        """Cancel those that have not gone out. Return how many. One that came back stays so, but no longer matters."""
+        """Cancel those that have not gone out. Return how many. One that bounced stays failed, and expires now."""
         state = Case(When(sent_at=None, then=Value(Outgoing.State.WITHDRAWN)), default=Value(Outgoing.State.FAILED))
         return self.not_sent().update(state=state, expires_at=timezone.now(), **self.model.EMPTIED)
 

@@ -19,7 +19,7 @@ def give(grant, *, email="", name="", by):
     """Let its group, or the person at `email`, read what `grant` says, and tell them; return it.
 
     Someone who has not joined the portal gets an invitation. Nothing that the caller learns tells the two apart.
-    Raises ValidationError for a closed group, for `by`, and for a reader who can read it already.
+    Raises ValidationError for a closed group, a grant to oneself, and a reader who can read it already.
     """
     group = Group.objects.lock_open(grant.group)
     if email:

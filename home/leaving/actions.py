@@ -14,7 +14,7 @@ from resources.staff import actions as staff
 
 
 def followups_left_by(post):
-    """The open actions of the person of `post` in groups that they leave with it, but those that are due while
+    """The open actions of the person of `post` in groups that they leave with it, except those that are due while
     another job still keeps them there."""
     open_ = Followup.objects.announced().open().filter(owner=post.user_id)
     left = open_.filter(meeting__group__in=members.groups_left_with(post)).select_related("meeting__group")

@@ -174,7 +174,7 @@ class HelpOffer(models.Model):
 
     @property
     def who_helped_whom(self):
-        """For the group, which isn't to know what was asked for."""
+        """Without the topic, which the group must not see."""
         return f"{self.school.short_name} helped {self.request.school.short_name}"
 
     def other(self, school):

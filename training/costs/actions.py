@@ -1,4 +1,4 @@
-"""Share what a course cost among its schools. Nothing else of training uses the ledger."""
+"""Share what a course cost among its schools."""
 
 from collections import Counter
 

@@ -103,7 +103,7 @@ def change(event, items, *, seen, by):
     lost = _set_programme(event, items)
     moved = [item for item in items if programme.get(item.pk) != (item.at, item.detail)]
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
-    for_all = {name: change for name, change in changed.items() if name != "join_link"}  # that is for who has a place
+    for_all = {name: change for name, change in changed.items() if name != "join_link"}  # only for those with a place
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
     anyone, confirmed = False, list(event.tickets.confirmed().for_page())
     for has_place, said in [(True, changed), (False, for_all)]:
