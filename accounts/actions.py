@@ -16,7 +16,6 @@ from accounts.models import Invitation, User
 from outbox.models import label_of
 
 TOKEN_BYTES = 32
-CLOSED = "This person’s account was closed. Ask support to open it again before you invite them."
 NO_LONGER_OPEN = "This invitation can no longer be used."
 ALREADY_JOINED = "This person has already joined."
 
@@ -56,7 +55,9 @@ def person_at(email, name):
     )
     user = user if is_new else _locked(user.pk)
     if user.has_joined and not user.is_active:
-        raise ValidationError(CLOSED)
+        raise ValidationError(
+            "This person’s account was closed. Ask support to open it again before you invite them.", code="closed"
+        )
     if not user.has_joined and user.name != name.strip():
         user.name = ""
         user.save(update_fields=["name"])

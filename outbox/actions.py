@@ -134,7 +134,7 @@ def replace(text, new, *, about):
 @transaction.atomic
 def send_again(email):
     """Queue an email that failed once more. Raises ValidationError if it can't be sent again."""
-    queued = Email.objects.failed().filter(pk=email.pk, sent_at=None)
+    queued = Email.objects.failed().filter(pk=email.pk, sent_at=None).exclude(recipient__is_active=False)
     if not queued.update(state=Email.State.QUEUED, attempts=0, next_try_at=timezone.now(), last_error=""):
         raise ValidationError(f"The email to {email.reader} can’t be sent again. Please contact them.")
     transaction.on_commit(lambda: tasks.soon(deliver))

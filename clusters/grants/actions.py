@@ -93,7 +93,7 @@ def _person_at(email, name):
     try:
         return accounts.person_at(email, name)
     except ValidationError as refusal:
-        if refusal.messages != [accounts.CLOSED]:
+        if refusal.code != "closed":
             raise
         return User.objects.get(email=User.objects.normalize_email(email))
 

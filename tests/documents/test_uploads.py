@@ -205,6 +205,20 @@ def test_a_kind_that_is_not_written_plainly_is_not_believed(method):
         checked("minutes.odt", bytes(broken))
 
 
+@pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_LZMA, zipfile.ZIP_BZIP2])
+def test_a_part_that_cannot_be_unpacked_is_refused_in_words(method):
+    content = io.BytesIO(docx())
+    with zipfile.ZipFile(content, "a", method) as file:
+        file.writestr("word/notes.xml", "<x/>" * 100)
+        part = file.getinfo("word/notes.xml")
+    broken = bytearray(content.getvalue())
+    begins = part.header_offset + 30 + len(part.filename) + 4
+    broken[begins : begins + 10] = b"\xff" * 10
+
+    with pytest.raises(ValidationError, match="is not a DOCX file"):
+        checked("minutes.docx", bytes(broken))
+
+
 @pytest.mark.parametrize("file", ATTACKS.values(), ids=ATTACKS)
 def test_a_file_that_does_something_is_refused(file):
     with pytest.raises(ValidationError):

@@ -49,6 +49,17 @@ def test_an_email_that_is_too_old_is_not_sent_again(email, sign_in):
     assert Email.objects.get().state == "failed"
 
 
+def test_nothing_is_sent_again_to_someone_whose_account_was_closed_since(email, reader, sign_in):
+    Email.objects.update(state="failed")
+    reader.is_active = False
+    reader.save()
+
+    answer = sign_in(email.sender).post(reverse("outbox:send_again", args=[email.pk]), follow=True)
+
+    assert "can’t be sent again" in answer.text
+    assert Email.objects.get().state == "failed"
+
+
 def test_the_daily_summary_can_be_stopped_and_started(reader, sign_in):
     page, browser = reverse("outbox:list"), sign_in(reader)
 

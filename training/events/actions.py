@@ -103,16 +103,11 @@ def change(event, items, *, seen, by):
     lost = _set_programme(event, items)
     moved = [item for item in items if programme.get(item.pk) != (item.at, item.detail)]
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
-    for_all = {name: change for name, change in changed.items() if name != "join_link"}  # only for those with a place
+    for_all = ticket_emails.without_link(changed)
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
-    anyone, confirmed = False, list(event.tickets.confirmed().for_page())
-    for has_place, said in [(True, changed), (False, for_all)]:
-        those = [ticket for ticket in confirmed if bool(ticket.place_id) == has_place]
-        told = [ticket for ticket in those if said or ticket in lost or ticket.pk in chose_moved]
-        ticket_emails.changed(event, told, said, lost, chose_moved)
-        anyone |= bool(told)
+    told = ticket_emails.changed(event, changed, lost, chose_moved)
     tickets.fill(event)
-    return anyone
+    return bool(told)
 
 
 @transaction.atomic

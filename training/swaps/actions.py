@@ -90,6 +90,9 @@ def _change_days(swap, own, *, by):
     if own is None:
         raise ValidationError(f"Choose one of your places on {dates.day(swap.session.starts_at)}.")
     own.course, theirs.session, own.session = theirs.course, own.session, theirs.session
+    if Place.objects.clashing_with(theirs.session, [theirs.person] if theirs.person else []):
+        # Who goes for another school, and what else they attend, is that school's own business.
+        raise ValidationError(f"{theirs.school} can no longer come on that day. Ask them, or decline this swap.")
     places.save(theirs, own, by=by)
     for place, other in ((theirs, own), (own, theirs)):
         text = f"swapped days with {other.school} on “{place.course}”, now {place.session}"

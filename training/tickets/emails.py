@@ -20,10 +20,21 @@ def place_passed_on(ticket):
     _send("passed_on", ticket.event, [ticket])
 
 
-def changed(event, tickets, changes, lost, chose_moved):
+def changed(event, changes, lost, chose_moved):
     """Another time, place or price; parts of the day that are `lost`, by ticket; the ids of the tickets that chose a
-    part that has moved."""
-    _send("changed", event, tickets, changes=changes.values(), lost=lost, chose_moved=chose_moved, in_calendar=True)
+    part that has moved. Return the tickets that any of it concerns."""
+    tickets, told = event.tickets.confirmed().for_page(), []
+    placed, waiting = [each for each in tickets if each.place_id], [each for each in tickets if not each.place_id]
+    for those, said in [(placed, changes), (waiting, without_link(changes))]:
+        those = [ticket for ticket in those if said or ticket in lost or ticket.pk in chose_moved]
+        _send("changed", event, those, changes=said.values(), lost=lost, chose_moved=chose_moved, in_calendar=True)
+        told += those
+    return told
+
+
+def without_link(changes):
+    """The `changes` that anyone may read: the link to join is only for those with a place."""
+    return {name: change for name, change in changes.items() if name != "join_link"}
 
 
 def cancelled(event, tickets, *, why):

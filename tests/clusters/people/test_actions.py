@@ -380,3 +380,13 @@ def test_an_officers_invitation_to_a_second_head_outlasts_the_officer(cast):
     cast.officer.posts.update(ends_on=timezone.localdate())
 
     assert actions.accept(offered, by=cast.deputy).accepted_at
+
+
+def test_a_chair_of_governors_does_not_renew_an_invitation_to_a_second_head(cast):
+    chair = factories.person()
+    factories.post(chair, cast.moss_bank, Job.CHAIR_OF_GOVERNORS)
+    offered = actions.offer(cast.moss_bank, job=Job.HEAD, email=cast.deputy.email, name="Deputy", by=cast.officer)
+    Post.objects.filter(pk=offered.pk).update(offered_at=timezone.now() - timedelta(days=1))
+
+    with pytest.raises(ValidationError, match="Only the governance officer can invite another one"):
+        actions.resend(offered, by=chair)

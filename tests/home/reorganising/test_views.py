@@ -87,6 +87,10 @@ def test_what_is_wrong_with_a_council_is_said_beside_its_field(officer, plan):
         assert problem in page
 
 
+def test_a_code_is_written_in_ordinary_digits(officer, plan):
+    assert "The code must be three digits" in text(add(officer, **new_council("East Wood", "٩٩١")))
+
+
 def test_a_group_across_the_border_goes_where_someone_decides(county, tomorrow, officer):
     plan = split(county, tomorrow, agreed=False)
     page = officer.get(reverse("place_groups", args=[plan.pk]))

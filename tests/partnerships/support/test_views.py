@@ -204,6 +204,34 @@ def test_nobody_agrees_to_or_replaces_words_that_they_have_not_read(cast, writin
     assert Story.objects.get().text.splitlines() == ["Better words", "on two lines"]
 
 
+def test_a_story_waits_until_the_school_that_asked_has_a_head_teacher_again(cast, writing, sign_in):
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    assert "has no head teacher on the portal" in text(press(helper, helper.get(writing)))
+    assert not Story.objects.exists()
+
+
+def test_a_joint_story_needs_a_title_of_its_own(cast, writing, sign_in):
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
+    told = {"kind": Story.Kind.SOLUTION, "title": "Joint planning", "text": "Ours", "shared_by": cast.organiser}
+    Story.objects.create(group=cast.cluster, school=cast.brook_lane, **told)
+
+    assert "There’s already a story with this title" in text(press(helper, helper.get(writing)))
+    assert Story.objects.count() == 1
+
+
+def test_the_summary_names_the_head_whose_story_it_is(cast, writing, ferndale, sign_in, news_to):
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Joint planning", changed="We plan together.")
+
+    press(helper, helper.get(writing))
+
+    assert news_to(ferndale) == [f"Joint planning: {cast.member} shared this story with North cluster"]
+
+
 @pytest.mark.parametrize("school", ["moss_bank", "brook_lane"])
 def test_a_school_that_has_left_shares_nothing_with_the_group(cast, writing, sign_in, school):
     helper = sign_in(cast.organiser)

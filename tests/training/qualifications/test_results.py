@@ -69,6 +69,7 @@ def test_numbers_and_files_are_entered_for_a_whole_session(cast, attended, enter
     [
         ("Joe Hill, 72", "Nobody called “Joe Hill” attended"),
         ("Jo Hill, passed", "The result of Jo Hill must be a number from 0 to 100"),
+        pytest.param(f"Jo Hill, {'9' * 4400}", "must be a number from 0 to 100", id="too long for int()"),
     ],
 )
 def test_a_list_that_is_unclear_is_refused(attended, enter, line, sentence):

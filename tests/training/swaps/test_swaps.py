@@ -189,3 +189,16 @@ def test_the_offer_of_the_only_place_can_be_opened_after_that_was_cancelled(cast
     places.cancel(place, by=cast.sbm)
 
     assert sign_in(cast.organiser).get(swap.get_absolute_url()).context["refusal"]
+
+
+def test_a_refused_swap_names_nobody_of_the_other_school(cast, days, ours, theirs, opened, on, sign_in):
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+    other = opened(on(21), title="First aid")
+    (place,) = places.reserve(other, cast.moss_bank, session=other.sessions.get(), by=cast.sbm)
+    name(place, person=cast.site_manager, by=cast.sbm)
+
+    page = text(send(sign_in(cast.organiser), swap.get_absolute_url(), place=theirs.pk))
+
+    assert "Moss Bank Primary School can no longer come on that day" in page
+    assert str(cast.site_manager) not in page
+    assert [fresh(place).session for place in (ours, theirs)] == days
