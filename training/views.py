@@ -14,7 +14,7 @@ from common import dates
 from common.facts import facts
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import form_page
+from common.pages import HAS_CHANGED, form_page
 from common.pagination import page_of
 from common.wording import count, listed
 from meetings.models import Decision
@@ -322,8 +322,10 @@ def cancel_session(request, session):
         request,
         CancelForm(request.POST or None),
         lambda form: actions.cancel_session(session, **form.cleaned_data, by=request.user),
-        title="Cancel a session",
-        lead=f"{session}, {session.where}. To hold it at another time, change it instead.",
+        title="Cancel this session?",
+        about="training/sessions/_cancel.html",
+        session=session,
+        shows=(f"{session}, {session.where}, {bool(session.taken)}, {or_cancel}", HAS_CHANGED),
         happens=[
             f"Schools keep their places, and choose another session {or_cancel}",
             "They get an email, and so do the people who have it in their calendar",

@@ -95,6 +95,11 @@ class LeavingForm(forms.Form):
             if followup.due_on:
                 self.fields[name].help_text = f"By {dates.day(followup.due_on)}"
 
+    @property
+    def successors(self):
+        """The fields that ask who takes something over."""
+        return [self[name] for name in [*self.offices, *self.followups] if name in self.fields]
+
     def _person(self, people, group, leaver, label, nobody, *, but=(), colleagues=None, required=True):
         """A choice of the people near `group`, who are looked up once, without `but` (their ids). With
         `colleagues`, only they and those in the group are offered, unless there are none."""

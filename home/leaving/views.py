@@ -73,7 +73,7 @@ def _leave(request, post):
         refusal=f"This ended on {dates.day(post.ends_on)}." if post.is_over else "",
         stops=True,
         back=post.place,
-        about="home/leaving/_passes_on.html",
+        template="home/leaving/leave.html",
         post=post,
         passes_on=passes_on,
         summary=f"{count(len(passes_on), 'thing')} that will pass to the next person",
