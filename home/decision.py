@@ -16,6 +16,7 @@ def page_of(decision, user):
     away = [(school, replies.get(school.pk)) for school, is_there in came.items() if not is_there]
     away += [(school, replies[school.pk]) for school, is_there in came.items() if is_there and school.pk in replies]
     own = roles_of(user).seats.get(meeting.group_id, ())
+    may_reply = [school for school, _ in away if school.pk in own and not came[school] and not decision.why_closed]
     return {
         "decision": decision,
         "meeting": meeting,
@@ -23,7 +24,8 @@ def page_of(decision, user):
         "roll": [(school, "yes" if is_there else "no") for school, is_there in came.items()],
         "away": away,
         "has_objection": any(reply.is_objection for reply in replies.values()),
-        "asked": [school for school, reply in away if school.pk in own and not decision.why_closed and not reply],
+        "asked": [school for school in may_reply if school.pk not in replies],
+        "may_reply": may_reply,
         "is_corrected_later": Correction.objects.after_agreeing(meeting).exists(),
         "followed": [
             *training.home.from_decision(decision, user),

@@ -52,6 +52,8 @@ __all__ = [
     "View",
 ]
 
+LATE = timedelta(weeks=2)
+"""So long after a meeting its minutes should have gone out."""
 UNWRITTEN = timedelta(weeks=4)
 """After so long, minutes that nobody has begun won't be written."""
 
@@ -154,11 +156,12 @@ class MeetingQuerySet(ScopedQuerySet):
 
     def to_write_up(self, user, *, groups):
         """Meetings whose minutes `user` has still to send out or to correct (`has_corrections`), the earliest first:
-        those at which they take the notes; and where nobody was asked to, those that have begun in `groups` or that
-        they booked."""
+        those at which they take the notes; and those that have begun in `groups` or that they booked, where nobody was
+        asked to or it's late. Whoever was asked may have left."""
         now = timezone.now()
         recent = Q(starts_at__gt=now - UNWRITTEN) | Q(minutes__isnull=False)
-        usual = Q(note_taker=None, starts_at__lte=now) & (Q(group__in=groups) | Q(booked_by=user)) & recent
+        nobody_does = Q(note_taker=None, starts_at__lte=now) | Q(ends_at__lte=now - LATE)
+        usual = nobody_does & (Q(group__in=groups) | Q(booked_by=user)) & recent
         corrections = Correction.objects.open().filter(minutes=OuterRef("minutes"))
         rows = self.not_cancelled().annotate(has_corrections=Exists(corrections))
         unfinished = rows.filter(Q(minutes__sent_at=None) | Q(has_corrections=True))
@@ -166,7 +169,7 @@ class MeetingQuerySet(ScopedQuerySet):
 
     def with_late_minutes(self):
         """Meetings of more than two weeks ago whose minutes someone has yet to send out, the latest first."""
-        late = self.not_cancelled().filter(ends_at__lte=timezone.now() - timedelta(weeks=2), minutes__sent_at=None)
+        late = self.not_cancelled().filter(ends_at__lte=timezone.now() - LATE, minutes__sent_at=None)
         return late.filter(Q(starts_at__gt=timezone.now() - UNWRITTEN) | Q(minutes__isnull=False)).latest_first()
 
     def with_due_reminders(self):

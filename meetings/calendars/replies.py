@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 from icalendar import Calendar
 
+from clusters.permissions.roles import roles_of
 from meetings import actions
 from meetings.answers import emails
 from meetings.answers.actions import answer
@@ -82,7 +83,7 @@ def _keep(reply, question):
         actions.ask_again(meeting, question.person)
     elif reply.suggests:
         emails.suggested(question, reply.suggests)
-    elif given and given.given_by != question.person and given.choice != Answer.Choice.CANT_COME:
+    elif given and given.choice != Answer.Choice.CANT_COME and _is_from_colleague(given, question):
         pass  # they only said whether they come themselves, and a colleague of theirs does
     elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
         pass  # they clear their own diary, and have said who comes instead
@@ -93,3 +94,10 @@ def _keep(reply, question):
             answer(meeting, question.school, choice=CHOICES[reply.status], by=question.person, at=reply.made_at)
         except ValidationError as refusal:
             logger.info("A reply to meeting %s came too late: %s", meeting.pk, refusal.messages[0])
+
+
+def _is_from_colleague(given, question):
+    """Whether the answer `given` is that of someone else who still answers for the school."""
+    if given.given_by == question.person:
+        return False
+    return question.school.pk in roles_of(given.given_by).seats.get(question.meeting.group_id, ())

@@ -101,7 +101,9 @@ def reply_of(school, *, to):
 
 @transaction.atomic
 def reply(decision, school, *, choice, reason="", by):
-    """Keep what `school`, which wasn't there, says to `decision`; whoever runs the meeting is told if it objects.
+    """Keep what `school`, which wasn't there, says to `decision`; whoever runs the meeting is told if it objects,
+    or no longer does.
+
     Raises ValidationError after the last day, for a school that was there, and for an objection without a reason."""
     meeting = Meeting.objects.locked(decision.meeting)
     if why := decision.why_closed:
@@ -109,6 +111,7 @@ def reply(decision, school, *, choice, reason="", by):
     if school not in schools_away(meeting):
         raise ValidationError(f"{school} was at the meeting, so it has had its say.")
     given = reply_of(school, to=decision)
+    had_objected, reason = given.is_objection, reason if choice == Reply.Choice.OBJECT else ""
     if (given.choice, given.reason) == (choice, reason):
         return given  # a second press
     given.choice, given.reason, given.given_by, given.given_at = choice, reason, by, timezone.now()
@@ -118,4 +121,6 @@ def reply(decision, school, *, choice, reason="", by):
     history.record(f"{verb} “{decision}” for {school.short_name}", by=by, group=meeting.group, about=meeting)
     if given.is_objection:
         emails.objected(given, by=by)
+    elif had_objected:
+        emails.objects_no_more(given, by=by)
     return given

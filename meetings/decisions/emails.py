@@ -78,3 +78,9 @@ def objected(reply, *, by):
     decision = reply.decision
     to = who_runs(decision.meeting)
     outbox.tell(f"{reply}: {reply.reason}", to=to, about=decision, by=by)
+
+
+def objects_no_more(reply, *, by):
+    """Tell the same people that the school now agrees."""
+    decision = reply.decision
+    outbox.tell(f"{reply.school.short_name} no longer objects", to=who_runs(decision.meeting), about=decision, by=by)

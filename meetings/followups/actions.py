@@ -87,6 +87,7 @@ def pass_on(followup, *, owner, by):
     followup = _open(followup)
     if followup.owner == owner:
         return  # a second press
+    _tell_owner(f"{by} passed this action on to {owner}", followup, by=by)
     followup.passed_on_by, followup.first_owner = by, followup.named_owner
     _save(followup, text=followup.text, owner=owner, due_on=followup.due_on, by=by)
     _record(f"passed “{followup}” on to {owner}", followup, by=by)
@@ -112,6 +113,7 @@ def drop(followup, *, reason, by):
         followup.full_clean()
         followup.save()
         _record(f"dropped “{followup}”: {reason}", followup, by=by)
+        _tell_owner(f"{by} dropped this action: {reason}", followup, by=by)
 
 
 @transaction.atomic
@@ -122,6 +124,7 @@ def reopen(followup, *, by):
         followup.done_at, followup.dropped_at, followup.why_dropped = None, None, ""
         followup.save()
         _record(f"reopened “{followup}”", followup, by=by)
+        _tell_owner(f"{by} reopened this action", followup, by=by)
 
 
 def _locked(followup):
@@ -137,6 +140,12 @@ def _open(followup):
     if not followup.is_open:
         raise ValidationError("This action has already been completed or dropped.")
     return followup
+
+
+def _tell_owner(line, followup, *, by):
+    """Whoever has left the group learns nothing more of it."""
+    if followup.owner and followup.owner != by and followup.owner.has_perm(Permission.MEETING_VIEW, followup.meeting):
+        outbox.tell(line, to=[followup.owner], about=followup, by=by)
 
 
 def _record(text, followup, *, by):

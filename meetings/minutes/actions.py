@@ -258,6 +258,9 @@ def share_with_governors(meeting, pdf, *, by):
     upload = uploads.check(ContentFile(pdf, f"minutes-{dates.in_london(meeting.starts_at).date()}.pdf"))
     if document := shared_copy_of(meeting):
         documents.replace(document, upload, seen=document.versions.first().number, is_quiet=True, by=by)
+        if document.reach == Document.Reach.MEMBERS:
+            document.reach = Document.Reach.GOVERNORS
+            documents.change(document, by=by)
     else:
         document = Document(group=meeting.group, title=_title(meeting), kind=Document.Kind.MINUTES, reach="governors")
         documents.add(document, upload, is_quiet=True, by=by)

@@ -2,7 +2,8 @@
 
 from collections import defaultdict
 
-from meetings.invited import invited_to
+from clusters.permissions.table import Permission
+from meetings.invited import invited_to, who_runs
 from outbox import actions as outbox
 
 
@@ -36,9 +37,10 @@ def sent(minutes, *, except_to=(), by):
 
 
 def suggested(correction, *, by):
-    """Tell whoever wrote the minutes what is wrong in them."""
-    minutes = correction.minutes
-    outbox.tell(f"{by} suggested a correction: {correction}", to=[minutes.taken_by], about=minutes, by=by)
+    """Tell whoever wrote the minutes what is wrong in them or, once they have left, those who run the meeting."""
+    minutes, meeting = correction.minutes, correction.minutes.meeting
+    to = [minutes.taken_by] if minutes.taken_by.has_perm(Permission.MEETING_RECORD, meeting) else who_runs(meeting)
+    outbox.tell(f"{by} suggested a correction: {correction}", to=to, about=minutes, by=by)
 
 
 def answered(correction, *, by):

@@ -3,6 +3,7 @@
 from django import forms
 from django.core.exceptions import ValidationError
 
+from accounts.models import User
 from common.editing import SharedForm
 from common.forms import DayInput, ReasonField
 from common.validators import refuse_unlikely
@@ -36,8 +37,10 @@ class FollowupForm(forms.ModelForm):
 
     def __init__(self, *args, people, **kwargs):
         super().__init__(*args, **kwargs)
+        self.initial["owner"] = named = self.instance.first_owner_id or self.instance.owner_id
+        if named:  # they may have left
+            people = User.objects.filter(pk__in=[named, *people.values_list("pk", flat=True)]).by_name()
         self.fields["owner"].queryset, self.fields["owner"].empty_label = people, "Choose"
-        self.initial["owner"] = self.instance.first_owner_id or self.instance.owner_id
 
 
 class NoteTakerForm(forms.Form):

@@ -7,10 +7,11 @@ from datetime import date
 
 from accounts.models import User
 from common.forms import MONTHS
-from meetings.models import AgendaItem
+from meetings.models import AgendaItem, Followup
 
-DECISION = re.compile(r"(?:agreed|decided|decision|resolved)\s*[:–-]\s*(?P<what>.+)", re.IGNORECASE)
-ACTION = re.compile(r"(?P<before>.*?)\baction\s*[:–-]\s*(?P<what>.+)", re.IGNORECASE)
+THEN_WHAT = r"(?: ?[:–]| -|- ) ?(?P<what>.+)"  # but not the hyphen of "decision-making"
+DECISION = re.compile(rf"(?:agreed|decided|decision|resolved){THEN_WHAT}", re.IGNORECASE)
+ACTION = re.compile(rf"(?P<before>.*?)\baction{THEN_WHAT}", re.IGNORECASE)
 BY = re.compile(
     r",?\s*\bby\s+(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
     rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)})|/(?P<month>\d{{1,2}}))\b"
@@ -20,6 +21,7 @@ BY = re.compile(
 MOST_SUGGESTIONS = 100
 """Nobody confirms more on one page. What follows stays in the notes."""
 NUMBERED = re.compile(r"^[\s\d.)•*–-]+")
+LONGEST_ACTION = Followup._meta.get_field("text").max_length
 
 
 @dataclass
@@ -53,7 +55,7 @@ def read(lines, items, rows, *, day):
     notes, item = Notes(), items[0]
     for line in filter(None, (" ".join(line.split()) for line in lines)):
         plain = NUMBERED.sub("", line)
-        if heading := next((each for each in items if plain.casefold() == each.text.casefold()), None):
+        if heading := _item_named(line, items):
             item = heading
         elif len(notes.suggestions) == MOST_SUGGESTIONS:
             notes.about.setdefault(item, []).append(line)
@@ -61,9 +63,20 @@ def read(lines, items, rows, *, day):
             notes.suggestions.append(Suggestion(item, decision["what"]))
         elif action := ACTION.fullmatch(plain):
             notes.suggestions.append(_action(item, action, notes.about.get(item), rows, day))
+            if len(plain) > LONGEST_ACTION:
+                notes.about.setdefault(item, []).append(line)
+            elif action["before"].strip(" ,(") not in notes.suggestions[-1].text:
+                notes.about.setdefault(item, []).append(line.removesuffix(plain[action.end("before") :]).rstrip(" ,("))
         else:
             notes.about.setdefault(item, []).append(line)
     return notes
+
+
+def _item_named(line, items):
+    """The one of `items` that `line` names after any number of its own. An item may begin with one: "2027 budget"."""
+    named = [each for each in items if line.casefold().endswith(each.text.casefold())]
+    named = [each for each in named if not NUMBERED.sub("", line[: -len(each.text)])]
+    return max(named, key=lambda each: len(each.text), default=None)
 
 
 def _action(item, found, said, rows, day):
@@ -73,7 +86,7 @@ def _action(item, found, said, rows, day):
     owner, called = _person_in(what, rows)
     rest = re.sub(rf"\b{re.escape(called)}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
     text = what.strip(" ,.") if len(rest.split()) > 1 else found["before"].strip(" ,(") or (said or [rest])[-1]
-    return Suggestion(item, text[:300], True, owner, _day_of(by, after=day) if by else None)
+    return Suggestion(item, text[:LONGEST_ACTION], True, owner, _day_of(by, after=day) if by else None)
 
 
 def _person_in(text, rows):

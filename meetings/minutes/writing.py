@@ -73,7 +73,7 @@ def line_of(meeting, name, sent=None):
         return None
     item.meeting = meeting
     rows = meeting.decisions if said["kind"] == "decision" else meeting.followups
-    row = get_object_or_404(rows, pk=said["row"]) if said["row"] else None
+    row = rows.filter(pk=said["row"]).first() if said["row"] else None  # one that was just removed is new again
     if said["kind"] == "decision":
         return DraftLine(name, item, row, DecisionForm(sent, instance=row))
     return DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))

@@ -123,7 +123,7 @@ def suggest(poll, school, *, starts_at, by):
     date.validate_constraints()
     date.save()
     PollAnswer.objects.create(date=date, school=school, choice=PollAnswer.Choice.YES, given_by=by)
-    outbox.tell(f"{school.short_name} suggests {date}", to=[poll.asked_by], about=poll, by=by)
+    outbox.tell(f"{school.short_name} suggests {date}", to=emails.who_chooses(poll), about=poll, by=by)
     return date
 
 
@@ -186,7 +186,8 @@ def choose(date, *, reason="", by):
         raise ValidationError(f"{poll.why_closed} To hold the meeting on another day, move it.")
     if poll.cancelled_at or date.has_gone:
         raise ValidationError(poll.why_closed or "That date has gone. Choose another.")
-    answers = list(date.answers.select_related("school", "given_by").order_by("school__name"))
+    of_members = date.answers.filter(school__in=members.member_schools(poll.group))
+    answers = list(of_members.select_related("school", "given_by").order_by("school__name"))
     ruled_out = [each.school.short_name for each in answers if each.choice == PollAnswer.Choice.NO]
     if ruled_out and not reason:
         raise ValidationError({"reason": f"Give a reason for choosing this date, as {listed(ruled_out)} can’t come"})

@@ -25,13 +25,17 @@ def please_answer(poll, *, by=None):
     return _ask("poll_reminder", poll, by=by, once=f"asked on {timezone.localdate()}")
 
 
+def who_chooses(poll):
+    """Whoever asked, or the group's organisers if they have left."""
+    return [poll.asked_by] if poll.asked_by.has_perm(Permission.MEETING_MOVE, poll) else members.organisers(poll.group)
+
+
 def time_to_choose(poll):
-    """Tell whoever asked, or the group's organisers if they have left, that a date can be chosen."""
-    may_choose = poll.asked_by.has_perm(Permission.MEETING_MOVE, poll)
+    """Say that a date can be chosen."""
     grid = Grid(poll)
     outbox.send(
         "meetings/emails/poll_answered",
-        to=[poll.asked_by] if may_choose else members.organisers(poll.group),
+        to=who_chooses(poll),
         about=poll,
         poll=poll,
         grid=grid,

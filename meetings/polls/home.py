@@ -5,6 +5,7 @@ from collections import defaultdict
 from django.urls import reverse
 
 from clusters.permissions.roles import roles_of
+from clusters.permissions.table import Permission
 from common.todo import AT_MOST, ToDo
 from meetings.models import Poll, PollDate
 
@@ -27,7 +28,8 @@ def cards_for(user):
         if poll.is_open:
             for school in seats.get(poll.group_id, ()):
                 yield from _card(poll, dates[poll.pk], school, schools[school])
-        if poll.asked_by_id == user.pk and (poll.told_at or not poll.is_open):
+        is_theirs = poll.asked_by_id == user.pk and user.has_perm(Permission.MEETING_MOVE, poll)
+        if is_theirs and (poll.told_at or not poll.is_open):
             detail = "Everyone has answered" if poll.is_open else "Replies have closed"
             since = poll.told_at or poll.closes_at
             yield ToDo(poll.title, detail, "Choose a date", poll.get_absolute_url(), about=poll.group, since=since)

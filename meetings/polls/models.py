@@ -58,6 +58,7 @@ class PollQuerySet(ScopedQuerySet):
             "cancelled_at",
             "meeting",
             "asked_by",
+            "group__authority",
             "group__name",
             "group__closed_at",
         )
@@ -122,6 +123,9 @@ class Poll(models.Model):
     @property
     def why_closed(self):
         """Why schools can no longer answer; empty while they can."""
+        if self.meeting and self.meeting.schedule_version:
+            day = dates.near_day(self.meeting.starts_at)
+            return f"{self.chosen_by} chose a date. The meeting has changed since, and is on {day}."
         if self.meeting:
             return f"{self.chosen_by} has chosen {dates.near_day(self.meeting.starts_at)}."
         if self.cancelled_at:

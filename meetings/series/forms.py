@@ -34,7 +34,6 @@ class SeriesForm(forms.Form):
     each = forms.ChoiceField(
         label="How often?",
         choices=[(each, f"Each {each}") for each in (HALF_TERM, MONTH)],
-        initial=HALF_TERM,
         widget=forms.RadioSelect,
     )
     until = DateField(label="Until", called="the last day")
@@ -55,7 +54,8 @@ class SeriesForm(forms.Form):
         self.fields |= forms.fields_for_model(Meeting, simple_fields(Meeting), field_classes={"join_link": LinkField})
         self.schools = {str(school.pk): school for school in schools}
         hosts = [(pk, f"Always at {school.short_name}") for pk, school in self.schools.items()]
-        self.fields["host"].choices = [(TURNS, "Schools take turns"), *hosts, (ONLINE, "Online")]
+        turns = [(TURNS, "Schools take turns")] if hosts else []
+        self.fields["host"].choices = [*turns, *hosts, (ONLINE, "Online")]
 
     def clean(self):
         """Refuse an end before the start, and meetings that are nowhere."""

@@ -5,10 +5,12 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from common import dates
-from common.school_days import ONE_DAY
+from common.school_days import ONE_DAY, weekdays
 
 WHICH = {1: "First", 2: "Second", 3: "Third", 4: "Fourth", -1: "Last"}
 HALF_TERM, MONTH = "half term", "month"
+LONG_WEEKEND = 2
+"""A break of so many weekdays doesn't end a half term."""
 
 
 @dataclass(frozen=True)
@@ -42,15 +44,19 @@ class Pattern:
                 left_out.append(f"{dates.near_day(day)}: {closed[day]}")
             elif first <= day <= last:
                 days.append(day)
+        if self.each == HALF_TERM and not terms:
+            left_out.append("We don’t have the term dates. Choose “Each month”, or ask the governance officer for them")
+        elif self.each == HALF_TERM and terms[-1].last_day < last:
+            left_out.append(f"We don’t have the term dates after {dates.day(terms[-1].last_day)}")
         return days, left_out
 
     def _periods(self, first, last, terms):
         """(name, first day, last day) of each half term or month."""
         if self.each == HALF_TERM:
             return [
-                (f"The half term from {dates.near_day(term.first_day)}", *term.days)
-                for term in terms
-                if term.first_day <= last and first <= term.last_day
+                (f"The half term from {dates.near_day(start)}", start, end)
+                for start, end in _half_terms(terms)
+                if start <= last and first <= end
             ]
         months = [(year, month) for year in range(first.year, last.year + 1) for month in range(1, 13)]
         return [
@@ -58,3 +64,14 @@ class Pattern:
             for year, month in months
             if first.replace(day=1) <= (start := date(year, month, 1)) <= last
         ]
+
+
+def _half_terms(terms):
+    """(first day, last day) of each. A council's local holiday makes two `terms` of one half term."""
+    found = []
+    for term in terms:
+        if found and len(list(weekdays(found[-1][1] + ONE_DAY, term.first_day - ONE_DAY))) <= LONG_WEEKEND:
+            found[-1] = found[-1][0], term.last_day
+        else:
+            found.append(term.days)
+    return found

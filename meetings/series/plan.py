@@ -22,10 +22,10 @@ class Plan:
         schools, first, last = list(form.schools.values()), timezone.localdate() + ONE_DAY, self.typed["until"]
         known = closures.terms_of(schools)
         self.closed = closures.by_school(schools, first, last, known=known)
+        # Partners such as a college stay open in the holidays, but nobody would come.
+        counted = [self.closed[school.pk] for school in schools if not school.is_partner] or list(self.closed.values())
         everywhere = {
-            day: why
-            for day, why in next(iter(self.closed.values()), {}).items()
-            if all(day in closed for closed in self.closed.values())
+            day: why for day, why in next(iter(counted), {}).items() if all(day in closed for closed in counted)
         }
         days, self.left_out = form.pattern.days(first, last, terms=terms, closed=everywhere)
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()

@@ -17,6 +17,7 @@ from meetings.invited import invited_to
 from meetings.models import Meeting
 from meetings.series import actions
 from meetings.series.forms import SeriesForm
+from meetings.series.pattern import HALF_TERM, MONTH
 from meetings.series.plan import Plan
 
 A_YEAR = timedelta(days=366)
@@ -26,11 +27,12 @@ A_YEAR = timedelta(days=366)
 def book_series(request, group):
     """Show the dates of a pattern, which were left out and why; then book a meeting on each."""
     schools, last = list(members.member_schools(group)), Meeting.objects.of_group(group).latest_first().first()
-    terms = list(group.authority.terms.not_over())
-    this_year = [term for term in terms if term.school_year == terms[0].school_year]
+    terms, ahead = list(group.authority.terms.all()), list(group.authority.terms.not_over())
+    this_year = [term for term in ahead if term.school_year == ahead[0].school_year]
     initial = {
         "title": f"{group} meeting",
-        "until": this_year[-1].last_day if terms else timezone.localdate() + A_YEAR,
+        "each": HALF_TERM if ahead else MONTH,
+        "until": this_year[-1].last_day if ahead else timezone.localdate() + A_YEAR,
         "start": dates.in_london(last.starts_at).time() if last else None,
         "end": dates.in_london(last.ends_at).time() if last else None,
     }

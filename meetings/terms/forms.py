@@ -74,7 +74,7 @@ class ClosedDaysForm(forms.Form):
     def __init__(self, *args, school, **kwargs):
         super().__init__(*args, **kwargs)
         closed = in_a_row(dict(school.closed_days.to_come().values_list("day", "reason")))
-        lines = [f"{each.when} {each.last.year}, {each.why}" for each in closed]
+        lines = [f"{each.when.removesuffix(f' {each.last.year}')} {each.last.year}, {each.why}" for each in closed]
         self.initial["closed"] = self.initial["before"] = "\n".join(lines)
 
     def clean(self):

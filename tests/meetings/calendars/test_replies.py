@@ -334,3 +334,15 @@ def test_a_mailbox_that_is_away_stops_nothing(settings, caplog):
 
     assert "The mailbox for replies can't be read" in caplog.text
     assert "secret" not in caplog.text
+
+
+def test_a_new_head_declines_what_the_one_who_left_had_accepted(cast, meeting, pressed, now):
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+    now.shift(timedelta(days=1))
+    cast.member.posts.update(ends_on=timezone.localdate())
+    new_head = factories.post(factories.person(), cast.moss_bank, starts_on=timezone.localdate()).user
+    actions.invite_newcomers(meeting)
+
+    replies.take(pressed(new_head, "DECLINED"))
+
+    assert given() == {"Moss Bank": CANT_COME}

@@ -203,3 +203,15 @@ def test_no_other_button_than_save_sends_a_correction(cast, sent, decision, sign
     assert sent.decisions.get().text == THERAPIST
     client.post(page, typed | {"do": "save"})
     assert sent.decisions.get().text == "We don’t"
+
+
+def test_a_school_withdraws_its_objection(cast, decision, sign_in, news_to):
+    client, reply = sign_in(cast.member), reverse("meetings:reply", args=[decision.pk])
+    objected = press(client, client.get(reply), choice="object", reason="We can’t afford it")
+    assert "Change your reply" in text(objected)
+    assert "Change your reply" not in text(sign_in(cast.organiser).get(decision.get_absolute_url()))
+
+    agreed = press(client, client.get(reply), choice="agree")
+
+    assert "afford" not in text(agreed)
+    assert news_to(cast.organiser)[-1] == f"{THERAPIST}: Moss Bank no longer objects"

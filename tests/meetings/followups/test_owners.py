@@ -110,3 +110,21 @@ def test_a_correction_leaves_it_with_whoever_accepted_it_unless_it_names_someone
     assert (reworded.owner, reworded.named_owner, renamed.named_owner) == (cast.sbm, cast.member, cast.sbm)
     assert renamed.accepted_at
     assert sum("corrected the minutes" in line for line in news_to(cast.member)) == 2
+
+
+def test_the_owner_is_told_when_an_organiser_passes_their_action_on(cast, followup, news_to):
+    actions.pass_on(followup, owner=cast.third, by=cast.organiser)
+
+    assert news_to(cast.member) == [f"{QUOTES}: {cast.organiser} passed this action on to {cast.third}"]
+
+
+def test_an_organiser_drops_an_action_and_undoes_that(cast, followup, sign_in, news_to):
+    client, undo = sign_in(cast.organiser), reverse("meetings:tick", args=[followup.pk])
+
+    assert undo in text(send(client, reverse("meetings:drop", args=[followup.pk]), reason="We have one"))
+    client.post(undo, {"press": "undo"})
+
+    assert news_to(cast.member) == [
+        f"{QUOTES}: {cast.organiser} dropped this action: We have one",
+        f"{QUOTES}: {cast.organiser} reopened this action",
+    ]

@@ -164,3 +164,13 @@ def test_a_member_who_booked_the_meeting_answers_corrections_and_changes_what_th
 
     assert [sign_in(cast.member).get(page).status_code for page in (answer, secret)] == [200, 200]
     assert [sign_in(cast.organiser).get(page).status_code for page in (answer, secret)] == [200, 404]
+
+
+def test_minutes_that_are_shared_again_are_open_to_governors_again(cast, minutes, sign_in):
+    client, share = sign_in(cast.organiser), reverse("meetings:share_minutes", args=[minutes.meeting_id])
+    fill_in(client, share)
+    cast.cluster.documents.update(reach="members")
+
+    fill_in(client, share)
+
+    assert sign_in(cast.governor).get(cast.cluster.documents.get().get_absolute_url()).status_code == 200

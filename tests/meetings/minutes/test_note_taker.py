@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts.models import User
 from meetings import home
@@ -90,7 +91,7 @@ def test_corrections_wait_for_whoever_writes_the_minutes(cast, sign_in, begun, n
     if has_note_taker:
         name_note_taker(begun, writer, by=other)
     send(begun, by=writer)
-    now.shift(timedelta(weeks=6))
+    now.shift(timedelta(days=10) if has_note_taker else timedelta(weeks=6))
     minutes, client = Meeting.objects.get(pk=begun.pk).minutes, sign_in(writer)
     before = queries(client, reverse("to_do"))
 
@@ -102,3 +103,26 @@ def test_corrections_wait_for_whoever_writes_the_minutes(cast, sign_in, begun, n
     for correction in corrections:
         accept_correction(correction, by=writer)
     assert to_do(writer) == []
+
+
+def test_corrections_go_to_the_organisers_once_the_note_taker_has_left(cast, begun, now, news_to):
+    name_note_taker(begun, cast.member, by=cast.organiser)
+    send(begun, by=cast.member)
+    now.shift(timedelta(weeks=3))
+    cast.member.posts.update(ends_on=timezone.localdate())
+    minutes = Meeting.objects.get(pk=begun.pk).minutes
+
+    suggest_correction(minutes, "It was £40", by=cast.sbm)
+
+    assert ["It was £40" in str(news_to(each)) for each in (cast.member, cast.organiser)] == [False, True]
+    assert to_do(cast.organiser) == [("Answer corrections to the minutes", minutes.get_absolute_url())]
+
+
+def test_minutes_that_are_two_weeks_late_wait_for_the_organiser_too(cast, begun, now):
+    name_note_taker(begun, cast.member, by=cast.organiser)
+    now.shift(timedelta(days=13))
+    assert to_do(cast.organiser) == []
+
+    now.shift(timedelta(days=2))
+
+    assert to_do(cast.organiser) == to_do(cast.member) == [("Write the minutes", address("write_minutes", begun))]

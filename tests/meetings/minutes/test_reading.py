@@ -82,3 +82,31 @@ def test_more_than_anyone_confirms_stays_in_the_notes(begun):
 
     assert len(read.suggestions) == 100
     assert read.about == {items[0]: ["Agreed: Yes"]}
+
+
+@pytest.mark.parametrize(
+    ("line", "note", "suggested"),
+    [
+        ("Prices are up by 12%. Action: Get three quotes", "Prices are up by 12%.", ["Get three quotes"]),
+        ("12 schools object (action - get three quotes", "12 schools object", ["get three quotes"]),
+        ("Decision-making stays with each school.", "Decision-making stays with each school.", []),
+        ("All have sent their action-plans.", "All have sent their action-plans.", []),
+        pytest.param(f"Action: {'Go on ' * 60}now", f"Action: {'Go on ' * 60}now", ["Go on " * 50], id="too long"),
+    ],
+)
+def test_nothing_that_was_pasted_is_lost(begun, line, note, suggested):
+    items = list(begun.agenda.accepted())
+
+    read = reading.read([line], items, [], day=date(2027, 1, 14))
+
+    assert read.about == {items[0]: [note]}
+    assert [each.text for each in read.suggestions] == suggested
+
+
+@pytest.mark.parametrize("heading", ["2027 budget", "3. 2027 Budget"])
+def test_an_item_may_begin_with_a_number(cast, begun, heading):
+    budget = actions.add_item(begun, "2027 budget", by=cast.organiser)
+
+    read = reading.read([heading, "It adds up."], list(begun.agenda.accepted()), [], day=date(2027, 1, 14))
+
+    assert read.about == {budget: ["It adds up."]}

@@ -5,7 +5,10 @@ import re
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
+from meetings.decisions import actions as decisions
+from meetings.followups import actions as followups
 from meetings.minutes.actions import send, write
 from meetings.models import Note
 from tests.pages import press, queries, text
@@ -176,3 +179,23 @@ def test_the_page_takes_few_queries_however_much_there_is(cast, sign_in, begun, 
 def test_while_the_meeting_runs_its_page_leads_there(cast, sign_in, begun, page):
     assert page in text(sign_in(cast.organiser).get(begun.get_absolute_url()))
     assert page not in text(sign_in(cast.member).get(begun.get_absolute_url()))
+
+
+def test_a_line_that_is_removed_twice_is_removed_once(cast, begun, page, sign_in):
+    client, item = sign_in(cast.organiser), begun.agenda.first()
+    decision = decisions.record(begun, item=item, text="We share", by=cast.organiser)
+    opened = client.get(f"{page}?line=decision-{item.pk}-{decision.pk}")
+
+    assert [press(client, opened, do="remove").status_code for _ in range(2)] == [200, 200]
+    assert not begun.decisions.exists()
+
+
+def test_the_action_of_someone_who_has_left_can_be_corrected(cast, begun, page, sign_in):
+    client, item, today = sign_in(cast.organiser), begun.agenda.first(), timezone.localdate()
+    followup = followups.record(begun, item=item, text="Get qoutes", owner=cast.member, due_on=today, by=cast.organiser)
+    send(begun, by=cast.organiser)
+    cast.member.posts.update(ends_on=today)
+
+    press(client, client.get(f"{page}?line=action-{item.pk}-{followup.pk}"), do="save", **{"line-text": "Get quotes"})
+
+    assert list(begun.followups.values_list("text", "owner")) == [("Get quotes", cast.member.pk)]

@@ -4,14 +4,17 @@ from datetime import UTC, date, datetime
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
+from accounts.models import User
 from meetings import tasks
 from meetings.models import Meeting, Poll, PollAnswer
-from meetings.polls import actions
+from meetings.polls import actions, home
 from meetings.polls.grid import Grid, ruled_out_before
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
+from tests.meetings.changing import move
 from tests.together import at_once
 
 
@@ -183,3 +186,32 @@ def test_schools_that_answer_in_the_same_second_leave_every_answer_and_one_email
 
     assert PollAnswer.objects.count() == 2 * number
     assert Email.objects.to(cast.organiser).count() == 1
+
+
+def test_the_no_of_a_school_that_has_left_needs_no_reason(cast, poll, answer):
+    answer(cast.ferndale, "no", by=cast.third)
+    cast.ferndale.memberships.update(ends_on=timezone.localdate())
+
+    meeting = actions.choose(poll.dates.offered().first(), by=cast.organiser)
+
+    assert not meeting.answers.filter(school=cast.ferndale).exists()
+
+
+def test_the_organisers_take_over_from_someone_who_asked_and_left(cast, draft, times, now, news_to):
+    poll = actions.ask(draft(), times=times, answer_by=date(2027, 1, 6), by=cast.member)
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    actions.suggest(poll, cast.ferndale, starts_at=datetime(2027, 1, 21, 13, 30, tzinfo=UTC), by=cast.third)
+    now.move_to(datetime(2027, 1, 7, 9, tzinfo=UTC))
+
+    assert [len(news_to(each)) for each in (cast.member, cast.organiser)] == [0, 1]
+    assert home.waiting_for(User.objects.get(pk=cast.member.pk)) == []
+
+
+def test_a_poll_names_no_day_as_chosen_to_which_its_meeting_moved(cast, poll):
+    meeting = actions.choose(poll.dates.offered().first(), by=cast.organiser)
+    assert "has chosen Tuesday 12 January" in Poll.objects.get().why_closed
+
+    move(meeting, hours=14 * 24, by=cast.organiser)
+
+    assert "The meeting has changed since, and is on Tuesday 26 January" in Poll.objects.get().why_closed

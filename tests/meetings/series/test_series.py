@@ -7,8 +7,9 @@ from django.urls import reverse
 from icalendar import Calendar
 
 from meetings import actions
-from meetings.models import Meeting
+from meetings.models import Meeting, Term
 from meetings.series.pattern import HALF_TERM, MONTH, Pattern
+from tests import factories
 from tests.meetings.changing import move
 from tests.pages import confirm, press, text, words
 
@@ -127,3 +128,43 @@ def test_a_second_series_warns_of_the_first_and_its_hosts_still_take_turns(cast,
     assert "2 schools have another meeting at that time on Wednesday 6 January." in text(again)
     first, second, third = (where for _, where in again.context["rows"])
     assert first != second != third
+
+
+def shown(client, group, **typed):
+    """What the page says of the third Tuesday of each month, or what else is `typed`."""
+    usual = {"title": "Heads", "which": "3", "weekday": "1", "each": MONTH, "start": "1:30pm", "end": "3pm"}
+    return words(press(client, client.get(reverse("meetings:book_series", args=[group.slug])), **usual | typed))
+
+
+def test_a_college_that_stays_open_brings_no_meeting_into_the_holidays(cast, terms, sign_in):
+    assert cast.college
+
+    assert "Left out. Tuesday 16 February" in shown(sign_in(cast.organiser), cast.cluster)
+
+
+def test_a_long_weekend_does_not_end_a_half_term():
+    terms = [Term(first_day=date(2027, 4, 12), last_day=date(2027, 4, 29))]
+    terms += [Term(first_day=date(2027, 5, 4), last_day=date(2027, 5, 28))]
+
+    found = Pattern(2, 1, HALF_TERM).days(date(2027, 4, 1), date(2027, 5, 28), terms=terms, closed={})
+
+    assert found == ([date(2027, 4, 20)], [])
+
+
+def test_the_page_says_that_it_has_no_term_dates(cast, sign_in):
+    assert "We don’t have the term dates. Choose “Each month”" in shown(
+        sign_in(cast.organiser), cast.cluster, each=HALF_TERM
+    )
+
+
+def test_the_page_says_where_the_term_dates_end(cast, terms, sign_in):
+    said = shown(sign_in(cast.organiser), cast.cluster, each=HALF_TERM, until_month=7)
+
+    assert "We don’t have the term dates after Friday 26 February 2027" in said
+
+
+def test_without_schools_nobody_takes_turns(cast, sign_in):
+    party = factories.working_party(cast.partnership)
+    factories.post(cast.lead, party)
+
+    assert "Schools take turns" not in shown(sign_in(cast.lead), party, host="turns")

@@ -155,3 +155,9 @@ def test_the_pages_take_few_queries(
     client = sign_in(cast.member)
     with django_assert_num_queries(4):
         client.get(closed_days_page)
+
+
+def test_a_closed_day_far_ahead_has_its_year_once(cast, closed_days_page, sign_in):
+    cast.moss_bank.closed_days.create(day=date(2027, 10, 22), reason="INSET")
+
+    assert "Friday 22 October 2027, INSET</textarea>" in text(sign_in(cast.member).get(closed_days_page))
