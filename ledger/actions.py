@@ -172,7 +172,7 @@ def follow_up(invoice, *, reason, by, **fields):
     """Save and return a new invoice without lines that cancels or corrects `invoice`, whose group the caller has
     locked."""
     same = ("group", "title", "split", "weights_source", "weights_on", "invoiced_on", "supplier", "invoice_reference")
-    same += ("cfr_code", "into_fund", "about")
+    same += ("delivered_on", "cfr_code", "into_fund", "about")
     fields |= {name: getattr(invoice, name) for name in same}
     number = SharedInvoice.objects.next_number(invoice.group)
     new = SharedInvoice(number=number, drafted_by=by, reason=reason.strip(), **fields)

@@ -5,6 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
+from clusters.models import Membership
 from common import constraints, editing
 from common.facts import changes, describe_changes
 from resources.bookings import actions as bookings
@@ -45,11 +46,12 @@ def withdraw(resource, *, reason, by):
     _refuse_closed(resource)
     resource.withdrawn_at, resource.version = timezone.now(), resource.version + 1
     resource.save()
-    to_cancel = list(Booking.objects.to_cancel_with(resource))
-    for booking in to_cancel:
-        bookings.cancel(booking, reason=reason, by=by)
+    to_cancel = Booking.objects.to_cancel_with(resource).order_by("starts_at", "pk")
+    number = to_cancel.count()
+    while booking := to_cancel.first():  # with the weeks that follow it, in one email
+        bookings.cancel(booking, reason=reason, later_too=True, by=by)
     _record(f"stopped sharing “{resource}”: {reason}", resource, by=by)
-    return len(to_cancel)
+    return number
 
 
 @transaction.atomic
@@ -57,6 +59,14 @@ def withdraw_with_school(resource):
     """Stop sharing what belongs to a school that has closed. A second run does nothing."""
     if not Resource.objects.locked(resource).withdrawn_at:
         withdraw(resource, reason=f"{resource.owner} has closed", by=None)
+
+
+@transaction.atomic
+def take_out_of_former_groups(resource):
+    """Stop sharing `resource` with groups that its school has left. What is booked stays."""
+    resource = Resource.objects.locked(resource)
+    still_in = Membership.objects.not_ended().filter(school=resource.owner).values("group")
+    resource.shared_with.remove(*resource.shared_with.exclude(pk__in=still_in))
 
 
 def _save(resource, groups, gates):

@@ -10,7 +10,7 @@ from django.db.models.functions import Cast, Power, Sqrt
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Group, School
+from clusters.models import Group, Membership, School
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
@@ -47,6 +47,12 @@ class ResourceQuerySet(ScopedQuerySet):
         """Those that are still shared though their school is gone."""
         gone = School.objects.gone().filter(pk=OuterRef("owner"), closes_on__lt=timezone.localdate())
         return self.shared().filter(Exists(gone))
+
+    def in_former_groups(self):
+        """Those that are still shared with a group which their school has left."""
+        still_in = Membership.objects.not_ended().filter(school=OuterRef("resource__owner"), group=OuterRef("group"))
+        left = Resource.shared_with.through.objects.filter(~Exists(still_in))
+        return self.shared().filter(pk__in=left.values("resource"))
 
     def free_from(self, start, end):
         """Those that nobody has between these moments."""

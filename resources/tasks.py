@@ -4,7 +4,7 @@ from celery import shared_task
 
 from clusters.models import School
 from common import tasks
-from resources.actions import withdraw_with_school
+from resources.actions import take_out_of_former_groups, withdraw_with_school
 from resources.contracts import actions
 from resources.cover.actions import widen
 from resources.models import Booking, Contract, ContractMember, CoverRequest, Resource, SharedPerson
@@ -29,9 +29,10 @@ def invoice_contracts():
 
 @shared_task(expires=3600)
 def withdraw_from_closed_schools():
-    """Stop sharing what belonged to a school that has closed."""
+    """Stop sharing what belonged to a school that has closed, and with groups that a school has left."""
     if tasks.is_daytime():
         tasks.for_each(Resource.objects.of_closed_schools().for_guard(), withdraw_with_school)
+        tasks.for_each(Resource.objects.in_former_groups().for_guard(), take_out_of_former_groups)
 
 
 @shared_task(expires=240)

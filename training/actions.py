@@ -213,7 +213,7 @@ def change_session(session, *, seen, by):
         session.save()
         session.places.update(session=session)  # The database compares when their first day is.
     if changed:
-        lost = rooms.follow(session, by=by)
+        lost = rooms.follow(session, before=before, by=by)
         if session.room == before.room and rooms.is_lost(session.room, session, lost):
             session.room = ""
             session.save(update_fields=["room"])

@@ -37,7 +37,7 @@ def change(meeting, *, seen, by):
     and the rooms that it has lost, which it no longer names."""
     before = Meeting.objects.locked(meeting)
     # The room goes first, so that one email says all that has changed.
-    lost = rooms.follow(meeting, by=by) if meetings.differences(before, meeting) else []
+    lost = rooms.follow(meeting, before=before, by=by)
     if meeting.place == before.place and rooms.is_lost(meeting.place, meeting, lost):
         meeting.place = ""
     return meetings.change(meeting, seen=seen, by=by), lost

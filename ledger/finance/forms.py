@@ -2,6 +2,7 @@
 
 from django import forms
 
+from common.editing import SharedForm
 from common.forms import LinesField
 from ledger.codes import CfrCode
 from ledger.finance.files import USUAL, columns_for
@@ -11,7 +12,7 @@ from ledger.recharges.forms import PayToForm
 LONGEST_CODE = 30
 
 
-class FinanceForm(PayToForm):
+class FinanceForm(SharedForm, PayToForm):
     columns = forms.MultipleChoiceField(
         label="Columns of your file",
         widget=forms.CheckboxSelectMultiple,

@@ -15,7 +15,8 @@ LATEST_HEADER = 30
 
 COLUMNS = {
     "day": r"date|posted|day",
-    "amount": r"amount|value|total|gross|net|sum|gbp|£",
+    "net": r"net|nett",
+    "amount": r"amount|value|total|gross|sum|gbp|£",
     "credit": r"credit|cr|(paid|money)? ?in|receipts?|received|income",
     "debit": r"debit|dr|(paid|money)? ?out|payments?|withdrawn|withdrawals?|expenditure",
     "text": r"ref|reference|description|descr|narrative|details?|memo|particulars|transaction|text|name|payee|payer"
@@ -23,6 +24,11 @@ COLUMNS = {
 }
 """What stands in the heading of a column, in small letters. The first that fits counts."""
 OTHERS = re.compile(r"\b(balance|type|code|vat|currency|account|sort)\b")
+NAMES = re.compile(r"\b(ref|reference|no|number|id|description|details?|narrative|method|name)\b")
+"""A "Payment reference" or a "Receipt no" is no amount."""
+AMOUNTS = ("credit", "debit", "amount", "net")
+"""Where the amount is looked for, in this order: without VAT only if a line has no other."""
+DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)
 
@@ -70,8 +76,8 @@ def _columns(row):
         name = " ".join(re.findall(r"[a-z£]+", str(cell or "").lower()))
         kinds = [kind for kind, pattern in COLUMNS.items() if re.search(rf"(?<!\w)({pattern})(?!\w)", name)]
         if kinds and (kinds[0] == "day" or not OTHERS.search(name)):
-            found[_more_exact(kinds)].append(number)
-    return found if found["day"] and (found["amount"] or found["credit"] or found["debit"]) else None
+            found["text" if kinds[0] != "day" and NAMES.search(name) else _more_exact(kinds)].append(number)
+    return found if found["day"] and any(found[kind] for kind in AMOUNTS) else None
 
 
 def _more_exact(kinds):
@@ -97,7 +103,9 @@ def _line(row, columns, number):
 
 def _amount(cells, columns, number):
     """What came in, less what went out, in pence."""
-    for kind in ("credit", "debit", "amount"):
+    # A column "Debit/Credit" may hold a letter instead of a sum.
+    is_debit = any(DEBIT.fullmatch(str(cells.get(column)).strip()) for column in columns["credit"])
+    for kind in AMOUNTS:
         for column in columns[kind]:
             written = cells.get(column)
             try:
@@ -106,7 +114,7 @@ def _amount(cells, columns, number):
                 problem = f"Line {number}: “{written}” isn’t an amount we can read. Write it like 1,250.00"
                 raise ValidationError(problem) from unreadable
             if pence:
-                return -abs(pence) if kind == "debit" else pence
+                return -abs(pence) if kind == "debit" or is_debit else pence
     return 0
 
 

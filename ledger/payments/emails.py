@@ -4,7 +4,7 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
 from common.money import pounds
-from ledger.parties import is_member
+from ledger.parties import is_member, manages_for_others
 from outbox import actions as outbox
 
 
@@ -15,7 +15,7 @@ def recorded(payments, sides, *, by):
     leaders, asked = dict(members.budget_holders_by_school({side for side in sides if is_member(side)})), {}
     for payment, side in zip(payments, sides, strict=True):
         people = [person for person in leaders.get(side, ()) if person != by]
-        people = people or people_with(MONEY_MANAGERS, on=payment.recharge.invoice)
+        people = people or _managers_to_ask(payment, by=by)
         outbox.tell(_question(payment), to=people, about=payment.recharge.invoice, by=by)
         for person in people:
             asked.setdefault(person, []).append(payment)
@@ -29,6 +29,17 @@ def recorded(payments, sides, *, by):
             "amount": pounds(sum(abs(payment.amount_pence) for payment in asked[person])),
         },
     )
+
+
+def _managers_to_ask(payment, *, by):
+    """Those who manage the group's money and may confirm `payment`. If none may, they read that somebody is needed."""
+    managers = list(people_with(MONEY_MANAGERS, on=payment.recharge.invoice))
+    people = [person for person in managers if manages_for_others(payment.recharge, person)]
+    if not people:
+        needed = f"the group needs someone who manages its money and doesn’t work at {payment.payer}"
+        line = f"{payment.amount} from {payment.payer} can’t be confirmed: {needed}"
+        outbox.tell(line, to=managers, about=payment.recharge.invoice, by=by)
+    return people
 
 
 def answered(payment):

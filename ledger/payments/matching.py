@@ -2,9 +2,9 @@
 
 import re
 import unicodedata
-from collections import Counter
+from collections import Counter, defaultdict
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from itertools import pairwise
 
 from django.core import signing
@@ -14,8 +14,11 @@ from django.utils import timezone
 from common import dates
 from ledger.models import Payment, Recharge
 from ledger.payments.bank_file import BankLine
+from ledger.recharges.models import PARTIES
 
 SALT = "ledger.payments.matches"
+NEAR = timedelta(days=14)
+"""So far apart the bank's day of a payment and the one that someone typed may be."""
 ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "community", "england", "federation"}
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""
@@ -40,25 +43,26 @@ class Match:
         return signing.dumps(said, salt=SALT)
 
 
-def recorded_of(lines, recharges):
-    """Counter of {(day, reference): pence} that someone recorded before of any of `recharges` for `lines`."""
-    payments = Payment.objects.not_undone().filter(
-        recharge__in=recharges, reference__in={line.reference for line in lines}
-    )
-    recorded = Counter()
-    for day, reference, pence in payments.values_list("paid_on", "reference", "amount_pence"):
-        recorded[day, reference] += abs(pence)
-    return recorded
+def payments_near(lines, recharges):
+    """The payments of `recharges` that are recorded for about the time of `lines`."""
+    days = [line.day for line in lines]
+    near = Payment.objects.not_undone().filter(paid_on__range=(min(days) - NEAR, max(days) + NEAR))
+    return near.filter(recharge__in=recharges).select_related("recharge")
 
 
-def match(lines, recharges, *, own=(), recorded=None):
+def match(lines, recharges, *, own=(), payments=()):
     """A Match for each of the open `recharges` that any of `lines` pays, in the order of `lines`.
 
     A line pays the recharge whose reference it says; without one, that of the school it names, if the amount fits. What
-    is `recorded` of a line already is left out. `own`: the schools whose account it is.
+    is among the `payments` already is left out, and what may be is in doubt. `own`: the schools whose account it is.
     """
-    open_ = _Open(recharges, own)
-    recorded, today = Counter(recorded), timezone.localdate()
+    open_, today = _Open(recharges, own), timezone.localdate()
+    said, recorded, others = {(line.day, line.reference) for line in lines}, Counter(), defaultdict(list)
+    for payment in payments:
+        if (payment.paid_on, payment.reference) in said:
+            recorded[payment.paid_on, payment.reference] += abs(payment.amount_pence)
+        else:  # someone typed it, or took it from another file
+            others[abs(payment.amount_pence)].append(payment)
     went = {}
     for line in lines:
         went[line.pence] = max(line.day, went.get(line.pence, line.day))
@@ -78,12 +82,25 @@ def match(lines, recharges, *, own=(), recorded=None):
             back = went.get(-line.pence)
             if back and back >= line.day:
                 doubt = f"The same amount went back on {dates.short_day(back)}"
-            if paid:
-                found[place] = [
-                    Match(line, recharge, open_.others[recharge], part, open_.why_unlikely(line, recharge) or doubt)
-                    for recharge, part in open_.take(paid, pence)
-                ]
+            for recharge, part in open_.take(paid, pence):
+                again = _why_again(line, recharge, others[part], is_named=find == open_.by_reference)
+                why = open_.why_unlikely(line, recharge) or again or doubt
+                found.setdefault(place, []).append(Match(line, recharge, open_.others[recharge], part, why))
     return [match for place in sorted(found) for match in found[place]]
+
+
+def _why_again(line, recharge, payments, *, is_named):
+    """Why `line` may be one of the `payments` of its amount over again; empty otherwise. Unless it `is_named` by the
+    reference of `recharge`, that may have been for another one between the same two."""
+    for payment in payments:
+        is_alike = payment.recharge == recharge or (not is_named and _parties(payment.recharge) == _parties(recharge))
+        if is_alike and abs(payment.paid_on - line.day) <= NEAR:
+            return f"The same amount is already recorded as paid on {dates.short_day(payment.paid_on)}"
+    return ""
+
+
+def _parties(recharge):
+    return [getattr(recharge, f"{party}_id") for party in PARTIES]
 
 
 def ticked(values, recharges):

@@ -44,8 +44,8 @@ def match(request):
     form, matches, others = BankFileForm(request.POST or None, request.FILES or None), [], 0
     if form.is_valid():
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
-        recorded = matching.recorded_of(lines, recharges)
-        matches = matching.match(lines, recharges.unrecorded().for_paying(), own=own, recorded=recorded)
+        payments = matching.payments_near(lines, recharges)
+        matches = matching.match(lines, recharges.unrecorded().for_paying(), own=own, payments=payments)
         others = len(set(lines) - {each.line for each in matches})
     return render(request, "ledger/payments/match.html", {"form": form, "matches": matches, "others": others})
 

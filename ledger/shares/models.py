@@ -31,9 +31,7 @@ class LineQuerySet(ScopedQuerySet):
 
     def delivered_in(self, year):
         """Lines of what was delivered, or else invoiced, in `year`, and neither withdrawn nor cancelled."""
-        counts = {"invoice__withdrawn_at": None, "invoice__credit_note": None, "invoice__cancels": None}
-        rows = self.alias(day=Coalesce("invoice__delivered_on", "invoice__invoiced_on"))
-        return rows.filter(day__gte=year.starts_on, day__lt=year.ends_on, **counts)
+        return self._by_delivery().filter(day__gte=year.starts_on, day__lt=year.ends_on)
 
     def not_issued_in(self, year):
         """Lines that were issued after `year`, or aren't yet."""
@@ -41,9 +39,13 @@ class LineQuerySet(ScopedQuerySet):
 
     def promised_in(self, year):
         """Lines about which schools were asked before the end of `year`, of what is delivered after it."""
-        rows = self.alias(day=Coalesce("invoice__delivered_on", "invoice__invoiced_on"))
-        rows = rows.filter(day__gte=year.ends_on, invoice__asked_at__date__lt=year.ends_on)
-        return rows.filter(invoice__withdrawn_at=None).not_issued_in(year)
+        rows = self._by_delivery().filter(day__gte=year.ends_on, invoice__asked_at__date__lt=year.ends_on)
+        return rows.not_issued_in(year)
+
+    def _by_delivery(self):
+        """Those that are neither withdrawn nor cancelled, with the `day` on which they count."""
+        rows = self.filter(invoice__withdrawn_at=None, invoice__credit_note=None, invoice__cancels=None)
+        return rows.alias(day=Coalesce("invoice__delivered_on", "invoice__invoiced_on"))
 
     def with_corrections(self, invoice):
         """The lines of the issued `invoice` and of all its corrections that count: together, how it stands now."""

@@ -33,30 +33,39 @@ def book(booking, *, until=None, by):
 
 def check(booking):
     """Give `booking` today's price and terms. Raises what `book` does."""
-    resource, school = booking.resource, booking.school
-    booking.group = groups_of(school).filter(resources=resource).first()
-    if not (booking.group or booking.is_own):
-        raise ValidationError(f"{resource} is not shared with {school}. Choose another school.")
+    booking.group = _group_of(booking, "Choose another school.")
     booking.copy_terms()
     times.refuse_unless_open(booking)
     booking.full_clean()
 
 
+def _group_of(booking, advice):
+    """A group of both schools with which the resource is shared today. Raises ValidationError if there is none, unless
+    a school books its own."""
+    resource, school = booking.resource, booking.school
+    group = groups_of(school).filter(resources=resource, pk__in=groups_of(resource.owner)).first()
+    if not (group or booking.is_own):
+        raise ValidationError(f"{resource} is not shared with {school}. {advice}")
+    return group
+
+
 @transaction.atomic
 def move(booking, *, seen, by):
     """Move `booking` to the times that it carries, at the same price, and tell both schools; where the owner approves
-    bookings, it must approve this one again. Raises common.editing.Overtaken if it was changed after version `seen`,
-    and what `book` raises."""
+    bookings, it must approve this one again, unless it only gets shorter. Raises common.editing.Overtaken if it was
+    changed after version `seen`, and what `book` raises."""
     booking.resource = Resource.objects.locked(booking.resource)
     before = Booking.objects.locked(booking)
     _refuse_closed(before)
     editing.claim(booking, seen=seen)
     if before.when == booking.when:
         return before
-    times.refuse_unless_open(booking)
+    if not before.starts_at <= booking.starts_at < booking.ends_at <= before.ends_at:
+        _group_of(booking, "You can still shorten or cancel this booking.")
+        times.refuse_unless_open(booking)
+        if booking.needs_approval:
+            booking.state, booking.decided_by, booking.decided_at = State.ASKED, None, None
     booking.free_again_at = booking.ends_at + (before.free_again_at - before.ends_at)
-    if booking.needs_approval:
-        booking.state, booking.decided_by, booking.decided_at = State.ASKED, None, None
     booking.sequence += 1
     constraints.save(booking)
     _record(f"moved the booking of {before} to {booking.when}", booking, by=by)

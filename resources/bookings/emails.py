@@ -8,6 +8,7 @@ from clusters.permissions.people import people_with
 from clusters.permissions.table import Role
 from common import calendars, dates
 from common.links import absolute
+from common.wording import count
 from outbox import actions as outbox
 from resources.bookings import times
 from resources.models import Booking
@@ -66,7 +67,8 @@ def send(booking, news, *, weeks=(), before="", by):
         another=_elsewhere(booking) if booking.resource.withdrawn_at else booking.resource.get_absolute_url(),
     )
     others = [user for user in lending if user not in to]
-    outbox.tell(f"{news} for {booking.school}, {booking.when}", to=others, about=booking.resource, by=by)
+    more = f", and {count(len(weeks), 'more week')} up to {dates.near_day(weeks[-1].starts_at)}" if weeks else ""
+    outbox.tell(f"{news} for {booking.school}, {booking.when}{more}", to=others, about=booking.resource, by=by)
 
 
 def in_doubt(booking, why, *, by):

@@ -8,7 +8,7 @@ from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeBoundary, RangeOperators
 from django.db import models
-from django.db.models import F, Func, Q
+from django.db.models import Exists, F, Func, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -102,7 +102,8 @@ class BookingQuerySet(UsedQuerySet):
         """Those to approve or reject, the first needed first. Weekly ones are decided together with their first."""
         waiting = Q(state=Booking.State.ASKED, starts_at__gt=timezone.now())
         with_first = Q(repeats__state=Booking.State.ASKED, repeats__starts_at__gt=timezone.now())
-        return self.filter(waiting).exclude(with_first).order_by("starts_at", "pk")
+        earlier = Booking.objects.filter(waiting, repeats=OuterRef("repeats"), starts_at__lt=OuterRef("starts_at"))
+        return self.filter(waiting, ~Exists(earlier)).exclude(with_first).order_by("starts_at", "pk")
 
     def later_weeks(self, booking):
         """The live ones that repeat `booking`, or the same one as it does, and come after it."""

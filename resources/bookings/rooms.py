@@ -55,9 +55,12 @@ def is_named(room, place):
 
 
 @transaction.atomic
-def follow(thing, *, by):
-    """Move what is held for `thing` to its new time. A room that can't be had then, or is at another school, is given
-    back, and whoever booked it is told; return those. Further days need a room of their own."""
+def follow(thing, *, before, by):
+    """Move what is held for `thing` if it has another time or school than `before`. A room that can't be had then, or
+    is at another school, is given back, and whoever booked it is told; return those. Further days need a room of their
+    own."""
+    if (thing.times, thing.host_school) == (before.times, before.host_school):
+        return []
     lost, held = [], list(Booking.objects.held_for(thing).order_by("starts_at"))
     times = [(start, end) for start, end in thing.times if start > timezone.now()]
     left = sorted(set(times) - {(booking.starts_at, booking.ends_at) for booking in held})

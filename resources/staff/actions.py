@@ -232,7 +232,7 @@ def come_after_all(absence, *, by):
     """Take back what `be_away` kept, as far as it isn't charged. The employer can only do so from today on: no
     school pays for a past day on which it was told, or said, that nobody came."""
     shared = SharedPerson.objects.locked(absence.shared)
-    earliest = _first_day_to_come(shared) if is_from_today(absence, by=by) else shared.charged_until
+    earliest = _first_day_to_come(shared, absence) if is_from_today(absence, by=by) else shared.charged_until
     first = max(absence.starts_on, earliest)
     if first >= absence.ends_on:
         raise ValidationError("These days have passed or have already been charged.")
@@ -243,10 +243,12 @@ def come_after_all(absence, *, by):
         emails.away(absence, by=by, is_back=True)
 
 
-def _first_day_to_come(shared):
+def _first_day_to_come(shared, absence):
+    """Tomorrow, once any visit is over that `absence` takes away today."""
     today = timezone.localdate()
-    ends = [visit.ends_at for visit in visits(shared, today, today)]
-    return today + DAY if ends and max(ends) <= timezone.now() else today
+    over = [visit for visit in visits(shared, today, today) if visit.ends_at <= timezone.now()]
+    schools = {each.school_id for visit in over for each in visit.schools}
+    return today + DAY if absence.school_id in schools or (over and absence.school_id == shared.employer_id) else today
 
 
 def is_from_today(absence, *, by):

@@ -20,6 +20,10 @@ def ask(entry, *, by):
     refuse_outsiders(entry.group, [entry.school])
     if entry.checked_on > timezone.localdate():
         raise ValidationError({"checked_on": "The day must be today or earlier"})
+    # An entry by a school where they no longer work, or that has left, shows nowhere, so nobody could remove it.
+    listed = SupplyPerson.objects.of_group(entry.group)
+    for former in entry.group.supply_staff.filter(person=entry.person).exclude(pk__in=listed):
+        remove(former, by=by)
     entry.asked_by = by
     constraints.save(entry)
     _record("asked someone to be on the list of supply staff", entry, by=by)

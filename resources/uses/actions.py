@@ -8,9 +8,10 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.models import Group
-from common import constraints
+from common import constraints, dates
 from ledger import actions as ledger
 from ledger.models import CfrCode, SharedInvoice
+from ledger.statements.statement import years
 from resources.cover import emails as cover_emails
 from resources.models import Booking, CoverRequest
 from resources.uses import emails
@@ -61,24 +62,32 @@ def state(row, *, quantity, by):
 @transaction.atomic
 def charge(school):
     """Issue to `school` a recharge from each school whose rooms, things or people it used: one for all that both agreed
-    before this month and that is on no recharge yet. Each group's accounts get their own. Nobody is asked again.
-    Return the shared invoices."""
-    uses = {}
+    before this month and that is on no recharge yet. Each group's accounts get their own, and so does what was used in
+    an earlier financial year. Nobody is asked again. Return the shared invoices."""
+    uses, year_began = {}, dates.midnight(years(school, _last_month())[0].starts_on)
     for model in (Booking, CoverRequest):
         for row in model.objects.to_charge().filter(school=school).for_charging():
-            uses.setdefault((row.lender, row.group), []).append(row)
-    list(Group.objects.locked().filter(pk__in=[group.pk for _, group in uses]).order_by("pk"))
-    return [_charge(school, lender, rows) for (lender, _), rows in uses.items() if any(map(_net, rows))]
+            uses.setdefault((row.lender, row.group, row.starts_at < year_began), []).append(row)
+    list(Group.objects.locked().filter(pk__in=[group.pk for _, group, _ in uses]).order_by("pk"))
+    charged = {key: rows for key, rows in uses.items() if any(map(_net, rows))}
+    return [_charge(school, lender, rows, is_old=is_old) for (lender, _, is_old), rows in charged.items()]
+
+
+def _last_month():
+    """Its last day."""
+    return first_of_month() - timedelta(days=1)
 
 
 def _net(row):
     return row.cost_of(row.used_quantity)[0]
 
 
-def _charge(school, lender, rows):
-    """One recharge from `lender` to `school` for all `rows`, in the name of those who agreed the latest of them."""
+def _charge(school, lender, rows, *, is_old):
+    """One recharge from `lender` to `school` for all `rows`, in the name of those who agreed the latest of them. One
+    that `is_old` counts among the accruals of the year in which they were used."""
     rows.sort(key=lambda row: row.starts_at)
-    month, latest = first_of_month() - timedelta(days=1), max(rows, key=lambda row: row.agreed_at)
+    month, latest = _last_month(), max(rows, key=lambda row: row.agreed_at)
+    delivered_on = dates.in_london(rows[-1].starts_at).date() if is_old else None
     items = [
         {"text": row.charged_as, "net_pence": net, "vat_pence": vat}
         for row in rows
@@ -93,9 +102,10 @@ def _charge(school, lender, rows):
         agreed_by=people,
         by=people[lender],
         group=rows[0].group,
-        title=f"Cover and bookings, {month:%B %Y}",
+        title=f"Cover and bookings, {delivered_on or month:%B %Y}",
         weights_source="what both schools agreed",
         invoiced_on=month,
+        delivered_on=delivered_on,
         cfr_code=codes.pop() if len(codes) == 1 else "",
     )
     recharge = invoice.recharges.get()

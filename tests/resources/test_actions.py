@@ -2,6 +2,7 @@
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from clusters.models import HistoryLine, School
 from common.editing import Overtaken
@@ -76,3 +77,13 @@ def test_what_a_closed_school_lent_is_withdrawn_with_its_bookings(cast, booking,
     assert not Resource.objects.shared().exists()
     (told,) = [email.text for email in emails_to(cast.sbm) if "has closed" in email.text]
     assert "None" not in told
+
+
+def test_nothing_stays_shared_with_a_group_that_its_school_has_left(cast, minibus):
+    tasks.withdraw_from_closed_schools()
+    assert list(minibus.shared_with.all()) == [cast.cluster]
+    cast.brook_lane.memberships.filter(group=cast.cluster).update(ends_on=timezone.localdate())
+
+    tasks.withdraw_from_closed_schools()
+
+    assert not minibus.shared_with.exists()

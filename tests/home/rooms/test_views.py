@@ -4,6 +4,7 @@ import copy
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.urls import reverse
 
 from home.rooms import actions
@@ -231,3 +232,30 @@ def test_moving_a_booking_begins_at_its_own_day(cast, sign_in, in_hall):
     form = sign_in(cast.member).get(reverse("resources:move", args=[in_hall.pk])).context["form"]
 
     assert str(form["date"].value()) == "2027-01-14"
+
+
+def changed(meeting, *, by, **fields):
+    """The booking of its room, after the meeting was given `fields`."""
+    meeting = Meeting.objects.get(pk=meeting.pk)
+    vars(meeting).update(fields)
+    actions.change(meeting, seen=meeting.version, by=by)
+    return Booking.objects.get()
+
+
+def test_another_title_leaves_the_time_for_setting_up(cast, meeting):
+    booking = actions.hold(meeting, room(cast), by=cast.organiser)
+    booking.starts_at -= timedelta(hours=1)
+    bookings.move(booking, seen=booking.version, by=cast.organiser)
+
+    assert changed(meeting, title="Heads", by=cast.organiser).starts_at == booking.starts_at
+
+
+def test_a_meeting_that_ends_earlier_keeps_its_room_without_notice_or_approval(cast, meeting):
+    hall = room(cast, school=cast.moss_bank, needs_approval=True, notice_hours=48)
+    bookings.approve(actions.hold(meeting, hall, by=cast.organiser), by=cast.sbm)
+    earlier = meeting.ends_at - timedelta(minutes=30)
+
+    with time_machine.travel(meeting.starts_at - timedelta(days=1)):
+        booking = changed(meeting, ends_at=earlier, by=cast.organiser)
+
+    assert (booking.state, booking.ends_at) == ("booked", earlier)

@@ -236,3 +236,13 @@ def test_several_payments_are_recorded_and_confirmed_at_once(seven, news_to):
         confirm_several(payments, by=seven.organiser)
     assert len(confirm_several(payments, by=seven.heads[0])) == 6
     assert not Recharge.objects.unpaid().exists()
+
+
+def test_a_manager_who_may_not_confirm_a_fee_is_not_asked_to(seven, told):
+    fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.get(debtor_school=seven.schools[0])
+    told()
+
+    record(fee, reference="J1", by=seven.heads[0])
+
+    (line,) = told()[seven.organiser.email]
+    assert line.endswith("the group needs someone who manages its money and doesn’t work at School 101")

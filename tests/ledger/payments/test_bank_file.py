@@ -88,3 +88,19 @@ def test_money_that_went_out_is_negative(amount):
 def test_what_cannot_be_read_is_refused_and_never_guessed(content, refusal):
     with pytest.raises(ValidationError, match=refusal):
         read(content)
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "pence"),
+    [
+        ("Debit/Credit,Amount", "D,214.30", -214_30),
+        ("Dr/Cr,Amount", "CR,214.30", 214_30),
+        ("Net,VAT,Gross", "178.58,35.72,214.30", 214_30),
+        ("Net amount,VAT amount,Total", "178.58,35.72,214.30", 214_30),
+        ("Net", "178.58", 178_58),
+        ("Receipt no,Amount", "12,214.30", 214_30),
+        ("Payment reference,Amount", "101-0001,214.30", 214_30),
+    ],
+)
+def test_the_amount_is_what_went_through_the_bank(headings, cells, pence):
+    assert read(f"Date,{headings}\n14/01/2026,{cells}")[0][1] == pence

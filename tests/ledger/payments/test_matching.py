@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from ledger.models import Payment, Recharge
-from ledger.payments.actions import confirm, undo
+from ledger.payments.actions import confirm, record, undo
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
 from tests.pages import queries, text, words
@@ -153,3 +153,27 @@ def test_two_lines_that_are_the_same_are_each_recorded_once(seven, recharges, si
 
 def test_what_went_back_on_the_same_day_is_doubtful(recharges):
     assert found(recharges, ("St Aidans", 178_58), ("Returned", -178_58)) == [(0, 178_58, False)]
+
+
+def test_a_payment_that_was_typed_in_pays_no_second_recharge_unasked(seven, recharges, sign_in):
+    confirm(record(recharges[0], reference="BACS 4471", by=seven.heads[1]), by=seven.heads[0])
+    spring = seven.issued(title="Spring", net_pence=178_58 * 7, vat_pence=0).recharges.get(
+        debtor_school=seven.schools[1]
+    )
+    client, today = sign_in(seven.organiser), f"{timezone.localdate():%d/%m/%Y}"
+
+    shown, ticked = upload(client, [f"{today},ST AIDANS PRIM,178.58"])
+
+    assert "The same amount is already recorded" in words(shown)
+    assert ticked == []
+    assert len(upload(client, [f"{today},{spring.reference},178.58"])[1]) == 1
+
+
+def test_a_part_that_both_schools_find_in_their_files_is_ticked_once(seven, recharges, sign_in):
+    payer, line = sign_in(seven.heads[1]), f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference}"
+    payer.post(reverse("ledger:match"), {"matched": 1, "payment": upload(payer, [f"{line} TO SCHOOL 101,-80"])[1]})
+
+    shown, ticked = upload(sign_in(seven.heads[0]), [f"{line} FROM ST AIDANS,80"])
+
+    assert "The same amount is already recorded" in words(shown)
+    assert ticked == []

@@ -420,3 +420,12 @@ def test_no_other_sum_is_marked_as_paid_than_the_list_showed(seven, sign_in):
 
     assert "£28.58 is left to pay" in text(refused)
     assert Payment.objects.count() == 1
+
+
+def test_finance_settings_that_were_left_open_keep_a_colleagues_codes(seven, sign_in):
+    url, head, sbm = page("finance", seven.schools[0]), sign_in(seven.heads[0]), sign_in(seven.organiser)
+    left_open = head.get(url)
+    press(sbm, sbm.get(url), codes="E09, 4310, Staff")
+
+    assert "The settings are saved" in words(press(head, left_open, pay_to="Bank 1"))
+    assert OwnCode.objects.get().code == "4310"

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 import openpyxl
 import pytest
+import time_machine
 from django.template.loader import render_to_string
 from django.utils import timezone
 
@@ -15,7 +16,7 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.finance.files import file_of
 from ledger.models import Recharge
-from ledger.statements.statement import Statement, years
+from ledger.statements.statement import Statement, Year, years
 from tests import factories
 from tests.ledger.pages import page
 from tests.pages import queries, words
@@ -205,3 +206,33 @@ def test_xero_gets_a_correction_of_vat_as_it_is(seven, totals, lines):
     said = [dict(zip(header, row, strict=True)) for row in rows]
     assert [(row["*UnitAmount"], row["TaxAmount"]) for row in said] == lines
     assert all(row["*TaxType"] == "20% (VAT on Income)" for row in said)
+
+
+@pytest.fixture
+def for_june(seven):
+    """Agreed in March for a course in June, and issued in April. The test goes on in April."""
+    with time_machine.travel("2027-03-20T10:00Z") as now:
+        invoice = seven.agreed(delivered_on=date(2027, 6, 1))
+        now.move_to("2027-04-05T10:00Z")
+        yield actions.issue(invoice, by=seven.organiser)
+
+
+def old_year(seven):
+    return Statement(seven.schools[1], Year(date(2026, 4, 1)))
+
+
+def test_what_was_cancelled_is_no_commitment(seven, for_june):
+    assert len(old_year(seven).commitments) == 1
+
+    actions.cancel(for_june, reason="It’s off", by=seven.organiser)
+
+    assert not old_year(seven).commitments
+
+
+def test_a_correction_counts_in_the_year_of_the_delivery(seven, for_june):
+    for_march = seven.issued(title="March", delivered_on=date(2027, 3, 20), net_pence=140_000, vat_pence=0)
+
+    for invoice, totals in [(for_june, (195_000, 39_000)), (for_march, (70_000, 0))]:
+        seven.issued(correct(invoice, totals=totals, parts=seven.parts, reason="Wrong", by=seven.organiser))
+
+    assert sorted(share.cost for share in old_year(seven).accruals) == [-100_00, 200_00]

@@ -5,6 +5,7 @@ from datetime import timedelta
 import icalendar
 import pytest
 from django.db import IntegrityError, transaction
+from django.utils import timezone
 
 from clusters.models import HistoryLine
 from common.editing import Overtaken
@@ -191,3 +192,13 @@ def test_once_the_booker_has_left_the_schools_leaders_are_told(cast, booking, em
 
     assert len(emails_to(cast.sbm)) == 1
     assert emails_to(cast.member)[-1].subject.startswith("Approved: Minibus")
+
+
+@pytest.mark.parametrize("leaves", ["moss_bank", "brook_lane"])
+def test_no_more_time_is_taken_once_either_school_has_left_the_group(cast, draft, leaves):
+    booking = actions.book(draft(), by=cast.sbm)
+    getattr(cast, leaves).memberships.update(ends_on=timezone.localdate())
+    booking.ends_at += timedelta(hours=1)
+
+    assert "is not shared with" in refusal_of(actions.book, draft(day=21), by=cast.sbm)
+    assert "is not shared with" in refusal_of(actions.move, booking, seen=booking.version, by=cast.sbm)

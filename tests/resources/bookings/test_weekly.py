@@ -5,9 +5,10 @@ from datetime import date
 import pytest
 
 from meetings.terms.models import ClosedDay
+from resources import actions as resources
 from resources.bookings import actions
 from resources.home import waiting_for
-from resources.models import Booking
+from resources.models import Booking, Resource
 from tests.pages import confirm, hidden, send, text
 from tests.resources.helpers import at, boxes, page
 
@@ -87,3 +88,26 @@ def test_the_owner_approves_no_time_that_it_has_not_seen(cast, swimming, sign_in
 
     assert "This has changed since you opened the page" in text(answer)
     assert days(state="booked", school=cast.moss_bank) == []
+
+
+def test_an_owner_who_need_not_approve_reads_of_every_week(cast, draft, minibus, news_to):
+    Resource.objects.update(needs_approval=False)
+
+    actions.book(draft(), until=UNTIL, by=cast.sbm)
+
+    assert news_to(cast.lender)[-1].endswith("and 4 more weeks up to Thursday 11 February")
+
+
+def test_the_other_weeks_are_still_one_thing_to_do_without_the_first(cast, swimming):
+    actions.cancel(swimming, reason="Not the first week", by=cast.sbm)
+
+    assert [f"{each.starts_at:%-d %b}" for each in Booking.objects.to_decide()] == ["4 Feb"]
+
+
+def test_all_weeks_are_cancelled_in_one_email_when_the_sharing_stops(cast, swimming, minibus, told):
+    told()
+
+    assert resources.withdraw(minibus, reason="Sold", by=cast.lender) == 4
+
+    assert len(told()[cast.sbm.email]) == 1
+    assert days(state="cancelled") == days()

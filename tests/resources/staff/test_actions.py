@@ -326,3 +326,19 @@ def test_both_schools_see_a_past_absence_until_it_is_charged(cast, therapist, ad
 
     for person in (cast.sbm, cast.lender):
         assert "says Moss Bank" in sign_in(person).get(therapist.get_absolute_url()).content.decode()
+
+
+@pytest.mark.parametrize("said_by", ["moss_bank", "brook_lane"])
+def test_a_morning_that_is_over_is_not_charged_because_a_visit_is_still_to_come(
+    cast, therapist, add, agree, now, said_by
+):
+    add(cast.moss_bank)
+    add(cast.ferndale, starts=13, ends=15)
+    agree()
+    by = cast.sbm if said_by == "moss_bank" else cast.lender
+    absence = actions.be_away(away(therapist, getattr(cast, said_by), 14, 21), by=by)
+    now.move_to(datetime(2027, 1, 14, 14, tzinfo=UTC))
+
+    actions.come_after_all(absence, by=cast.lender)
+
+    assert charged_in(now, 2)["Moss Bank Primary School"] == 3 * 114_00

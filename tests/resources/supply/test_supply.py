@@ -110,3 +110,12 @@ def test_the_list_takes_few_queries(cast, sign_in, rows):
 
     client = sign_in(cast.lender)
     assert [queries(client, page(name, cast.cluster)) for name in ("supply", "ask_supply_person")] == [5, 4]
+
+
+def test_someone_who_was_on_the_list_at_their_last_school_can_be_asked_again(cast, ask, site_manager):
+    said = {"work": "caretaker", "skills": "Drains", "days": [0], "checked_on": "2026-01-01", "asked_by": cast.sbm}
+    SupplyPerson.objects.create(group=cast.cluster, school=cast.moss_bank, person=site_manager, **said)
+
+    ask()
+
+    assert SupplyPerson.objects.get().school == cast.brook_lane

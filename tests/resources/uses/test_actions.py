@@ -1,6 +1,6 @@
 """What was used counts once both schools say the same, and becomes one recharge a month."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from decimal import Decimal
 
 import pytest
@@ -8,6 +8,7 @@ from django.db import IntegrityError, transaction
 
 from clusters import actions as clusters
 from ledger.models import Recharge, SharedInvoice
+from ledger.statements.statement import Statement, Year
 from ledger.trail import trail
 from resources import tasks
 from resources.bookings import actions as bookings
@@ -141,3 +142,19 @@ def test_each_school_is_charged_by_each_that_lent_to_it(cast, used, draft, third
 
     owed = Recharge.objects.values_list("debtor_school", "net_pence")
     assert set(owed) == {(cast.moss_bank.pk, 2400), (cast.ferndale.pk, 1200)}
+
+
+def test_what_was_used_in_the_old_year_and_agreed_in_the_new_is_an_accrual(cast, draft, now):
+    booked = []
+    for starts_at in (datetime(2027, 3, 31, 9, tzinfo=UTC), datetime(2027, 4, 1, 9, tzinfo=UTC)):
+        booking = bookings.book(draft(starts_at=starts_at, ends_at=starts_at.replace(hour=15)), by=cast.sbm)
+        booked.append(bookings.approve(booking, by=cast.lender))
+    now.move_to("2027-04-02T10:00Z")
+    for booking in booked:
+        agree(booking, 6, cast.lender, cast.sbm)
+    now.move_to("2027-05-01T10:00Z")
+
+    assert len(actions.charge(cast.moss_bank)) == 2
+
+    (accrual,) = Statement(cast.moss_bank, Year(date(2026, 4, 1))).accruals
+    assert accrual.invoice.title == "Cover and bookings, March 2027, for Moss Bank"
