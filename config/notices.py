@@ -39,7 +39,10 @@ def _differences():
 
 def _backup():
     last = caches["notices"].get("backed-up")
-    return f"The last one is of {dates.moment(last)}." if last and last < timezone.now() - BACKUP_EVERY else ""
+    since = last or caches["notices"].get_or_set("no-backup-since", timezone.now, timeout=None)
+    if since > timezone.now() - BACKUP_EVERY:
+        return ""
+    return f"The last one is of {dates.moment(last)}." if last else f"None has finished since {dates.moment(since)}."
 
 
 NOTICES = {"emails": _emails, "differences": _differences, "backup": _backup}

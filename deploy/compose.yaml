@@ -43,6 +43,10 @@ services:
     user: root
     command: python manage.py backup /var/backups/portal
     volumes: ["files:/var/lib/portal", "./backups:/var/backups/portal"]
+  retention:
+    <<: *owner
+    profiles: [retention]
+    command: python manage.py retention --apply
 
   database:
     # The version of the client in the image, which writes the backups.

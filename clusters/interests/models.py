@@ -32,7 +32,8 @@ class DeclarationQuerySet(ScopedQuerySet):
         """The posts of governors who haven't declared anything to their school this year and weren't asked to."""
         theirs = self.of_this_year().filter(user=OuterRef("user"), school=OuterRef("school"))
         not_asked = Q(interests_asked_on=None) | Q(interests_asked_on__lt=school_days.first_of_year())
-        return Post.objects.current().accepted().filter(~Exists(theirs), not_asked, job__in=BOARD)
+        posts = Post.objects.current().accepted().exclude(school__status="closed")
+        return posts.filter(~Exists(theirs), not_asked, job__in=BOARD)
 
 
 class Declaration(models.Model):

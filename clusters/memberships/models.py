@@ -67,6 +67,9 @@ class Membership(Dated, models.Model):
     school = models.ForeignKey(School, on_delete=models.PROTECT, related_name="memberships")
     starts_on = models.DateField(default=timezone.localdate)
     ends_on = models.DateField(null=True, blank=True)
+    would_end_on = models.DateField(
+        null=True, blank=True, editable=False, help_text="The end that was planned before it ended with its school"
+    )
     ended_with_school = models.BooleanField(
         default=False, editable=False, help_text="It ended because the school closed or another took its place"
     )

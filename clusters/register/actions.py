@@ -91,6 +91,21 @@ def read_at_once(path, *, kind, codes=(), file_on=None, is_dry_run=False, is_for
 
 
 @transaction.atomic
+def read_for(authority, path, *, file_on):
+    """Bring in the register at `path` now, as if an officer of `authority` had uploaded it."""
+    run = ImportRun.objects.create(
+        authority=authority,
+        authority_codes=[authority.code],
+        kind=ImportRun.Kind.REGISTER,
+        file_name=path.name,
+        file_on=file_on,
+        is_dry_run=False,
+    )
+    with path.open("rb") as file:
+        _read(run, file)
+
+
+@transaction.atomic
 def delete_file(run):
     """Delete the run's file, which names head teachers. The report stays."""
     storage, name = run.file.storage, run.file.name

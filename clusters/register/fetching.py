@@ -20,23 +20,24 @@ PATIENCE = 60
 
 
 def update():
-    """Bring in the latest file for each authority whose last one is a week old. Returns the ImportRun, or None if there
-    was nothing to read. Officers are asked about what the portal can't decide, as after an upload."""
+    """Bring in the latest file for each authority whose last one is a week old, with a report for each. What the
+    portal can't decide is left to officers, as after an upload."""
     today = timezone.localdate()
-    codes = _due(LocalAuthority.objects.with_an_area().values_list("code", flat=True), today)
-    for day in [today - timedelta(days=back) for back in range(DAYS_BACK)] if codes else []:
+    due = _due(today)
+    for day in [today - timedelta(days=back) for back in range(DAYS_BACK)] if due else []:
         with tempfile.TemporaryDirectory() as folder:
             path = Path(folder) / f"edubasealldata{day:%Y%m%d}.csv"
             if _download(settings.REGISTER_URL.replace("YYYYMMDD", f"{day:%Y%m%d}"), path):
-                return actions.read_at_once(path, kind=ImportRun.Kind.REGISTER, codes=codes, file_on=day)
-    return None
+                for authority in due:
+                    actions.read_for(authority, path, file_on=day)
+                return
 
 
-def _due(codes, today):
-    """Those of `codes` for which no file of the last week was brought in."""
+def _due(today):
+    """The authorities for which no file of the last week was brought in."""
     recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK)
     done = {code for run in recent.values_list("authority_codes", flat=True) for code in run}
-    return sorted(set(codes) - done)
+    return list(LocalAuthority.objects.with_an_area().exclude(code__in=done).order_by("code"))
 
 
 def _download(url, path):

@@ -9,7 +9,8 @@ from clusters.register.rows import BadRow
 from clusters.register.schools import SchoolImport
 
 PHASES = {"nurser": "Nursery", "early": "Nursery", "secondary": "Secondary", "post-primary": "Secondary"}
-PHASES |= {"high": "Secondary", "primary": "Primary", "infant": "Primary", "junior": "Primary", "all": "All-through"}
+PHASES |= {"post primary": "Secondary", "high": "Secondary", "primary": "Primary", "infant": "Primary"}
+PHASES |= {"junior": "Primary", "all": "All-through"}
 """What stands in a cell of the phase, in small letters, and the register's word for it. The first counts."""
 COLLEGE = re.compile("college|further education", re.IGNORECASE)
 NO_NUMBER = "it has no number, such as a SEED code or a UKPRN, by which the next list would find it again"
@@ -31,6 +32,7 @@ class ListImport(SchoolImport):
         """Put `row` in the register's words."""
         row["URN"] = " ".join(row.get("URN", "").split())
         row["LA (code)"] = self._code(row.get("LA (code)", ""), row.get("LA (name)", ""))
+        row["has status"] = "EstablishmentStatus (name)" in row
         closed = row.get("EstablishmentStatus (name)", "").lower().startswith("close")
         row["EstablishmentStatus (name)"] = "Closed" if closed else "Open"
         if kind := row.get("PhaseOfEducation (name)"):
@@ -56,6 +58,8 @@ class ListImport(SchoolImport):
             raise BadRow(f"{values['name']} is in the school register already, with the URN {urn}")
         kind = row.get("TypeOfEstablishment (name)") or values["name"]
         values |= {"kind": School.Kind.COLLEGE if COLLEGE.search(kind) else School.Kind.SCHOOL}
+        if values["kind"] == School.Kind.COLLEGE and not row.get("TypeOfEstablishment (name)"):
+            notes.append(f"by its name, {kind} is a college. If it’s a school, give its phase before you import it")
         return number, (values | {"register_number": number}, notes)
 
     def held(self, batch):
@@ -73,6 +77,11 @@ class ListImport(SchoolImport):
             if college and number not in found:
                 found[number] = college
         return found
+
+    def values_for(self, school, row, values):
+        """A list without a status reopens nothing. None makes a school of a college, which decides for itself."""
+        kept = ["kind"] if row["has status"] else ["kind", "status", "status_text"]
+        return values | {name: getattr(school, name) for name in kept}
 
     def store(self, schools):
         """Save `schools`, new ones among them."""

@@ -135,9 +135,11 @@ class SchoolImport:
         """(school, {field: what it was}), None instead for a new school."""
         for urn, (row, values) in batch.items():
             school, authority = held.get(urn), self._authority(row)
-            if school and self.by and school.authority != authority:
+            if school and self.run.authority and school.authority != authority:
                 self._leave_to_its_authority(school)
                 continue
+            if school:
+                values = self.values_for(school, row, values)
             is_new, school = school is None, school or School(**{self.column: urn}, authority=authority)
             values = {"authority": authority, **values, **_closing(values, school, self.run.file_on)}
             changed = {name: getattr(school, name) for name, value in values.items() if getattr(school, name) != value}
@@ -177,6 +179,10 @@ class SchoolImport:
         """{number: school} of those in `batch` that the portal has."""
         return School.objects.defer("names").select_related("authority").in_bulk(list(batch), field_name=self.column)
 
+    def values_for(self, school, row, values):
+        """Which of the `values` of `row` count for a `school` that the portal has already."""
+        return values
+
     def store(self, schools):
         """Save `schools`, new ones among them."""
         School.objects.bulk_create(
@@ -198,7 +204,12 @@ class SchoolImport:
 
     def _leave_to_its_authority(self, school):
         """An officer's file changes nothing of a school that another authority holds: its own officers are asked to let
-        it go. The server command moves it at once."""
+        it go. The weekly fetch asks nobody, or it would do so every week. The server command moves it at once."""
+        if not self.by:
+            self.report.skip("Held by another authority")
+            text = f"{school} belongs to {school.authority} here. To ask for it, upload the register yourself"
+            self.report.add("note", text, **self._place(school))
+            return
         self.report.count("asked")
         text = f"{school} belongs to {school.authority} here. Its governance officers are asked whether it moves"
         self.report.add("note", text, **self._place(school))

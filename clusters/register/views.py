@@ -62,8 +62,8 @@ def register_run(request, run):
         refusal=refusal,
         button="Import these changes",
         done="",
-        back=reverse("clusters:register", args=[run.authority.code]),
-        back_name="School register",
+        back=reverse("clusters:register", args=[run.authority.code]) if run.authority else "home",
+        back_name="School register" if run.authority else "Home",
         template="clusters/register/run.html",
         run=run,
     )

@@ -20,6 +20,8 @@ from common.wording import listed
 ONE_DAY = timedelta(days=1)
 LONG_BEFORE = timedelta(days=365)
 """A school that opened so long before another closed was its neighbour: it did not open in its place."""
+JUST_BEFORE = timedelta(days=31)
+"""The same, where the register gives the day of closing."""
 TIME_TO_FINISH = timedelta(days=120)
 """For the head teacher and business manager to pay the old school's recharges and close its accounts."""
 
@@ -69,8 +71,9 @@ def plan(succession, *, by):
 
 def _day_of_move(school, successor):
     """The day on which `successor` takes the place of `school`, or None if the register does not say. One that was
-    there long before takes it when `school` closes."""
-    if successor.opened_on and successor.opened_on > (school.closes_on or timezone.localdate()) - LONG_BEFORE:
+    there before takes it when `school` closes."""
+    before = JUST_BEFORE if school.closes_on and not school.closing_is_assumed else LONG_BEFORE
+    if successor.opened_on and successor.opened_on > (school.closes_on or timezone.localdate()) - before:
         return successor.opened_on
     return school.closes_on and school.closes_on + ONE_DAY
 
@@ -145,7 +148,7 @@ def _decide(succession, moment, text, *, by):
 def _join(successor, old, day, *, by):
     """Put `successor` in the place of the membership `old` from `day`, until the day that was planned for its end."""
     starts_on = max(day, old.starts_on)
-    ends_on = None if old.ended_with_school else old.ends_on
+    ends_on = old.would_end_on if old.ended_with_school else old.ends_on
     if ends_on and ends_on <= starts_on:
         return
     if successor.authority_id != old.school.authority_id:
@@ -171,7 +174,8 @@ def _invite(held, days, *, by):
             has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
             if not has_it:
                 term = {"starts_on": max(day, post.starts_on), "ends_on": None if is_finishing else post.ends_on}
-                posts.offer(school, job=post.job, email=post.user.email, name=post.user.name, **term, by=by)
+                person = {"email": post.user.email, "name": post.user.name}
+                posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
         if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
             post.ends_on = first
             post.save(update_fields=["ends_on"])
@@ -215,7 +219,7 @@ def resume_memberships(schools, *, report, by):
     for membership in ended.select_related("school", "group").order_by("pk"):
         text = f"{membership.school} stays in {membership.group} until its successor is in the register"
         report.add("gap", text, urn=membership.school.urn)
-        membership.ends_on, membership.ended_with_school = None, False
+        membership.ends_on, membership.ended_with_school = membership.would_end_on, False
         membership.save(update_fields=["ends_on", "ended_with_school"])
         history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
 
@@ -223,7 +227,7 @@ def resume_memberships(schools, *, report, by):
 def _awaited_successors(schools):
     """{school's id: URNs of its successors} for those of `schools` of whose successors none is in the portal."""
     found = {}
-    for link in Succession.objects.undecided().filter(predecessor__in=schools).order_by("successor_urn"):
+    for link in Succession.objects.not_dismissed().filter(predecessor__in=schools).order_by("successor_urn"):
         found.setdefault(link.predecessor_id, []).append(link)
     return {
         school: [link.successor_urn for link in links]
@@ -233,8 +237,10 @@ def _awaited_successors(schools):
 
 
 def _end(membership, ends_on, *, by):
+    if not membership.ended_with_school:
+        membership.would_end_on = membership.ends_on
     membership.ends_on, membership.ended_with_school = ends_on, True
-    membership.save(update_fields=["ends_on", "ended_with_school"])
+    membership.save(update_fields=["ends_on", "would_end_on", "ended_with_school"])
     school, group = membership.school, membership.group
     last_day = short_day(ends_on - ONE_DAY)
     text = f"ended the membership of {school} in {group} after {last_day}: it closed or was followed by another"

@@ -51,7 +51,7 @@ def succession(request, succession):
         instead=(
             "Dismiss",
             lambda _: actions.dismiss(succession, by=request.user),
-            f"Dismissed. The memberships of {school} are left alone.",
+            f"Dismissed. Nothing of {school} moves.",
         ),
         done=f"Confirmed. The memberships of {school} move to the new school.",
         back=reverse("clusters:successions", args=[school.authority.code]),

@@ -2,12 +2,19 @@
 
 from datetime import timedelta
 
+import pytest
 from django.core.cache import caches
 from django.utils import timezone
 
 from common.tasks import WORKER_SEEN, worker_is_here
 from outbox import actions as outbox
 from outbox.models import Email
+
+
+@pytest.fixture(autouse=True)
+def no_backup_is_due():
+    """Another test may have asked first, on an earlier day."""
+    caches["notices"].delete("no-backup-since")
 
 
 def test_healthz_needs_no_database(client, django_assert_num_queries):

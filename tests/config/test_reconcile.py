@@ -1,14 +1,18 @@
 """What `reconcile` finds where someone got round the database's own rules, and how /readyz names it."""
 
 import os
+from datetime import timedelta
 
 import pytest
+import time_machine
 from django.core.cache import caches
 from django.core.files.base import ContentFile
 from django.core.files.storage import default_storage
 from django.core.management import CommandError, call_command
 from django.db import connection
+from django.utils import timezone
 
+from config import notices
 from config.reconcile import reconcile
 from tests import factories
 from tests.ledger.conftest import assemble
@@ -78,3 +82,13 @@ def test_a_difference_ends_the_command_with_an_error_and_is_named_by_readyz(clie
 
     assert response.status_code == 200
     assert "1 thing didn’t add up" in response.json()["notices"]["differences"]
+
+
+def test_backups_that_never_worked_are_named_after_a_night(db):
+    caches["notices"].delete("no-backup-since")
+    assert "backup" not in notices.notices()
+
+    with time_machine.travel(timezone.now() + timedelta(days=2)):
+        assert notices.notices()["backup"].startswith("None has finished since")
+        notices.backed_up(timezone.now())
+        assert "backup" not in notices.notices()

@@ -24,3 +24,11 @@ def test_an_image_holds_neither_settings_nor_backups():
     left_out = (settings.BASE_DIR / ".dockerignore").read_text().splitlines()
 
     assert {"deploy/.env", "deploy/portal.env", "deploy/backups"} <= {*left_out}
+
+
+def test_after_a_release_from_a_file_the_next_one_is_asked_for_as_a_file(portal, tmp_path, monkeypatch):
+    for name in ("RELEASES", "CURRENT", "PREVIOUS"):
+        monkeypatch.setattr(portal, name, tmp_path / name)
+
+    with pytest.raises(portal.Refused, match="came from a file"):
+        portal.fetch("9.0.0")

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 from clusters import tasks
 from clusters.interests import actions
-from clusters.models import Declaration, Post
+from clusters.models import Declaration, Post, School
 from clusters.permissions.table import Job
 from tests import factories
 from tests.pages import press, queries, send, text
@@ -136,3 +136,11 @@ def test_the_pages_take_few_queries(cast, sign_in, number):
 
     assert queries(client, f"/schools/{cast.moss_bank.pk}/interests/") == 5
     assert queries(client, PAGE) == 4
+
+
+def test_the_governors_of_a_closed_school_are_not_asked(cast, news_to):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2026-08-31")
+
+    tasks.ask_for_interests()
+
+    assert news_to(cast.governor) == []

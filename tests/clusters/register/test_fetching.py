@@ -54,3 +54,16 @@ def test_nothing_is_fetched_unless_the_council_turns_it_on(db, publish, settings
     update_register()
 
     assert not ImportRun.objects.exists()
+
+
+def test_each_council_gets_its_own_report_and_no_school_moves_unasked(cast, publish, sign_in):
+    elsewhere = {"LA (code)": "802"}
+    rows = [(cast.brook_lane.urn, {}), (cast.moss_bank.urn, elsewhere), (cast.far_away.urn, elsewhere)]
+    publish(*[register_files.school(urn, **cells) for urn, cells in rows], days_ago=0)
+
+    update_register()
+
+    assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.ashworth
+    report = sign_in(cast.outsider).get(cast.elsewhere.imports.get().get_absolute_url())
+    assert "Moss Bank Primary School belongs to Ashworth here" in report.text
+    assert cast.ashworth.imports.get().is_done

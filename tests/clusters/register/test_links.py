@@ -1,10 +1,14 @@
 """Links of the register: who follows whom is proposed, and nothing moves."""
 
+from datetime import date
+
 import pytest
 
 from clusters.models import Membership, Succession
-from tests import register_files
+from clusters.successions import actions as successions
+from tests import factories, register_files
 from tests.clusters.conftest import AUTUMN, SUMMER
+from tests.register_files import closed, school
 
 pytestmark = pytest.mark.django_db
 
@@ -117,3 +121,33 @@ def test_links_read_after_the_closing_take_the_ending_back_while_the_successor_i
 
     assert not Membership.objects.filter(school=cast.moss_bank, ends_on__isnull=False).exists()
     assert len([line for line in run.report if line["kind"] == "gap"]) == 2
+
+
+def test_a_split_school_stays_out_of_its_groups_once_one_successor_has_its_place(cast, bring_in, read_links):
+    urn = cast.moss_bank.urn
+    links = [(urn, 7, "Successor - Split School"), (urn, 8, "Successor - Split School")]
+    bring_in(closed(urn), school(7, "New", OpenDate="01-09-2026"))
+    read_links(*links)
+    successions.confirm(Succession.objects.get(successor_urn=7), by=cast.officer)
+
+    read_links(*links)
+
+    assert not cast.moss_bank.memberships.filter(ends_on=None).exists()
+
+
+def test_notice_to_leave_a_group_outlasts_the_closing_of_the_school(cast, bring_in, read_links):
+    urn, spring = cast.moss_bank.urn, date(2099, 4, 1)
+    cast.moss_bank.memberships.filter(group=cast.cluster).update(ends_on=spring)
+    bring_in(closed(urn), school(7, "Academy", OpenDate="01-09-2026"))
+    read_links((urn, 7, "Successor"))
+
+    successions.confirm(Succession.objects.get(), by=cast.officer)
+
+    taken_over = Membership.objects.filter(school__urn=7).values_list("group", "ends_on")
+    assert dict(taken_over) == {cast.cluster.pk: spring, cast.governors.pk: None}
+
+
+def test_support_reads_the_report_of_links_that_the_command_read_for_all(cast, read_links, sign_in):
+    run = read_links((cast.moss_bank.urn, 7, "Successor"))
+
+    assert sign_in(factories.person(is_superuser=True)).get(run.get_absolute_url()).status_code == 200

@@ -117,3 +117,27 @@ def test_a_school_that_another_council_of_the_nation_has_is_asked_for(cast, sign
     tasks.read_file(run.pk)
 
     assert Transfer.objects.get().to_authority == cast.ashworth
+
+
+def test_a_list_without_a_status_reopens_no_school(bring_in):
+    bring_in("Name,Number,Status\nA School,1,Closed\n")
+
+    bring_in("Name,Number,Roll\nA School,1,20\n")
+
+    assert School.objects.get(register_number="1").is_closed
+
+
+def test_post_primary_is_secondary(bring_in):
+    bring_in("Name,Number,Phase\nSt Malachy’s College,1,Post Primary\n")
+
+    assert School.objects.values_list("kind", "phase").get(register_number="1") == ("school", "Secondary")
+
+
+def test_the_report_says_what_is_a_college_only_by_its_name_and_no_list_makes_it_a_school(bring_in):
+    first = bring_in("Name,Number\nEast College,1\n")
+    for _ in range(2):
+        last = bring_in("Name,Number,Phase\nEast College,1,Secondary\n")
+
+    assert "by its name, East College is a college" in str(said(first, "note"))
+    assert School.objects.get(register_number="1").is_partner
+    assert "changed" not in last.counts

@@ -202,3 +202,20 @@ def test_a_school_of_a_split_that_is_imported_later_gets_its_head_without_an_end
     actions.confirm(later, people=actions.plan(later, by=cast.officer).people, by=cast.officer)
 
     assert later.successor.posts.get(job="head").ends_on is None
+
+
+def test_a_school_that_merges_into_a_young_one_stays_until_it_closes(cast):
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2027-08-31")
+    young = factories.school("Junior Academy", opened_on=date(2026, 10, 1))
+
+    actions.confirm(follows(young, cast.moss_bank), by=cast.officer)
+
+    assert {ends_on for *_, ends_on in periods(cast.moss_bank)} == {date(2027, 9, 1)}
+
+
+def test_a_governor_who_moves_across_is_the_same_type_of_governor(old, academy, cast):
+    cast.governor.posts.update(category="parent")
+
+    actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
+
+    assert academy.posts.get(user=cast.governor).category == "parent"
