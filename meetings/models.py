@@ -160,8 +160,8 @@ class MeetingQuerySet(ScopedQuerySet):
         asked to or it's late. Whoever was asked may have left."""
         now = timezone.now()
         recent = Q(starts_at__gt=now - UNWRITTEN) | Q(minutes__isnull=False)
-        nobody_does = Q(note_taker=None, starts_at__lte=now) | Q(ends_at__lte=now - LATE)
-        usual = nobody_does & (Q(group__in=groups) | Q(booked_by=user)) & recent
+        falls_to_them = Q(note_taker=None, starts_at__lte=now) | Q(ends_at__lte=now - LATE)
+        usual = falls_to_them & (Q(group__in=groups) | Q(booked_by=user)) & recent
         corrections = Correction.objects.open().filter(minutes=OuterRef("minutes"))
         rows = self.not_cancelled().annotate(has_corrections=Exists(corrections))
         unfinished = rows.filter(Q(minutes__sent_at=None) | Q(has_corrections=True))

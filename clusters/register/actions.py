@@ -92,7 +92,7 @@ def read_at_once(path, *, kind, codes=(), file_on=None, is_dry_run=False, is_for
 
 @transaction.atomic
 def read_for(authority, path, *, file_on):
-    """Bring in the register at `path` now, as if an officer of `authority` had uploaded it."""
+    """Bring in the register at `path` now, for `authority` alone. No school moves to it or from it."""
     run = ImportRun.objects.create(
         authority=authority,
         authority_codes=[authority.code],

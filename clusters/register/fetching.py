@@ -8,9 +8,10 @@ from urllib.error import HTTPError
 from urllib.request import urlopen
 
 from django.conf import settings
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
-from clusters.models import ImportRun, LocalAuthority
+from clusters.models import ImportRun, LocalAuthority, School
 from clusters.register import actions
 
 A_WEEK = timedelta(days=7)
@@ -34,10 +35,13 @@ def update():
 
 
 def _due(today):
-    """The authorities for which no file of the last week was brought in."""
-    recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK)
+    """The authorities with schools in the register for which no file of the last week was brought in, or fetched and
+    refused."""
+    refused = ImportRun.objects.filter(state=ImportRun.State.REFUSED, started_by=None, is_dry_run=False)
+    recent = (ImportRun.objects.imported() | refused).filter(file_on__gt=today - A_WEEK)
     done = {code for run in recent.values_list("authority_codes", flat=True) for code in run}
-    return list(LocalAuthority.objects.with_an_area().exclude(code__in=done).order_by("code"))
+    in_register = Exists(School.objects.filter(authority=OuterRef("pk"), urn__isnull=False))
+    return list(LocalAuthority.objects.with_an_area().filter(in_register).exclude(code__in=done).order_by("code"))
 
 
 def _download(url, path):

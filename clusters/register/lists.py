@@ -28,11 +28,15 @@ class ListImport(SchoolImport):
         with_urn = School.objects.schools().exclude(urn=None).values_list("authority__code", "name", "urn")
         self.registered = {(code, name.casefold()): urn for code, name, urn in with_urn}
 
+    def read(self, file):
+        """Bring in `file`, which may have no column for the status."""
+        self.has_status = "EstablishmentStatus (name)" in file.header
+        super().read(file)
+
     def prepare(self, row):
         """Put `row` in the register's words."""
         row["URN"] = " ".join(row.get("URN", "").split())
         row["LA (code)"] = self._code(row.get("LA (code)", ""), row.get("LA (name)", ""))
-        row["has status"] = "EstablishmentStatus (name)" in row
         closed = row.get("EstablishmentStatus (name)", "").lower().startswith("close")
         row["EstablishmentStatus (name)"] = "Closed" if closed else "Open"
         if kind := row.get("PhaseOfEducation (name)"):
@@ -78,9 +82,9 @@ class ListImport(SchoolImport):
                 found[number] = college
         return found
 
-    def values_for(self, school, row, values):
-        """A list without a status reopens nothing. None makes a school of a college, which decides for itself."""
-        kept = ["kind"] if row["has status"] else ["kind", "status", "status_text"]
+    def values_for(self, school, values):
+        """A list without a status reopens nothing, and no list turns a college into a school."""
+        kept = ["kind"] if self.has_status else ["kind", "status", "status_text"]
         return values | {name: getattr(school, name) for name in kept}
 
     def store(self, schools):

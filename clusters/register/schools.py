@@ -79,7 +79,8 @@ class SchoolImport:
             if codes and not problem and row["LA (code)"] not in codes:
                 self.report.skip("In another authority")
                 if urn in ours:
-                    note = f"the register has it in authority {row['LA (code)']} now. It stays as it is"
+                    closed = ", as closed" if row["EstablishmentStatus (name)"] == "Closed" else ""
+                    note = f"the register has it in authority {row['LA (code)']} now{closed}. It stays as it is"
                     self.report.add("note", note, line=line, urn=ours[urn])
                 continue
             if not problem and row["LA (code)"] in self.planned:
@@ -139,7 +140,7 @@ class SchoolImport:
                 self._leave_to_its_authority(school)
                 continue
             if school:
-                values = self.values_for(school, row, values)
+                values = self.values_for(school, values)
             is_new, school = school is None, school or School(**{self.column: urn}, authority=authority)
             values = {"authority": authority, **values, **_closing(values, school, self.run.file_on)}
             changed = {name: getattr(school, name) for name, value in values.items() if getattr(school, name) != value}
@@ -179,8 +180,8 @@ class SchoolImport:
         """{number: school} of those in `batch` that the portal has."""
         return School.objects.defer("names").select_related("authority").in_bulk(list(batch), field_name=self.column)
 
-    def values_for(self, school, row, values):
-        """Which of the `values` of `row` count for a `school` that the portal has already."""
+    def values_for(self, school, values):
+        """Which of a row's `values` count for a `school` that the portal has already."""
         return values
 
     def store(self, schools):

@@ -146,7 +146,8 @@ def _decide(succession, moment, text, *, by):
 
 
 def _join(successor, old, day, *, by):
-    """Put `successor` in the place of the membership `old` from `day`, until the day that was planned for its end."""
+    """Put `successor` in the place of the membership `old` from `day`, until the day that was planned for its end.
+    Where schools merge, the earliest of these days counts, whichever is confirmed first."""
     starts_on = max(day, old.starts_on)
     ends_on = old.would_end_on if old.ended_with_school else old.ends_on
     if ends_on and ends_on <= starts_on:
@@ -155,7 +156,11 @@ def _join(successor, old, day, *, by):
         if not old.group.closed_at:
             groups.put_in(old.group, [successor], starts_on=starts_on, by=by)
         return
-    if not successor.memberships.filter(Q(ends_on=None) | Q(ends_on__gt=day), group=old.group).exists():
+    held = successor.memberships.filter(Q(ends_on=None) | Q(ends_on__gt=day), group=old.group)
+    if ends_on and held.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), starts_on=starts_on).update(ends_on=ends_on):
+        text = f"noted that {successor} leaves {old.group} after {short_day(ends_on - ONE_DAY)}, as {old.school} would"
+        history.record(text, by=by, group=old.group, school=successor)
+    elif not held.exists():
         Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
         text = f"put {successor} into {old.group} from {short_day(starts_on)}, in the place of {old.school}"
         history.record(text, by=by, group=old.group, school=successor)

@@ -62,10 +62,12 @@ def read(lines, items, rows, *, day):
         elif decision := DECISION.fullmatch(plain):
             notes.suggestions.append(Suggestion(item, decision["what"]))
         elif action := ACTION.fullmatch(plain):
-            notes.suggestions.append(_action(item, action, notes.about.get(item), rows, day))
-            if len(plain) > LONGEST_ACTION:
+            suggestion, has_it_all = _action(item, action, notes.about.get(item), rows, day)
+            notes.suggestions.append(suggestion)
+            before = action["before"].strip(" ,(")
+            if not has_it_all:
                 notes.about.setdefault(item, []).append(line)
-            elif action["before"].strip(" ,(") not in notes.suggestions[-1].text:
+            elif before not in suggestion.text or before[:1].islower():  # the 3 of "3 quotes" numbers nothing
                 notes.about.setdefault(item, []).append(line.removesuffix(plain[action.end("before") :]).rstrip(" ,("))
         else:
             notes.about.setdefault(item, []).append(line)
@@ -80,13 +82,16 @@ def _item_named(line, items):
 
 
 def _action(item, found, said, rows, day):
-    """What is to be done stands behind the names or before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
+    """(the Suggestion, whether it holds all that follows "Action"). What is to be done stands behind the names or
+    before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
     what, by = found["what"], BY.search(found["what"])
     what = BY.sub("", what)
     owner, called = _person_in(what, rows)
     rest = re.sub(rf"\b{re.escape(called)}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
     text = what.strip(" ,.") if len(rest.split()) > 1 else found["before"].strip(" ,(") or (said or [rest])[-1]
-    return Suggestion(item, text[:LONGEST_ACTION], True, owner, _day_of(by, after=day) if by else None)
+    due_on = _day_of(by, after=day) if by else None
+    has_it_all = len(text) <= LONGEST_ACTION and (len(rest.split()) > 1 or rest in text) and bool(due_on or not by)
+    return Suggestion(item, text[:LONGEST_ACTION], True, owner, due_on), has_it_all
 
 
 def _person_in(text, rows):

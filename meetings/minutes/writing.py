@@ -73,7 +73,9 @@ def line_of(meeting, name, sent=None):
         return None
     item.meeting = meeting
     rows = meeting.decisions if said["kind"] == "decision" else meeting.followups
-    row = rows.filter(pk=said["row"]).first() if said["row"] else None  # one that was just removed is new again
+    row = rows.filter(pk=said["row"]).first() if said["row"] else None
+    if said["row"] and not row and not (sent and sent.get("do") == "save"):
+        return None  # someone has removed it, and only "Save" brings it back
     if said["kind"] == "decision":
         return DraftLine(name, item, row, DecisionForm(sent, instance=row))
     return DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))

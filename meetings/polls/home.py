@@ -1,13 +1,18 @@
 """What the home page shows of polls: dates to answer, and polls whose date can be chosen."""
 
 from collections import defaultdict
+from datetime import timedelta
 
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common.todo import AT_MOST, ToDo
 from meetings.models import Poll, PollDate
+
+TIME_TO_CHOOSE = timedelta(days=3)
+"""After so long a closed poll waits for the organisers too: whoever asked may have left."""
 
 
 def waiting_for(user):
@@ -28,8 +33,8 @@ def cards_for(user):
         if poll.is_open:
             for school in seats.get(poll.group_id, ()):
                 yield from _card(poll, dates[poll.pk], school, schools[school])
-        is_theirs = poll.asked_by_id == user.pk and user.has_perm(Permission.MEETING_MOVE, poll)
-        if is_theirs and (poll.told_at or not poll.is_open):
+        is_theirs = poll.asked_by_id == user.pk or poll.closes_at < timezone.now() - TIME_TO_CHOOSE
+        if is_theirs and (poll.told_at or not poll.is_open) and user.has_perm(Permission.MEETING_MOVE, poll):
             detail = "Everyone has answered" if poll.is_open else "Replies have closed"
             since = poll.told_at or poll.closes_at
             yield ToDo(poll.title, detail, "Choose a date", poll.get_absolute_url(), about=poll.group, since=since)

@@ -3,6 +3,7 @@
 import calendar
 from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import pairwise
 
 from common import dates
 from common.school_days import ONE_DAY, weekdays
@@ -10,7 +11,10 @@ from common.school_days import ONE_DAY, weekdays
 WHICH = {1: "First", 2: "Second", 3: "Third", 4: "Fourth", -1: "Last"}
 HALF_TERM, MONTH = "half term", "month"
 LONG_WEEKEND = 2
-"""A break of so many weekdays doesn't end a half term."""
+"""A break of so many weekdays doesn't end a half term…"""
+LONGEST_HALF_TERM = timedelta(weeks=9)
+"""…unless that would be longer than this: some councils' February break has only two days."""
+LONGEST_HOLIDAY = timedelta(weeks=10)
 
 
 @dataclass(frozen=True)
@@ -44,10 +48,8 @@ class Pattern:
                 left_out.append(f"{dates.near_day(day)}: {closed[day]}")
             elif first <= day <= last:
                 days.append(day)
-        if self.each == HALF_TERM and not terms:
-            left_out.append("We don’t have the term dates. Choose “Each month”, or ask the governance officer for them")
-        elif self.each == HALF_TERM and terms[-1].last_day < last:
-            left_out.append(f"We don’t have the term dates after {dates.day(terms[-1].last_day)}")
+        if self.each == HALF_TERM:
+            left_out += _missing(terms, first, last)
         return days, left_out
 
     def _periods(self, first, last, terms):
@@ -66,11 +68,25 @@ class Pattern:
         ]
 
 
+def _missing(terms, first, last):
+    """A sentence about each time from `first` to `last` for which there should be `terms`."""
+    if not terms:
+        yield "We don’t have the term dates. Choose “Each month”, or ask the governance officer for them"
+        return
+    for one, following in pairwise(terms):
+        ends, begins = one.last_day, following.first_day
+        if begins - ends > LONGEST_HOLIDAY and first < begins and ends < last:
+            yield f"We don’t have the term dates between {dates.day(ends)} and {dates.day(begins)}"
+    if terms[-1].last_day < last:
+        yield f"We don’t have the term dates after {dates.day(terms[-1].last_day)}"
+
+
 def _half_terms(terms):
     """(first day, last day) of each. A council's local holiday makes two `terms` of one half term."""
     found = []
     for term in terms:
-        if found and len(list(weekdays(found[-1][1] + ONE_DAY, term.first_day - ONE_DAY))) <= LONG_WEEKEND:
+        may_join = found and term.last_day - found[-1][0] <= LONGEST_HALF_TERM
+        if may_join and len(list(weekdays(found[-1][1] + ONE_DAY, term.first_day - ONE_DAY))) <= LONG_WEEKEND:
             found[-1] = found[-1][0], term.last_day
         else:
             found.append(term.days)

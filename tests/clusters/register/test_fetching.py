@@ -6,6 +6,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 
 import pytest
+from django.db.models import F
 from django.utils import timezone
 
 from clusters.models import ImportRun, School
@@ -67,3 +68,31 @@ def test_each_council_gets_its_own_report_and_no_school_moves_unasked(cast, publ
     report = sign_in(cast.outsider).get(cast.elsewhere.imports.get().get_absolute_url())
     assert "Moss Bank Primary School belongs to Ashworth here" in report.text
     assert cast.ashworth.imports.get().is_done
+
+
+def test_nothing_is_fetched_for_a_council_that_has_only_a_list_of_its_own(cast, publish):
+    School.objects.filter(authority=cast.elsewhere).update(urn=None, register_number=F("urn"))
+    publish(register_files.school(cast.moss_bank.urn), days_ago=0)
+
+    update_register()
+
+    assert [run.authority for run in ImportRun.objects.all()] == [cast.ashworth]
+
+
+def test_a_council_of_which_the_file_says_nothing_waits_a_week(cast, publish):
+    publish(register_files.school(cast.moss_bank.urn), days_ago=0)
+
+    for _ in range(2):
+        update_register()
+
+    assert cast.elsewhere.imports.get().state == ImportRun.State.REFUSED
+
+
+def test_a_council_hears_that_its_school_closed_under_another_council(cast, publish):
+    elsewhere = {"LA (code)": "802", "EstablishmentStatus (name)": "Closed"}
+    rows = register_files.school(cast.brook_lane.urn), register_files.school(cast.moss_bank.urn, **elsewhere)
+    publish(*rows, days_ago=0)
+
+    update_register()
+
+    assert "in authority 802 now, as closed" in str(cast.ashworth.imports.get().report)

@@ -151,3 +151,16 @@ def test_support_reads_the_report_of_links_that_the_command_read_for_all(cast, r
     run = read_links((cast.moss_bank.urn, 7, "Successor"))
 
     assert sign_in(factories.person(is_superuser=True)).get(run.get_absolute_url()).status_code == 200
+
+
+@pytest.mark.parametrize("order", ["predecessor", "-predecessor"])
+def test_the_notice_of_one_of_two_schools_that_merge_stands(cast, bring_in, read_links, order):
+    urns, spring = (cast.moss_bank.urn, cast.brook_lane.urn), date(2099, 4, 1)
+    cast.moss_bank.memberships.filter(group=cast.cluster).update(ends_on=spring)
+    bring_in(*map(closed, urns), school(7, "Merged", OpenDate="01-09-2026"))
+    read_links(*[(urn, 7, "Successor - amalgamated") for urn in urns])
+
+    for succession in Succession.objects.order_by(f"{order}__urn"):
+        successions.confirm(succession, by=cast.officer)
+
+    assert cast.cluster.memberships.get(school__urn=7).ends_on == spring

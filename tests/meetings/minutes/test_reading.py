@@ -110,3 +110,20 @@ def test_an_item_may_begin_with_a_number(cast, begun, heading):
     read = reading.read([heading, "It adds up."], list(begun.agenda.accepted()), [], day=date(2027, 1, 14))
 
     assert read.about == {budget: ["It adds up."]}
+
+
+@pytest.mark.parametrize(
+    ("line", "note"),
+    [
+        ("3 quotes are needed. Action: Moss Bank, by 15 January", "3 quotes are needed."),
+        ("The hall is cold. Action: Investigate", "The hall is cold. Action: Investigate"),
+        ("It leaks. Action: Moss Bank - insurers", "It leaks. Action: Moss Bank - insurers"),
+        ("Action: Send the figures by 8 January 2027", "Action: Send the figures by 8 January 2027"),
+    ],
+)
+def test_what_an_action_has_no_place_for_stays_in_the_notes(begun, line, note):
+    items = list(begun.agenda.accepted())
+
+    read = reading.read([line], items, rows_of(begun), day=date(2027, 1, 14))
+
+    assert read.about == {items[0]: [note]}

@@ -199,3 +199,15 @@ def test_the_action_of_someone_who_has_left_can_be_corrected(cast, begun, page, 
     press(client, client.get(f"{page}?line=action-{item.pk}-{followup.pk}"), do="save", **{"line-text": "Get quotes"})
 
     assert list(begun.followups.values_list("text", "owner")) == [("Get quotes", cast.member.pk)]
+
+
+@pytest.mark.parametrize(("do", "kept"), [("finish", []), ("save", ["We share"])])
+def test_only_save_brings_back_a_line_that_someone_else_removed(cast, begun, page, sign_in, do, kept):
+    client, item = sign_in(cast.organiser), begun.agenda.first()
+    decision = decisions.record(begun, item=item, text="We share", by=cast.organiser)
+    opened = client.get(f"{page}?line=decision-{item.pk}-{decision.pk}")
+    decisions.remove(decision, by=cast.organiser)
+
+    press(client, opened, do=do)
+
+    assert [each.text for each in begun.decisions.all()] == kept

@@ -168,3 +168,21 @@ def test_without_schools_nobody_takes_turns(cast, sign_in):
     factories.post(cast.lead, party)
 
     assert "Schools take turns" not in shown(sign_in(cast.lead), party, host="turns")
+
+
+def test_a_february_break_of_two_days_ends_a_half_term():
+    terms = [Term(first_day=date(2027, 1, 4), last_day=date(2027, 2, 10))]
+    terms += [Term(first_day=date(2027, 2, 15), last_day=date(2027, 3, 24))]
+
+    found = Pattern(2, 1, HALF_TERM).days(date(2027, 1, 1), date(2027, 3, 24), terms=terms, closed={})
+
+    assert found == ([date(2027, 1, 12), date(2027, 2, 23)], [])
+
+
+def test_a_term_that_is_missing_between_two_others_is_named():
+    terms = [Term(first_day=date(2026, 11, 2), last_day=date(2026, 12, 18))]
+    terms += [Term(first_day=date(2027, 4, 12), last_day=date(2027, 5, 28))]
+
+    _, left_out = Pattern(2, 1, HALF_TERM).days(date(2026, 11, 1), date(2027, 5, 28), terms=terms, closed={})
+
+    assert left_out == ["We don’t have the term dates between Friday 18 December 2026 and Monday 12 April 2027"]
