@@ -36,6 +36,7 @@ app.conf.beat_schedule = {
     "meetings-remind": {"task": "meetings.tasks.remind", "schedule": 60},
     "resources-charges": {"task": "resources.tasks.charge_for_the_month", "schedule": 3600},
     "resources-closed-schools": {"task": "resources.tasks.withdraw_from_closed_schools", "schedule": 3600},
+    "resources-former-groups": {"task": "resources.tasks.withdraw_from_former_groups", "schedule": 3600},
     "resources-contract-invoices": {"task": "resources.tasks.invoice_contracts", "schedule": 3600},
     "resources-cover": {"task": "resources.tasks.widen_cover", "schedule": 300},
     "resources-contracts": {"task": "resources.tasks.remind_of_contracts", "schedule": 3600},

@@ -4,10 +4,11 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history
+from clusters import history, members
 from clusters.models import Membership
 from common import constraints, editing
 from common.facts import changes, describe_changes
+from outbox import actions as outbox
 from resources.bookings import actions as bookings
 from resources.models import Booking, Gate, Resource
 from resources.schools import groups_of
@@ -63,10 +64,16 @@ def withdraw_with_school(resource):
 
 @transaction.atomic
 def take_out_of_former_groups(resource):
-    """Stop sharing `resource` with groups that its school has left. What is booked stays."""
+    """Stop sharing `resource` with groups that its school has left. What is booked stays. The school is told,
+    because it has to share it again if it comes back."""
     resource = Resource.objects.locked(resource)
     still_in = Membership.objects.not_ended().filter(school=resource.owner).values("group")
-    resource.shared_with.remove(*resource.shared_with.exclude(pk__in=still_in))
+    for group in resource.shared_with.exclude(pk__in=still_in):
+        resource.shared_with.remove(group)
+        why = f"{resource.owner} is no longer in it"
+        _record(f"stopped sharing “{resource}” with {group}: {why}", resource, by=None)
+        leaders = members.budget_holders([resource.owner])
+        outbox.tell(f"No longer shared with {group}: {why}", to=leaders, about=resource)
 
 
 def _save(resource, groups, gates):

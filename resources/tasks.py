@@ -29,9 +29,15 @@ def invoice_contracts():
 
 @shared_task(expires=3600)
 def withdraw_from_closed_schools():
-    """Stop sharing what belonged to a school that has closed, and with groups that a school has left."""
+    """Stop sharing what belonged to a school that has closed."""
     if tasks.is_daytime():
         tasks.for_each(Resource.objects.of_closed_schools().for_guard(), withdraw_with_school)
+
+
+@shared_task(expires=3600)
+def withdraw_from_former_groups():
+    """Stop sharing with groups that a school has left."""
+    if tasks.is_daytime():
         tasks.for_each(Resource.objects.in_former_groups().for_guard(), take_out_of_former_groups)
 
 

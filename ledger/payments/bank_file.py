@@ -23,7 +23,10 @@ COLUMNS = {
     r"|customer|supplier|notes?|comments?",
 }
 """What stands in the heading of a column, in small letters. The first that fits counts."""
-OTHERS = re.compile(r"\b(balance|type|code|vat|currency|account|sort)\b")
+OTHERS = re.compile(r"\b(balance|running|cumulative|type|code|vat|currency|account|sort)\b")
+WITH_VAT = re.compile(r" (inc|incl|including) vat\b")
+SIGNS = re.compile(r"\b(type|[dc] [dc]|credit|cr)\b")
+"""A column such as "Debit/Credit" may hold a word or a letter that says which way the money went."""
 NAMES = re.compile(r"\b(ref|reference|no|number|id|description|details?|narrative|method|name)\b")
 """A "Payment reference" or a "Receipt no" is no amount."""
 AMOUNTS = ("credit", "debit", "amount", "net")
@@ -71,13 +74,20 @@ def _lines(rows):
 
 def _columns(row):
     """{kind: numbers of its columns} if `row` is the heading of a table with days and amounts."""
-    found = {kind: [] for kind in COLUMNS}
-    for number, cell in enumerate(row):
-        name = " ".join(re.findall(r"[a-z£]+", str(cell or "").lower()))
+    found = {kind: [] for kind in [*COLUMNS, "sign"]}
+    names = [" ".join(re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))) for cell in row]
+    for number, name in sorted(enumerate(WITH_VAT.sub("", name) for name in names), key=_is_net):
+        if SIGNS.search(name):
+            found["sign"].append(number)
         kinds = [kind for kind, pattern in COLUMNS.items() if re.search(rf"(?<!\w)({pattern})(?!\w)", name)]
         if kinds and (kinds[0] == "day" or not OTHERS.search(name)):
             found["text" if kinds[0] != "day" and NAMES.search(name) else _more_exact(kinds)].append(number)
     return found if found["day"] and any(found[kind] for kind in AMOUNTS) else None
+
+
+def _is_net(column):
+    """ "Net payment" comes after "Gross payment"."""
+    return column[1].startswith("net")
 
 
 def _more_exact(kinds):
@@ -103,8 +113,7 @@ def _line(row, columns, number):
 
 def _amount(cells, columns, number):
     """What came in, less what went out, in pence."""
-    # A column "Debit/Credit" may hold a letter instead of a sum.
-    is_debit = any(DEBIT.fullmatch(str(cells.get(column)).strip()) for column in columns["credit"])
+    is_debit = any(DEBIT.fullmatch(str(cells.get(column)).strip()) for column in columns["sign"])
     for kind in AMOUNTS:
         for column in columns[kind]:
             written = cells.get(column)

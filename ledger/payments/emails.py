@@ -15,7 +15,7 @@ def recorded(payments, sides, *, by):
     leaders, asked = dict(members.budget_holders_by_school({side for side in sides if is_member(side)})), {}
     for payment, side in zip(payments, sides, strict=True):
         people = [person for person in leaders.get(side, ()) if person != by]
-        people = people or _managers_to_ask(payment, by=by)
+        people = people or _managers_to_ask(payment)
         outbox.tell(_question(payment), to=people, about=payment.recharge.invoice, by=by)
         for person in people:
             asked.setdefault(person, []).append(payment)
@@ -31,20 +31,24 @@ def recorded(payments, sides, *, by):
     )
 
 
-def _managers_to_ask(payment, *, by):
+def _managers_to_ask(payment):
     """Those who manage the group's money and may confirm `payment`. If none may, they read that somebody is needed."""
     managers = list(people_with(MONEY_MANAGERS, on=payment.recharge.invoice))
     people = [person for person in managers if manages_for_others(payment.recharge, person)]
     if not people:
-        needed = f"the group needs someone who manages its money and doesn’t work at {payment.payer}"
-        line = f"{payment.amount} from {payment.payer} can’t be confirmed: {needed}"
-        outbox.tell(line, to=managers, about=payment.recharge.invoice, by=by)
+        outbox.tell(_nobody_can(payment), to=managers, about=payment.recharge.invoice)
     return people
+
+
+def _nobody_can(payment):
+    needed = f"the group needs someone who manages its money and doesn’t work at {payment.payer}"
+    return f"{payment.amount} from {payment.payer}, reference {payment.reference}, can’t be confirmed: {needed}"
 
 
 def answered(payment):
     """Nobody is asked any more about a payment that was confirmed or undone."""
-    outbox.take_back(_question(payment), about=payment.recharge.invoice)
+    if not outbox.take_back(_question(payment), about=payment.recharge.invoice):
+        outbox.take_back(_nobody_can(payment), about=payment.recharge.invoice)
 
 
 def _question(payment):

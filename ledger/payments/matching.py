@@ -46,7 +46,8 @@ class Match:
 def payments_near(lines, recharges):
     """The payments of `recharges` that are recorded for about the time of `lines`."""
     days = [line.day for line in lines]
-    near = Payment.objects.not_undone().filter(paid_on__range=(min(days) - NEAR, max(days) + NEAR))
+    first, last = max(min(days), date.min + NEAR), min(max(days), date.max - NEAR)  # some systems write 31/12/9999
+    near = Payment.objects.not_undone().filter(paid_on__range=(first - NEAR, last + NEAR))
     return near.filter(recharge__in=recharges).select_related("recharge")
 
 
@@ -73,7 +74,7 @@ def match(lines, recharges, *, own=(), payments=()):
         if (pence := abs(line.pence) - known) and line.day <= today:
             to_match.append((line, pence))
     found = {}
-    for find in (open_.by_reference, open_.by_name, open_.by_amount):
+    for find, is_named in ((open_.by_reference, True), (open_.by_name, False), (open_.by_amount, False)):
         for place, (line, pence) in enumerate(to_match):
             if place in found:
                 continue
@@ -83,7 +84,7 @@ def match(lines, recharges, *, own=(), payments=()):
             if back and back >= line.day:
                 doubt = f"The same amount went back on {dates.short_day(back)}"
             for recharge, part in open_.take(paid, pence):
-                again = _why_again(line, recharge, others[part], is_named=find == open_.by_reference)
+                again = _why_again(line, recharge, others[part], is_named=is_named)
                 why = open_.why_unlikely(line, recharge) or again or doubt
                 found.setdefault(place, []).append(Match(line, recharge, open_.others[recharge], part, why))
     return [match for place in sorted(found) for match in found[place]]

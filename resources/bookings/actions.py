@@ -33,20 +33,18 @@ def book(booking, *, until=None, by):
 
 def check(booking):
     """Give `booking` today's price and terms. Raises what `book` does."""
-    booking.group = _group_of(booking, "Choose another school.")
+    booking.group = _group_of(booking)
+    if not (booking.group or booking.is_own):
+        raise ValidationError(f"{booking.resource} is not shared with {booking.school}. Choose another school.")
     booking.copy_terms()
     times.refuse_unless_open(booking)
     booking.full_clean()
 
 
-def _group_of(booking, advice):
-    """A group of both schools with which the resource is shared today. Raises ValidationError if there is none, unless
-    a school books its own."""
-    resource, school = booking.resource, booking.school
-    group = groups_of(school).filter(resources=resource, pk__in=groups_of(resource.owner)).first()
-    if not (group or booking.is_own):
-        raise ValidationError(f"{resource} is not shared with {school}. {advice}")
-    return group
+def _group_of(booking):
+    """A group of both schools with which the resource is shared today, if there is one."""
+    resource = booking.resource
+    return groups_of(booking.school).filter(resources=resource, pk__in=groups_of(resource.owner)).first()
 
 
 @transaction.atomic
@@ -61,7 +59,9 @@ def move(booking, *, seen, by):
     if before.when == booking.when:
         return before
     if not before.starts_at <= booking.starts_at < booking.ends_at <= before.ends_at:
-        _group_of(booking, "You can still shorten or cancel this booking.")
+        if not (booking.is_own or _group_of(booking)):
+            gone = f"{booking.resource} is no longer shared with {booking.school}"
+            raise ValidationError(f"{gone}, so it can’t be booked for longer or for another time.")
         times.refuse_unless_open(booking)
         if booking.needs_approval:
             booking.state, booking.decided_by, booking.decided_at = State.ASKED, None, None

@@ -138,6 +138,7 @@ def move(request, booking):
         warnings = _warnings(form.instance)
         return warnings and {"title": "Check the date", "lead": f"{form.instance.when}.", "warnings": warnings}
 
+    approves = f"{booking.resource.owner} must approve the new time, unless you only shorten the booking"
     return form_page(
         request,
         MoveForm(request.POST or None, instance=copy.copy(booking), initial=_time_in(request)),
@@ -146,7 +147,7 @@ def move(request, booking):
         lead=f"Currently {booking.when}.",
         about=NEAREST,
         warnings=_if_held(booking, "The {} stays at its time. If you move that instead, the room moves with it."),
-        happens=[f"{booking.resource.owner} must approve the new time"] if booking.needs_approval else [],
+        happens=[approves] if booking.needs_approval else [],
         told=emails.who_is_told(booking),
         button="Move it",
         check=check,

@@ -62,12 +62,13 @@ def state(row, *, quantity, by):
 @transaction.atomic
 def charge(school):
     """Issue to `school` a recharge from each school whose rooms, things or people it used: one for all that both agreed
-    before this month and that is on no recharge yet. Each group's accounts get their own, and so does what was used in
+    before this month and that is on no recharge yet. Each group's accounts get their own, and so does what ended in
     an earlier financial year. Nobody is asked again. Return the shared invoices."""
     uses, year_began = {}, dates.midnight(years(school, _last_month())[0].starts_on)
     for model in (Booking, CoverRequest):
         for row in model.objects.to_charge().filter(school=school).for_charging():
-            uses.setdefault((row.lender, row.group, row.starts_at < year_began), []).append(row)
+            is_old = row.ends_at <= year_began
+            uses.setdefault((row.lender, row.group, is_old), []).append(row)
     list(Group.objects.locked().filter(pk__in=[group.pk for _, group, _ in uses]).order_by("pk"))
     charged = {key: rows for key, rows in uses.items() if any(map(_net, rows))}
     return [_charge(school, lender, rows, is_old=is_old) for (lender, _, is_old), rows in charged.items()]

@@ -99,7 +99,9 @@ class Used(Priced):
         """ "November": on the recharge for which month it is or will be. Empty if it costs nothing."""
         if not self.agreed_at or not any(self.cost_of(self.used_quantity)):
             return ""
-        return f"{self.recharge.invoice.invoiced_on if self.recharge else dates.in_london(self.agreed_at):%B}"
+        if self.recharge:
+            return f"{self.recharge.invoice.delivered_on or self.recharge.invoice.invoiced_on:%B}"
+        return f"{dates.in_london(self.agreed_at):%B}"
 
     def sides_of(self, user):
         """Those of the two schools of which `user` is head teacher or business manager."""

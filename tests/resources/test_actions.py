@@ -79,11 +79,15 @@ def test_what_a_closed_school_lent_is_withdrawn_with_its_bookings(cast, booking,
     assert "None" not in told
 
 
-def test_nothing_stays_shared_with_a_group_that_its_school_has_left(cast, minibus):
-    tasks.withdraw_from_closed_schools()
+def test_nothing_stays_shared_with_a_group_that_its_school_has_left(cast, minibus, booking, news_to, sign_in):
+    tasks.withdraw_from_former_groups()
     assert list(minibus.shared_with.all()) == [cast.cluster]
     cast.brook_lane.memberships.filter(group=cast.cluster).update(ends_on=timezone.localdate())
 
-    tasks.withdraw_from_closed_schools()
+    for _ in range(2):
+        tasks.withdraw_from_former_groups()
 
     assert not minibus.shared_with.exists()
+    assert sum("No longer shared with North cluster" in line for line in news_to(cast.lender)) == 1
+    assert HistoryLine.objects.filter(text__startswith="stopped sharing “Minibus” with North cluster").count() == 1
+    assert f'href="{minibus.get_absolute_url()}"' not in sign_in(cast.sbm).get(booking.get_absolute_url()).text

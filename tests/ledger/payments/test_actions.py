@@ -246,3 +246,14 @@ def test_a_manager_who_may_not_confirm_a_fee_is_not_asked_to(seven, told):
 
     (line,) = told()[seven.organiser.email]
     assert line.endswith("the group needs someone who manages its money and doesn’t work at School 101")
+
+
+def test_the_only_manager_reads_that_their_own_fee_cannot_be_confirmed_until_it_is_undone(seven):
+    fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.get(debtor_school=seven.schools[0])
+    lines = News.objects.filter(line__contains="can’t be confirmed")
+
+    payment = record(fee, reference="J1", by=seven.organiser)
+    assert lines.get().reader == seven.organiser
+
+    undo(payment, reason="Wrong school", by=seven.organiser)
+    assert not lines.all()

@@ -177,3 +177,10 @@ def test_a_part_that_both_schools_find_in_their_files_is_ticked_once(seven, rech
 
     assert "The same amount is already recorded" in words(shown)
     assert ticked == []
+
+
+@pytest.mark.parametrize("day", ["01/01/0001", "31/12/9999"])
+def test_a_date_that_stands_for_none_spoils_no_other_line(seven, recharges, sign_in, day):
+    lines = [f"{day},Brought forward,10.00", f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference},178.58"]
+
+    assert len(upload(sign_in(seven.organiser), lines)[1]) == 1

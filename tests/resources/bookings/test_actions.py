@@ -201,4 +201,4 @@ def test_no_more_time_is_taken_once_either_school_has_left_the_group(cast, draft
     booking.ends_at += timedelta(hours=1)
 
     assert "is not shared with" in refusal_of(actions.book, draft(day=21), by=cast.sbm)
-    assert "is not shared with" in refusal_of(actions.move, booking, seen=booking.version, by=cast.sbm)
+    assert "is no longer shared with" in refusal_of(actions.move, booking, seen=booking.version, by=cast.sbm)

@@ -149,7 +149,7 @@ def test_the_pages_take_few_queries(cast, minibus, draft, sign_in, count):
         booking = actions.book(draft(day=day), by=cast.sbm)
     owners = [page(name, booking) for name in ("booking", "decide", "cancel", "used")]
 
-    assert [queries(sign_in(cast.organiser), url) for url in owners] == [5, 7, 7, 4]
+    assert [queries(sign_in(cast.organiser), url) for url in owners] == [6, 7, 7, 4]
     assert [queries(sign_in(cast.sbm), url) for url in (page("move", booking), minibus.get_absolute_url())] == [6, 10]
 
 

@@ -158,3 +158,17 @@ def test_what_was_used_in_the_old_year_and_agreed_in_the_new_is_an_accrual(cast,
 
     (accrual,) = Statement(cast.moss_bank, Year(date(2026, 4, 1))).accruals
     assert accrual.invoice.title == "Cover and bookings, March 2027, for Moss Bank"
+    assert [each.recharge_month for each in Booking.objects.order_by("starts_at")] == ["March", "April"]
+
+
+def test_cover_that_runs_into_the_new_year_counts_there(cast, need, site_manager, now):
+    times = {"starts_at": datetime(2027, 3, 30, 8, tzinfo=UTC), "ends_at": datetime(2027, 5, 28, 15, tzinfo=UTC)}
+    request = cover.ask(need(**times), by=cast.sbm)
+    cover.accept(request, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    now.move_to("2027-05-29T10:00Z")
+    agree(request, 240, cast.sbm, cast.lender)
+    now.move_to("2027-06-01T10:00Z")
+
+    (invoice,) = actions.charge(cast.moss_bank)
+
+    assert (invoice.title, invoice.delivered_on) == ("Cover and bookings, May 2027, for Moss Bank", None)

@@ -3,6 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from tests.pages import send, text
 from tests.together import at_once
@@ -202,3 +203,13 @@ def test_a_refused_swap_names_nobody_of_the_other_school(cast, days, ours, their
     assert "Moss Bank Primary School can no longer come on that day" in page
     assert str(cast.site_manager) not in page
     assert [fresh(place).session for place in (ours, theirs)] == days
+
+
+def test_a_refused_swap_does_not_say_who_has_left_the_other_school(cast, days, ours, theirs, sign_in):
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+    cast.site_manager.posts.update(ends_on=timezone.localdate())
+
+    page = text(send(sign_in(cast.organiser), swap.get_absolute_url(), place=theirs.pk))
+
+    assert "Moss Bank Primary School can no longer come on that day" in page
+    assert str(cast.site_manager) not in page
