@@ -35,10 +35,11 @@ def update():
 
 
 def _due(today):
-    """The authorities with schools in the register for which no file of the last week was brought in, or fetched and
-    refused."""
-    refused = ImportRun.objects.filter(state=ImportRun.State.REFUSED, started_by=None, is_dry_run=False)
-    recent = (ImportRun.objects.imported() | refused).filter(file_on__gt=today - A_WEEK)
+    """The authorities with schools in the register for which no file of the last week was brought in. After a file
+    that was refused, one waits for a day."""
+    fetched = ImportRun.objects.filter(started_by=None, asked_at__gt=timezone.now() - timedelta(days=1))
+    refused = fetched.filter(state=ImportRun.State.REFUSED)
+    recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK) | refused
     done = {code for run in recent.values_list("authority_codes", flat=True) for code in run}
     in_register = Exists(School.objects.filter(authority=OuterRef("pk"), urn__isnull=False))
     return list(LocalAuthority.objects.with_an_area().filter(in_register).exclude(code__in=done).order_by("code"))

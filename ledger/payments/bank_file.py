@@ -25,7 +25,7 @@ COLUMNS = {
 """What stands in the heading of a column, in small letters. The first that fits counts."""
 OTHERS = re.compile(r"\b(balance|running|cumulative|type|code|vat|currency|account|sort)\b")
 WITH_VAT = re.compile(r" (inc|incl|including) vat\b")
-SIGNS = re.compile(r"\b(type|[dc] [dc]|credit|cr)\b")
+SIGNS = re.compile(r"\b(type|[dc] [dc]|credit|cr|in out|out in)\b")
 """A column such as "Debit/Credit" may hold a word or a letter that says which way the money went."""
 NAMES = re.compile(r"\b(ref|reference|no|number|id|description|details?|narrative|method|name)\b")
 """A "Payment reference" or a "Receipt no" is no amount."""
@@ -76,8 +76,8 @@ def _columns(row):
     """{kind: numbers of its columns} if `row` is the heading of a table with days and amounts."""
     found = {kind: [] for kind in [*COLUMNS, "sign"]}
     names = [" ".join(re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))) for cell in row]
-    for number, name in sorted(enumerate(WITH_VAT.sub("", name) for name in names), key=_is_net):
-        if SIGNS.search(name):
+    for number, name in sorted(enumerate(WITH_VAT.sub("", name) for name in names), key=_comes_last):
+        if SIGNS.search(name) and "balance" not in name:
             found["sign"].append(number)
         kinds = [kind for kind, pattern in COLUMNS.items() if re.search(rf"(?<!\w)({pattern})(?!\w)", name)]
         if kinds and (kinds[0] == "day" or not OTHERS.search(name)):
@@ -85,9 +85,9 @@ def _columns(row):
     return found if found["day"] and any(found[kind] for kind in AMOUNTS) else None
 
 
-def _is_net(column):
-    """ "Net payment" comes after "Gross payment"."""
-    return column[1].startswith("net")
+def _comes_last(column):
+    """ "Net payment" comes after "Gross payment", and "Invoice total" after "Amount paid"."""
+    return bool(re.match(r"net\b|invoice (total|amount|value)", column[1]))
 
 
 def _more_exact(kinds):
@@ -123,7 +123,7 @@ def _amount(cells, columns, number):
                 problem = f"Line {number}: “{written}” isn’t an amount we can read. Write it like 1,250.00"
                 raise ValidationError(problem) from unreadable
             if pence:
-                return -abs(pence) if kind == "debit" or is_debit else pence
+                return -abs(pence) if kind == "debit" or (is_debit and kind != "credit") else pence
     return 0
 
 

@@ -65,9 +65,10 @@ def read(lines, items, rows, *, day):
             suggestion, has_it_all = _action(item, action, notes.about.get(item), rows, day)
             notes.suggestions.append(suggestion)
             before = action["before"].strip(" ,(")
+            may_count = before and re.search(r"\d $", line.removesuffix(plain))  # "3 quotes", unlike "3. Quotes"
             if not has_it_all:
                 notes.about.setdefault(item, []).append(line)
-            elif before not in suggestion.text or before[:1].islower():  # the 3 of "3 quotes" numbers nothing
+            elif before not in suggestion.text or may_count:
                 notes.about.setdefault(item, []).append(line.removesuffix(plain[action.end("before") :]).rstrip(" ,("))
         else:
             notes.about.setdefault(item, []).append(line)
@@ -85,7 +86,7 @@ def _action(item, found, said, rows, day):
     """(the Suggestion, whether it holds all that follows "Action"). What is to be done stands behind the names or
     before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
     what, by = found["what"], BY.search(found["what"])
-    what = BY.sub("", what)
+    what = BY.sub("", what, count=1)
     owner, called = _person_in(what, rows)
     rest = re.sub(rf"\b{re.escape(called)}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
     text = what.strip(" ,.") if len(rest.split()) > 1 else found["before"].strip(" ,(") or (said or [rest])[-1]

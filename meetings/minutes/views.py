@@ -49,6 +49,8 @@ def write(request, meeting):
             if do == "remove" and line:
                 line.remove(by=request.user)
                 return redirect(f"{request.path}#item-{line.item.pk}")
+            if line and do != "save" and line.was_removed:
+                raise ValidationError("Someone has removed the open line. Press “Save” to keep it, or “Remove it”.")
             if line and do != "save" and line.is_a_correction:
                 raise ValidationError("Save your correction first, or press “Leave it as it is”.")
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):

@@ -46,6 +46,11 @@ class DraftLine:
         """Whether it changes minutes that have gone out. People are told of that, so only "Save" saves it."""
         return bool(self.row and self.item.meeting.minutes.sent_at and self.form.has_changed())
 
+    @property
+    def was_removed(self):
+        """Whether someone took it out while it was open. Only "Save" brings it back."""
+        return bool(LINE.fullmatch(self.name)["row"]) and not self.row
+
     def save(self, *, by):
         """Keep it, and say whether it could be; if not, its form says why."""
         if not self.form.is_valid():
@@ -74,8 +79,8 @@ def line_of(meeting, name, sent=None):
     item.meeting = meeting
     rows = meeting.decisions if said["kind"] == "decision" else meeting.followups
     row = rows.filter(pk=said["row"]).first() if said["row"] else None
-    if said["row"] and not row and not (sent and sent.get("do") == "save"):
-        return None  # someone has removed it, and only "Save" brings it back
+    if said["row"] and not row and not sent:
+        return None
     if said["kind"] == "decision":
         return DraftLine(name, item, row, DecisionForm(sent, instance=row))
     return DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import Permission
+from clusters.permissions.table import MEETING_ORGANISERS, Permission
 from common.todo import AT_MOST, ToDo
 from meetings.models import Poll, PollDate
 
@@ -23,7 +23,8 @@ def waiting_for(user):
 def cards_for(user):
     """The same, and those of which they have just said that every date suits. One query where nothing is asked."""
     seats = roles_of(user).seats
-    polls = list(Poll.objects.waiting_near(user, seats)[:AT_MOST])
+    groups = [*seats, *roles_of(user).places_with("group", MEETING_ORGANISERS)]
+    polls = list(Poll.objects.waiting_near(user, groups)[:AT_MOST])
     if not polls:
         return
     dates, schools = defaultdict(list), roles_of(user).schools

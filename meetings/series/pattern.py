@@ -10,11 +10,8 @@ from common.school_days import ONE_DAY, weekdays
 
 WHICH = {1: "First", 2: "Second", 3: "Third", 4: "Fourth", -1: "Last"}
 HALF_TERM, MONTH = "half term", "month"
-LONG_WEEKEND = 2
-"""A break of so many weekdays doesn't end a half term…"""
 LONGEST_HALF_TERM = timedelta(weeks=9)
-"""…unless that would be longer than this: some councils' February break has only two days."""
-LONGEST_HOLIDAY = timedelta(weeks=10)
+LONGEST_HOLIDAY, LONGEST_SUMMER = timedelta(weeks=4), timedelta(weeks=10)
 
 
 @dataclass(frozen=True)
@@ -75,7 +72,8 @@ def _missing(terms, first, last):
         return
     for one, following in pairwise(terms):
         ends, begins = one.last_day, following.first_day
-        if begins - ends > LONGEST_HOLIDAY and first < begins and ends < last:
+        longest = LONGEST_SUMMER if begins.month in (8, 9) else LONGEST_HOLIDAY
+        if begins - ends > longest and first < begins and ends < last:
             yield f"We don’t have the term dates between {dates.day(ends)} and {dates.day(begins)}"
     if terms[-1].last_day < last:
         yield f"We don’t have the term dates after {dates.day(terms[-1].last_day)}"
@@ -85,9 +83,15 @@ def _half_terms(terms):
     """(first day, last day) of each. A council's local holiday makes two `terms` of one half term."""
     found = []
     for term in terms:
-        may_join = found and term.last_day - found[-1][0] <= LONGEST_HALF_TERM
-        if may_join and len(list(weekdays(found[-1][1] + ONE_DAY, term.first_day - ONE_DAY))) <= LONG_WEEKEND:
+        if found and _goes_on(*found[-1], term):
             found[-1] = found[-1][0], term.last_day
         else:
             found.append(term.days)
     return found
+
+
+def _goes_on(first, last, term):
+    """Whether only a long weekend lies between the half term from `first` to `last` and `term`. Two days off may also
+    be a council's February break, which shows in how long the half term would get."""
+    days_off = len(list(weekdays(last + ONE_DAY, term.first_day - ONE_DAY)))
+    return days_off < 2 or (days_off == 2 and term.last_day - first <= LONGEST_HALF_TERM)

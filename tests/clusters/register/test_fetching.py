@@ -79,13 +79,16 @@ def test_nothing_is_fetched_for_a_council_that_has_only_a_list_of_its_own(cast, 
     assert [run.authority for run in ImportRun.objects.all()] == [cast.ashworth]
 
 
-def test_a_council_of_which_the_file_says_nothing_waits_a_week(cast, publish):
+def test_a_council_of_which_the_file_says_nothing_waits_a_day(cast, publish):
     publish(register_files.school(cast.moss_bank.urn), days_ago=0)
 
     for _ in range(2):
         update_register()
 
     assert cast.elsewhere.imports.get().state == ImportRun.State.REFUSED
+    ImportRun.objects.update(asked_at=timezone.now() - timedelta(days=1))
+    update_register()
+    assert [each.imports.count() for each in (cast.ashworth, cast.elsewhere)] == [1, 2]
 
 
 def test_a_council_hears_that_its_school_closed_under_another_council(cast, publish):

@@ -116,6 +116,7 @@ def test_an_item_may_begin_with_a_number(cast, begun, heading):
     ("line", "note"),
     [
         ("3 quotes are needed. Action: Moss Bank, by 15 January", "3 quotes are needed."),
+        ("2 TAs to be trained. Action: Moss Bank", "2 TAs to be trained."),
         ("The hall is cold. Action: Investigate", "The hall is cold. Action: Investigate"),
         ("It leaks. Action: Moss Bank - insurers", "It leaks. Action: Moss Bank - insurers"),
         ("Action: Send the figures by 8 January 2027", "Action: Send the figures by 8 January 2027"),
@@ -127,3 +128,11 @@ def test_what_an_action_has_no_place_for_stays_in_the_notes(begun, line, note):
     read = reading.read([line], items, rows_of(begun), day=date(2027, 1, 14))
 
     assert read.about == {items[0]: [note]}
+
+
+def test_a_second_date_stays_in_the_action(begun):
+    line = "Action: Send the draft by 20 January and the plan by 30 January"
+
+    (found,) = reading.read([line], list(begun.agenda.accepted()), [], day=date(2027, 1, 14)).suggestions
+
+    assert (found.text, found.due_on) == ("Send the draft and the plan by 30 January", date(2027, 1, 20))

@@ -211,3 +211,17 @@ def test_only_save_brings_back_a_line_that_someone_else_removed(cast, begun, pag
     press(client, opened, do=do)
 
     assert [each.text for each in begun.decisions.all()] == kept
+
+
+def test_words_typed_into_a_line_that_someone_else_removed_are_shown_again(cast, begun, page, sign_in):
+    client, item = sign_in(cast.organiser), begun.agenda.first()
+    decision = decisions.record(begun, item=item, text="We share", by=cast.organiser)
+    opened = client.get(f"{page}?line=decision-{item.pk}-{decision.pk}")
+    decisions.remove(decision, by=cast.organiser)
+
+    asked = press(client, opened, do="finish", **{"line-text": "We share from Easter"})
+
+    assert "Someone has removed the open line" in text(asked)
+    assert "We share from Easter" in text(asked)
+    assert "Remove it</button>" in text(asked)
+    assert "from Easter" not in text(press(client, asked, do="remove"))

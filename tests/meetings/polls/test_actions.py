@@ -207,8 +207,8 @@ def test_the_organisers_take_over_from_someone_who_asked_and_left(cast, draft, t
     assert [len(news_to(each)) for each in (cast.member, cast.organiser)] == [0, 1]
     assert home.waiting_for(User.objects.get(pk=cast.member.pk)) == []
     now.move_to(datetime(2027, 1, 11, 9, tzinfo=UTC))
-    waiting = [home.waiting_for(User.objects.get(pk=each.pk)) for each in (cast.organiser, cast.third)]
-    assert [len(each) for each in waiting] == [1, 0]
+    people = cast.organiser, cast.of_cluster.clerk, cast.third
+    assert [len(home.waiting_for(User.objects.get(pk=each.pk))) for each in people] == [1, 1, 0]
 
 
 def test_a_poll_names_no_day_as_chosen_to_which_its_meeting_moved(cast, poll):

@@ -1,6 +1,6 @@
 """Booking meetings by a pattern."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -186,3 +186,20 @@ def test_a_term_that_is_missing_between_two_others_is_named():
     _, left_out = Pattern(2, 1, HALF_TERM).days(date(2026, 11, 1), date(2027, 5, 28), terms=terms, closed={})
 
     assert left_out == ["We don’t have the term dates between Friday 18 December 2026 and Monday 12 April 2027"]
+
+
+@pytest.mark.parametrize(
+    ("ends", "begins", "meetings", "sentences"),
+    [
+        pytest.param(date(2027, 4, 30), date(2027, 5, 4), 1, 0, id="May Day"),
+        pytest.param(date(2027, 2, 12), date(2027, 4, 12), 2, 1, id="a half term is missing"),
+        pytest.param(date(2027, 6, 30), date(2027, 9, 1), 2, 0, id="a long summer"),
+    ],
+)
+def test_what_lies_between_two_terms(ends, begins, meetings, sentences):
+    first, last = ends - timedelta(weeks=5), begins + timedelta(weeks=7)
+    terms = [Term(first_day=first, last_day=ends), Term(first_day=begins, last_day=last)]
+
+    days, left_out = Pattern(2, 1, HALF_TERM).days(first, last, terms=terms, closed={})
+
+    assert (len(days), len(left_out)) == (meetings, sentences)
