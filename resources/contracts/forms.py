@@ -2,6 +2,7 @@
 
 from crispy_forms.layout import Fieldset
 from django import forms
+from django.db.models import Q
 from django.utils import timezone
 
 from clusters import members
@@ -52,8 +53,9 @@ class ContractForm(forms.ModelForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        pays_now = School.objects.filter(pk=self.instance.payer_id)  # it may have left the group
-        self.fields["payer"].queryset = members.member_schools(self.instance.group) | pays_now
+        in_group = Q(pk__in=members.member_schools(self.instance.group))
+        pays_now = Q(pk=self.instance.payer_id)  # it may have left the group
+        self.fields["payer"].queryset = School.objects.any_of(in_group, pays_now).order_by("name", "urn")
         self.fields["payer"].empty_label = "Each school pays the supplier itself"
         self.initial["last_day"] = self.instance.ends_on and self.instance.last_day
 
