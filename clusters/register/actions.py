@@ -74,11 +74,12 @@ def read_uploaded(pk):
 
 
 @transaction.atomic
-def read_at_once(path, *, kind, codes=(), file_on=None, is_dry_run=False, is_forced=False):
+def read_at_once(path, *, kind, codes=(), authority=None, file_on=None, is_dry_run=False, is_forced=False):
     """Read the file at `path` now, for the authorities of `codes` (all of them if empty); return the ImportRun, which
-    may be refused."""
+    may be refused. A run for an `authority` moves no school between authorities."""
     run = ImportRun.objects.create(
         kind=kind,
+        authority=authority,
         authority_codes=list(codes),
         file_name=path.name,
         file_on=file_on or date_in_name(path.name),
@@ -88,21 +89,6 @@ def read_at_once(path, *, kind, codes=(), file_on=None, is_dry_run=False, is_for
     with path.open("rb") as file:
         _read(run, file)
     return run
-
-
-@transaction.atomic
-def read_for(authority, path, *, file_on):
-    """Bring in the register at `path` now, for `authority` alone. No school moves to it or from it."""
-    run = ImportRun.objects.create(
-        authority=authority,
-        authority_codes=[authority.code],
-        kind=ImportRun.Kind.REGISTER,
-        file_name=path.name,
-        file_on=file_on,
-        is_dry_run=False,
-    )
-    with path.open("rb") as file:
-        _read(run, file)
 
 
 @transaction.atomic

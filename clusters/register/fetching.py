@@ -30,13 +30,15 @@ def update():
             path = Path(folder) / f"edubasealldata{day:%Y%m%d}.csv"
             if _download(settings.REGISTER_URL.replace("YYYYMMDD", f"{day:%Y%m%d}"), path):
                 for authority in due:
-                    actions.read_for(authority, path, file_on=day)
+                    actions.read_at_once(
+                        path, kind=ImportRun.Kind.REGISTER, codes=[authority.code], authority=authority, file_on=day
+                    )
                 return
 
 
 def _due(today):
-    """The authorities with schools in the register for which no file of the last week was brought in. After a file
-    that was refused, one waits for a day."""
+    """The authorities with schools in the register for which no file of the last week was brought in. An authority
+    whose file was refused is tried again a day later."""
     fetched = ImportRun.objects.filter(started_by=None, asked_at__gt=timezone.now() - timedelta(days=1))
     refused = fetched.filter(state=ImportRun.State.REFUSED)
     recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK) | refused

@@ -157,7 +157,9 @@ def _join(successor, old, day, *, by):
             groups.put_in(old.group, [successor], starts_on=starts_on, by=by)
         return
     held = successor.memberships.filter(Q(ends_on=None) | Q(ends_on__gt=day), group=old.group)
-    if ends_on and held.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), starts_on=starts_on).update(ends_on=ends_on):
+    ends_later = ends_on and held.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), starts_on=starts_on)
+    if ends_later:
+        ends_later.update(ends_on=ends_on)
         text = f"noted that {successor} leaves {old.group} after {short_day(ends_on - ONE_DAY)}, as {old.school} would"
         history.record(text, by=by, group=old.group, school=successor)
     elif not held.exists():

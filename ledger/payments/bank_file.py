@@ -75,14 +75,19 @@ def _lines(rows):
 def _columns(row):
     """{kind: numbers of its columns} if `row` is the heading of a table with days and amounts."""
     found = {kind: [] for kind in [*COLUMNS, "sign"]}
-    names = [" ".join(re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))) for cell in row]
-    for number, name in sorted(enumerate(WITH_VAT.sub("", name) for name in names), key=_comes_last):
+    for number, name in sorted(enumerate(map(_heading, row)), key=_comes_last):
         if SIGNS.search(name) and "balance" not in name:
             found["sign"].append(number)
         kinds = [kind for kind, pattern in COLUMNS.items() if re.search(rf"(?<!\w)({pattern})(?!\w)", name)]
         if kinds and (kinds[0] == "day" or not OTHERS.search(name)):
             found["text" if kinds[0] != "day" and NAMES.search(name) else _more_exact(kinds)].append(number)
     return found if found["day"] and any(found[kind] for kind in AMOUNTS) else None
+
+
+def _heading(cell):
+    """The words of a heading: "receipt no" for "Receipt #", and "total" for "Total (inc. VAT)"."""
+    words = re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))
+    return WITH_VAT.sub("", " ".join(words))
 
 
 def _comes_last(column):

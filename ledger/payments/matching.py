@@ -18,7 +18,7 @@ from ledger.recharges.models import PARTIES
 
 SALT = "ledger.payments.matches"
 NEAR = timedelta(days=14)
-"""So far apart the bank's day of a payment and the one that someone typed may be."""
+"""How far the date that someone typed for a payment may be from the bank's."""
 ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "community", "england", "federation"}
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""

@@ -65,10 +65,10 @@ def read(lines, items, rows, *, day):
             suggestion, has_it_all = _action(item, action, notes.about.get(item), rows, day)
             notes.suggestions.append(suggestion)
             before = action["before"].strip(" ,(")
-            may_count = before and re.search(r"\d $", line.removesuffix(plain))  # "3 quotes", unlike "3. Quotes"
+            begins_with_number = before and re.search(r"\d $", line.removesuffix(plain))  # "3 quotes", not "3."
             if not has_it_all:
                 notes.about.setdefault(item, []).append(line)
-            elif before not in suggestion.text or may_count:
+            elif before not in suggestion.text or begins_with_number:
                 notes.about.setdefault(item, []).append(line.removesuffix(plain[action.end("before") :]).rstrip(" ,("))
         else:
             notes.about.setdefault(item, []).append(line)

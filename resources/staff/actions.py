@@ -244,7 +244,7 @@ def come_after_all(absence, *, by):
 
 
 def _first_day_to_come(shared, absence):
-    """Tomorrow, once any visit is over that `absence` takes away today."""
+    """Today, or tomorrow if a visit that `absence` cancels today is already over."""
     today = timezone.localdate()
     over = [visit for visit in visits(shared, today, today) if visit.ends_at <= timezone.now()]
     schools = {each.school_id for visit in over for each in visit.schools}

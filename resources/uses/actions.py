@@ -75,7 +75,7 @@ def charge(school):
 
 
 def _last_month():
-    """Its last day."""
+    """The last day of last month."""
     return first_of_month() - timedelta(days=1)
 
 
