@@ -23,8 +23,8 @@ COLUMNS = {
     r"|customer|supplier|notes?|comments?",
 }
 """What stands in the heading of a column, in small letters. The first that fits counts."""
-OTHERS = re.compile(r"\b(balance|running|cumulative|type|code|vat|currency|account|sort)\b")
-WITH_VAT = re.compile(r" (inc|incl|including) vat\b")
+OTHERS = re.compile(r"\b(balance|running|cumulative|type|code|vat|tax|discount|outstanding|currency|account|sort)\b")
+IN_ALL = re.compile(r" (inc|incl|including|after) (vat|tax|discount)\b")
 SIGNS = re.compile(r"\b(type|[dc] [dc]|credit|cr|in out|out in)\b")
 """A column such as "Debit/Credit" may hold a word or a letter that says which way the money went."""
 NAMES = re.compile(r"\b(ref|reference|no|number|id|description|details?|narrative|method|name)\b")
@@ -87,12 +87,12 @@ def _columns(row):
 def _heading(cell):
     """The words of a heading: "receipt no" for "Receipt #", and "total" for "Total (inc. VAT)"."""
     words = re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))
-    return WITH_VAT.sub("", " ".join(words))
+    return IN_ALL.sub("", " ".join(words))
 
 
 def _comes_last(column):
     """ "Net payment" comes after "Gross payment", and "Invoice total" after "Amount paid"."""
-    return bool(re.match(r"net\b|invoice (total|amount|value)", column[1]))
+    return bool(re.match(r"nett?\b|invoice (total|amount|value)", column[1]))
 
 
 def _more_exact(kinds):
@@ -128,7 +128,8 @@ def _amount(cells, columns, number):
                 problem = f"Line {number}: “{written}” isn’t an amount we can read. Write it like 1,250.00"
                 raise ValidationError(problem) from unreadable
             if pence:
-                return -abs(pence) if kind == "debit" or (is_debit and kind != "credit") else pence
+                came_in = kind == "credit" and columns["debit"]  # beside those two, a sign is the balance's
+                return -abs(pence) if kind == "debit" or (is_debit and not came_in) else pence
     return 0
 
 

@@ -21,6 +21,8 @@ BY = re.compile(
 MOST_SUGGESTIONS = 100
 """Nobody confirms more on one page. What follows stays in the notes."""
 NUMBERED = re.compile(r"^[\s\d.)•*–-]+")
+QUANTITY = re.compile(r"(?:[\s\d.)•*–-]*\s)?(?:\d+ \w|[\d.]*\d[ -]?[a-z]|\d+[,:/%])")
+"""The number in "2 TAs", "1.5 days", "2nd quote" or "1,000 leaflets" belongs to the words; "3." and "4.2" don't."""
 LONGEST_ACTION = Followup._meta.get_field("text").max_length
 
 
@@ -65,10 +67,9 @@ def read(lines, items, rows, *, day):
             suggestion, has_it_all = _action(item, action, notes.about.get(item), rows, day)
             notes.suggestions.append(suggestion)
             before = action["before"].strip(" ,(")
-            begins_with_number = before and re.search(r"\d $", line.removesuffix(plain))  # "3 quotes", not "3."
             if not has_it_all:
                 notes.about.setdefault(item, []).append(line)
-            elif before not in suggestion.text or begins_with_number:
+            elif before not in suggestion.text or (before and QUANTITY.match(line)):
                 notes.about.setdefault(item, []).append(line.removesuffix(plain[action.end("before") :]).rstrip(" ,("))
         else:
             notes.about.setdefault(item, []).append(line)
@@ -86,12 +87,13 @@ def _action(item, found, said, rows, day):
     """(the Suggestion, whether it holds all that follows "Action"). What is to be done stands behind the names or
     before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
     what, by = found["what"], BY.search(found["what"])
-    what = BY.sub("", what, count=1)
+    what, whole = BY.sub("", what), BY.sub("", what, count=1)
     owner, called = _person_in(what, rows)
     rest = re.sub(rf"\b{re.escape(called)}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
-    text = what.strip(" ,.") if len(rest.split()) > 1 else found["before"].strip(" ,(") or (said or [rest])[-1]
+    text = whole.strip(" ,.") if len(rest.split()) > 1 else found["before"].strip(" ,(") or (said or [rest])[-1]
     due_on = _day_of(by, after=day) if by else None
-    has_it_all = len(text) <= LONGEST_ACTION and (len(rest.split()) > 1 or rest in text) and bool(due_on or not by)
+    is_said = len(rest.split()) > 1 or (rest in text and what == whole)
+    has_it_all = len(text) <= LONGEST_ACTION and is_said and bool(due_on or not by)
     return Suggestion(item, text[:LONGEST_ACTION], True, owner, due_on), has_it_all
 
 

@@ -48,6 +48,7 @@ def write(request, meeting):
             line = do and writing.line_of(meeting, request.POST.get("line", ""), request.POST)
             if do == "remove" and line:
                 line.remove(by=request.user)
+                writing.follow_button(meeting, request.POST, by=request.user)  # for a guest or an item that was typed
                 return redirect(f"{request.path}#item-{line.item.pk}")
             if line and do != "save" and line.was_removed:
                 raise ValidationError("Someone has removed the open line. Press “Save” to keep it, or “Remove it”.")

@@ -117,6 +117,9 @@ def test_an_item_may_begin_with_a_number(cast, begun, heading):
     [
         ("3 quotes are needed. Action: Moss Bank, by 15 January", "3 quotes are needed."),
         ("2 TAs to be trained. Action: Moss Bank", "2 TAs to be trained."),
+        ("1. 2nd quote is needed. Action: Moss Bank", "1. 2nd quote is needed."),
+        ("30-minute slots to be booked. Action: Moss Bank", "30-minute slots to be booked."),
+        ("1,000 leaflets to print. Action: Moss Bank", "1,000 leaflets to print."),
         ("The hall is cold. Action: Investigate", "The hall is cold. Action: Investigate"),
         ("It leaks. Action: Moss Bank - insurers", "It leaks. Action: Moss Bank - insurers"),
         ("Action: Send the figures by 8 January 2027", "Action: Send the figures by 8 January 2027"),
@@ -136,3 +139,20 @@ def test_a_second_date_stays_in_the_action(begun):
     (found,) = reading.read([line], list(begun.agenda.accepted()), [], day=date(2027, 1, 14)).suggestions
 
     assert (found.text, found.due_on) == ("Send the draft and the plan by 30 January", date(2027, 1, 20))
+
+
+def test_a_second_school_with_its_own_date_stays_in_the_notes(begun):
+    line, items = "Send it. Action: Moss Bank by 20 January, Ferndale by 30 January", list(begun.agenda.accepted())
+
+    read = reading.read([line], items, rows_of(begun), day=date(2027, 1, 14))
+
+    assert ([each.text for each in read.suggestions], read.about) == (["Send it."], {items[0]: [line]})
+
+
+@pytest.mark.parametrize("number", ["3.", "4.2", "12.10", "1)", "•"])
+def test_a_numbered_action_is_not_a_note_as_well(begun, number):
+    line = f"{number} Ask for quotes. Action: Moss Bank, by 15 January"
+
+    read = reading.read([line], list(begun.agenda.accepted()), rows_of(begun), day=date(2027, 1, 14))
+
+    assert ([each.text for each in read.suggestions], read.about) == (["Ask for quotes."], {})

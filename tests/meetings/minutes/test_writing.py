@@ -224,4 +224,5 @@ def test_words_typed_into_a_line_that_someone_else_removed_are_shown_again(cast,
     assert "Someone has removed the open line" in text(asked)
     assert "We share from Easter" in text(asked)
     assert "Remove it</button>" in text(asked)
-    assert "from Easter" not in text(press(client, asked, do="remove"))
+    assert "from Easter" not in text(press(client, asked, do="remove", item="Car park"))
+    assert begun.agenda.filter(text="Car park").exists()
