@@ -7,6 +7,7 @@ python := .venv/bin/python
 pytest := env -u PYTHONDONTWRITEBYTECODE $(python) -m pytest
 # Some trials measure how long people wait, so no browser runs beside them.
 trials := TRIALS=$${TRIALS:-full} exec $(pytest) --numprocesses 2 --dist worksteal --durations 10
+dose := $(if $(filter small,$(TRIALS)),and not full_dose)
 
 help: ## Show these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -27,8 +28,8 @@ check-static: ## The half of check that runs no test
 
 trials: ## Walk whole years and every page in a browser, let crowds in, kill workers (TRIALS=small does less)
 	@python3 -m devtools.install --test
-	@$(trials) -m "trial and browser"
-	@$(trials) -m "trial and not browser and not alone"
+	@$(trials) -m "trial and browser $(dose)"
+	@$(trials) -m "trial and not browser and not alone $(dose)"
 	@$(trials) -m alone --numprocesses 0
 
 bench: ## Measure pages, the ledger, the outbox and the import

@@ -13,7 +13,7 @@ from tests import factories
 from tests.browser.axe import PHONE, look
 from tests.browser.clicks import follow, press
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 NAMES = ["Ashfield", "Birch Lane", "Canalside", "Dale Top", "Elm Park", "Fell View", "Greenbank"]
 WEEK = [

@@ -24,7 +24,7 @@ from tests.browser.axe import PHONE, look
 from tests.browser.clicks import follow, press, stay_and_click
 from tests.funding.conftest import WORDS
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 GIVEN, RESERVE = 60_000_00, 4_000_00
 KINDS = ["several", "project", "several", "project", "several", "project", "several", "project", "pupil"]
 """Those that schools send besides the five of this test's browser."""

@@ -17,7 +17,7 @@ from tests.training.events.typed import EVENT, publish
 from training import tasks
 from training.models import Event
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

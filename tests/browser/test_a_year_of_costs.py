@@ -15,7 +15,7 @@ from tests import factories
 from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, press
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 COURSE = "IOSH Managing Safely"
 

@@ -15,7 +15,7 @@ from tests.browser.axe import PHONE, look
 from tests.browser.clicks import follow, go_by, press, stay_and_click
 from tests.documents.files import photo
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from tests import factories
 from tests.browser.axe import PHONE, look
 from tests.browser.clicks import follow, press, stay_and_click
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -92,6 +92,7 @@ def test_each_error_leads_to_its_control(page, path, button):
     assert_summary_links_focus(page)
 
 
+@pytest.mark.trial
 def test_two_step_verification_is_set_up_and_asked_for(page, person):
     sign_in_by_form(page, person)
     page.goto("/account/2fa/totp/activate/")

@@ -118,6 +118,7 @@ def test_every_error_of_the_booking_form_leads_to_its_field(page, sign_in_page, 
     look(page)
 
 
+@pytest.mark.trial
 def test_lists_and_the_calendar_address(page, sign_in_page, cast):
     starts_at = timezone.now() + timedelta(days=30)
     for number in range(3):

@@ -9,7 +9,7 @@ from tests import factories
 from tests.browser.axe import assert_keyboard_reaches_everything, look
 from tests.browser.clicks import go_by
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from tests import factories
 from tests.browser.axe import look
 from tests.browser.clicks import follow, go_by, press
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 
 
 @pytest.fixture

@@ -33,6 +33,7 @@ def expect_soon(is_true):
         time.sleep(0.1)
 
 
+@pytest.mark.trial
 def test_two_people_write_into_the_same_note(cast, open_page, sign_in_page, meeting):
     address = reverse("meetings:write_minutes", args=[meeting.pk])
     ours, theirs = sign_in_page(open_page(), cast.organiser), sign_in_page(open_page(PHONE), cast.of_cluster.clerk)
@@ -71,6 +72,7 @@ def test_two_people_write_into_the_same_note(cast, open_page, sign_in_page, meet
     assert Note.objects.get().text.endswith("Priya asked why. We agreed. Next time: prices. And dates.")
 
 
+@pytest.mark.trial
 def test_the_pages_of_minutes(cast, page, sign_in_page, meeting):
     sign_in_page(page, cast.organiser)
     page.goto(reverse("meetings:notes_from_word", args=[meeting.pk]))

@@ -29,6 +29,7 @@ def errors_lead_to_their_fields(page):
     assert_summary_links_focus(page)
 
 
+@pytest.mark.trial
 def test_an_officer_makes_a_cluster_and_adds_schools(area, page, sign_in_page):
     sign_in_page(page, area.officer)
     page.goto(reverse("clusters:areas"))
@@ -82,6 +83,7 @@ def test_the_later_of_two_sees_what_the_other_changed(area, open_page, sign_in_p
     expect(page.get_by_role("alert")).to_contain_text("Saved.")
 
 
+@pytest.mark.trial
 def test_the_area_and_the_schools_work_by_keyboard(area, page, sign_in_page):
     sign_in_page(page, area.officer)
     for address in (

@@ -139,6 +139,7 @@ def test_a_search_for_nothing_leads_back_to_its_box(page):
     assert_summary_links_focus(page)
 
 
+@pytest.mark.trial
 def test_anyone_writes_to_a_group_by_keyboard_alone(there, cast, open_page):
     page = open_page(NARROWEST)
     page.goto(reverse("clusters:contact", args=[cast.cluster.slug]))
@@ -155,6 +156,7 @@ def test_anyone_writes_to_a_group_by_keyboard_alone(there, cast, open_page):
     look(page)
 
 
+@pytest.mark.trial
 def test_a_role_is_taken_over_by_keyboard_alone(there, cast, open_page, sign_in_page):
     page = sign_in_page(open_page(NARROWEST), cast.member)
     page.goto(there["offered"].answer_url)

@@ -15,7 +15,7 @@ from tests import factories
 from tests.browser.axe import assert_fits, assert_keyboard_reaches_everything, look
 from tests.documents.files import checked
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
 
 LONG = "W" * 100
 MARKDOWN = f"""

@@ -59,6 +59,7 @@ def test_sharing_a_course_takes_three_presses_and_agreeing_a_share_two(seven, ph
     assert presses(head) == 2
 
 
+@pytest.mark.trial
 def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven, phone):
     seven.issued()
     seven.issued(title="First aid")

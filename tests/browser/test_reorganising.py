@@ -10,7 +10,7 @@ from tests.browser.axe import look
 from tests.browser.clicks import follow, press
 from tests.home.reorganising.conftest import EAST, build, join
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 def test_an_officer_plans_how_a_county_splits_and_the_new_councils_agree(open_page, sign_in_page):

@@ -79,6 +79,7 @@ def test_an_invitation_for_someone_else_says_so_on_a_sound_page(page, link, head
     look(page)
 
 
+@pytest.mark.trial
 def test_the_account_page_is_sound(page, head):
     sign_in_by_form(page, head)
 

@@ -16,7 +16,7 @@ from tests.browser.axe import DESKTOP, PHONE, assert_fits, assert_summary_links_
 from tests.browser.clicks import follow, press
 from training.models import Course, Place, Session
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 CALLED = "IOSH Managing Safely (North cluster)"
 

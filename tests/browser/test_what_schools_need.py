@@ -11,7 +11,7 @@ from outbox.models import News
 from tests.browser.axe import PHONE, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press
 
-pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db(transaction=True)]
 
 
 def test_schools_say_what_they_need_and_it_becomes_a_course(open_page, sign_in_page, mail, cast):

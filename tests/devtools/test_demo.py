@@ -28,7 +28,7 @@ from partnerships.models import NeedsAudit
 from resources.models import Booking, CoverRequest
 from training.models import Course, Session
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.trial, pytest.mark.django_db]
 PASS_PHRASE = "a pass phrase for the demo"
 IN_THE_HOLIDAYS = datetime(2026, 12, 28, 11, tzinfo=UTC)
 """What waits differs by season: in August most of it is overdue. test_run.py loads the demo on the real day."""

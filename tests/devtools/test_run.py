@@ -101,6 +101,7 @@ def test_make_run_from_its_first_start_to_its_last(portal):
     assert portal.stop(signal.SIGTERM) == (0, "Stopped.\n")
 
 
+@pytest.mark.full_dose
 def test_nothing_runs_on_when_a_part_of_it_is_killed(portal):
     said = portal.start()
     portal.process.kill()

@@ -70,6 +70,7 @@ def test_workers_and_beats_whose_lines_to_the_broker_are_dead_find_the_one_in_it
     assert dict(field.states()) == {"sent": 20}
 
 
+@pytest.mark.full_dose
 def test_a_worker_that_ends_with_its_broker_in_the_middle_of_a_task_is_started_again(field):
     """Kombu's channel can't be closed when the line for commands to the worker breaks before that for its tasks."""
     worker = field.start_worker()

@@ -9,6 +9,7 @@ TABLE = f"{'|a' * COLUMNS}|\n{'|-' * COLUMNS}|\n"
 """Every row below it that is left empty gets as many cells."""
 
 
+@pytest.mark.trial
 @pytest.mark.parametrize(
     ("page", "typed"),
     [

@@ -3,6 +3,7 @@
 import re
 from html import unescape
 
+import pytest
 from django.urls import reverse
 
 from clusters.models import Group
@@ -33,6 +34,7 @@ def crawl(client):
     return found
 
 
+@pytest.mark.trial
 def test_several_people_open_the_same_pages_before_and_after(county, tomorrow, sign_in, client):
     factories.meeting(county.clusters[0], county.head, county.schools[1])
     plan = split(county, tomorrow)

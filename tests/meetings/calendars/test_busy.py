@@ -143,6 +143,7 @@ def test_a_calendar_that_takes_a_whole_day_says_so(own, internet):
     assert said == "all day"
 
 
+@pytest.mark.trial
 @pytest.mark.parametrize(
     "lines",
     [
