@@ -16,13 +16,20 @@ from common import tasks
 @shared_task
 def read_file(pk):
     """Read an uploaded register file, unless that is done or being done."""
-    register.read_uploaded(pk)
+    if run := ImportRun.objects.filter(pk=pk).first():
+        register.read_waiting(run)
+
+
+@shared_task(expires=60)
+def read_fetched(after=0):
+    """Read the weekly register for one authority after the other."""
+    tasks.in_batches(ImportRun.objects.fetched().waiting(), register.read_waiting, task=read_fetched, after=after)
 
 
 @shared_task(expires=60)
 def sweep():
     """Read files that wait, and delete those that nobody brought in."""
-    for run in ImportRun.objects.waiting():
+    for run in ImportRun.objects.uploaded().waiting():
         read_file.delay(run.pk)
     tasks.for_each(ImportRun.objects.with_old_file(timezone.now() - register.KEPT_FOR), register.delete_file)
 

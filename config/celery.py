@@ -18,6 +18,7 @@ app.conf.beat_schedule = {
     "clusters-interests": {"task": "clusters.tasks.ask_for_interests", "schedule": 3600},
     "clusters-invited": {"task": "clusters.tasks.remind_invited", "schedule": 3600},
     "clusters-register": {"task": "clusters.tasks.sweep", "schedule": 60},
+    "clusters-register-fetched": {"task": "clusters.tasks.read_fetched", "schedule": 60},
     "clusters-register-update": {"task": "clusters.tasks.update_register", "schedule": 21600},
     "clusters-terms": {"task": "clusters.tasks.tell_of_terms", "schedule": 3600},
     "common-worker": {"task": "common.tasks.worker_is_here", "schedule": 60},

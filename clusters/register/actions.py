@@ -6,6 +6,8 @@ from functools import partial
 
 from celery import current_app
 from django.core.exceptions import ValidationError
+from django.core.files import File
+from django.core.files.storage import default_storage
 from django.db import connection, transaction
 from django.utils import timezone
 
@@ -57,9 +59,26 @@ def bring_in(run, *, by):
 
 
 @transaction.atomic
-def read_uploaded(pk):
-    """Read the file of run `pk`, unless it is finished or another worker reads it now."""
-    run = ImportRun.objects.waiting().select_for_update(skip_locked=True).filter(pk=pk).first()
+def bring_in_later(path, *, authorities, file_on):
+    """Have the file at `path` brought in for each of `authorities` without a preview. Their runs share one copy."""
+    with path.open("rb") as file:
+        name = default_storage.save(f"register/{path.name}", File(file))
+    for authority in authorities:
+        ImportRun.objects.create(
+            authority=authority,
+            authority_codes=[authority.code],
+            kind=REGISTER,
+            file=name,
+            file_name=path.name,
+            file_on=file_on,
+            is_dry_run=False,
+        )
+
+
+@transaction.atomic
+def read_waiting(run):
+    """Read the file of `run`, unless it is finished or another worker reads it now."""
+    run = ImportRun.objects.waiting().select_for_update(skip_locked=True).filter(pk=run.pk).first()
     if run is None:
         return
     is_kept = run.file and run.file.storage.exists(run.file.name)
@@ -74,12 +93,11 @@ def read_uploaded(pk):
 
 
 @transaction.atomic
-def read_at_once(path, *, kind, codes=(), authority=None, file_on=None, is_dry_run=False, is_forced=False):
+def read_at_once(path, *, kind, codes=(), file_on=None, is_dry_run=False, is_forced=False):
     """Read the file at `path` now, for the authorities of `codes` (all of them if empty); return the ImportRun, which
-    may be refused. A run for an `authority` moves no school between authorities."""
+    may be refused."""
     run = ImportRun.objects.create(
         kind=kind,
-        authority=authority,
         authority_codes=list(codes),
         file_name=path.name,
         file_on=file_on or date_in_name(path.name),
@@ -94,9 +112,13 @@ def read_at_once(path, *, kind, codes=(), authority=None, file_on=None, is_dry_r
 @transaction.atomic
 def delete_file(run):
     """Delete the run's file, which names head teachers. The report stays."""
-    storage, name = run.file.storage, run.file.name
     ImportRun.objects.filter(pk=run.pk).update(file="")
-    transaction.on_commit(partial(storage.delete, name))
+    transaction.on_commit(partial(_delete_unless_needed, run.file.name))
+
+
+def _delete_unless_needed(name):
+    if not ImportRun.objects.filter(file=name).exists():
+        default_storage.delete(name)
 
 
 def refuse_older(codes, file_on):

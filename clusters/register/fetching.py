@@ -21,7 +21,7 @@ PATIENCE = 60
 
 
 def update():
-    """Bring in the latest file for each authority whose last one is a week old, with a report for each. What the
+    """Have the latest file brought in for each authority whose last one is a week old, with a report for each. What the
     portal can't decide is left to officers, as after an upload."""
     today = timezone.localdate()
     due = _due(today)
@@ -29,19 +29,16 @@ def update():
         with tempfile.TemporaryDirectory() as folder:
             path = Path(folder) / f"edubasealldata{day:%Y%m%d}.csv"
             if _download(settings.REGISTER_URL.replace("YYYYMMDD", f"{day:%Y%m%d}"), path):
-                for authority in due:
-                    actions.read_at_once(
-                        path, kind=ImportRun.Kind.REGISTER, codes=[authority.code], authority=authority, file_on=day
-                    )
+                actions.bring_in_later(path, authorities=due, file_on=day)
                 return
 
 
 def _due(today):
     """The authorities with schools in the register for which no file of the last week was brought in. An authority
     whose file was refused is tried again a day later."""
-    fetched = ImportRun.objects.filter(started_by=None, asked_at__gt=timezone.now() - timedelta(days=1))
-    refused = fetched.filter(state=ImportRun.State.REFUSED)
-    recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK) | refused
+    fetched = ImportRun.objects.fetched().filter(asked_at__gt=timezone.now() - timedelta(days=1))
+    tried = fetched.filter(state__in=[ImportRun.State.WAITING, ImportRun.State.REFUSED])
+    recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK) | tried
     done = {code for run in recent.values_list("authority_codes", flat=True) for code in run}
     in_register = Exists(School.objects.filter(authority=OuterRef("pk"), urn__isnull=False))
     return list(LocalAuthority.objects.with_an_area().filter(in_register).exclude(code__in=done).order_by("code"))

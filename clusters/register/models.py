@@ -44,6 +44,13 @@ class ImportRunQuerySet(ScopedQuerySet):
         """Runs that no worker has finished: one reads them now, or died."""
         return self.filter(state=ImportRun.State.WAITING)
 
+    def uploaded(self):
+        return self.exclude(started_by=None)
+
+    def fetched(self):
+        """Runs of the weekly fetch, and those of the server's command, which never wait."""
+        return self.filter(started_by=None)
+
     def imported(self, codes=()):
         """Files of schools that were brought in for any authority of `codes`, or for any at all."""
         done = self.filter(state=ImportRun.State.DONE, is_dry_run=False, kind=ImportRun.Kind.REGISTER)

@@ -6,11 +6,12 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from threading import Thread
 
 import pytest
+from django.core.files.storage import default_storage
 from django.db.models import F
 from django.utils import timezone
 
 from clusters.models import ImportRun, School
-from clusters.tasks import update_register
+from clusters.tasks import read_fetched, read_file, update_register
 from tests import factories, register_files
 
 
@@ -30,20 +31,25 @@ def publish(tmp_path, settings):
         server.shutdown()
 
 
+def fetch():
+    update_register()
+    read_fetched()
+
+
 def test_the_latest_file_is_brought_in_once_a_week(db, publish):
     factories.school("Old Name", area=factories.authority(), urn=900001)
-    update_register()
+    fetch()
     assert not ImportRun.objects.exists()  # nothing is published yet
 
     publish(register_files.school(900001, "New Name"), days_ago=1)
-    update_register()
+    fetch()
     assert School.objects.get(urn=900001).name == "New Name"
 
     publish(register_files.school(900001, "Newer Name"), days_ago=0)
-    update_register()
+    fetch()
     assert School.objects.get(urn=900001).name == "New Name"
     ImportRun.objects.update(file_on=timezone.localdate() - timedelta(days=7))
-    update_register()
+    fetch()
     assert School.objects.get(urn=900001).name == "Newer Name"
 
 
@@ -52,7 +58,7 @@ def test_nothing_is_fetched_unless_the_council_turns_it_on(db, publish, settings
     factories.school(area=factories.authority())
     publish(register_files.school(900001), days_ago=0)
 
-    update_register()
+    fetch()
 
     assert not ImportRun.objects.exists()
 
@@ -62,7 +68,7 @@ def test_each_council_gets_its_own_report_and_no_school_moves_unasked(cast, publ
     rows = [(cast.brook_lane.urn, {}), (cast.moss_bank.urn, elsewhere), (cast.far_away.urn, elsewhere)]
     publish(*[register_files.school(urn, **cells) for urn, cells in rows], days_ago=0)
 
-    update_register()
+    fetch()
 
     assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.ashworth
     report = sign_in(cast.outsider).get(cast.elsewhere.imports.get().get_absolute_url())
@@ -74,7 +80,7 @@ def test_nothing_is_fetched_for_a_council_that_has_only_a_list_of_its_own(cast, 
     School.objects.filter(authority=cast.elsewhere).update(urn=None, register_number=F("urn"))
     publish(register_files.school(cast.moss_bank.urn), days_ago=0)
 
-    update_register()
+    fetch()
 
     assert [run.authority for run in ImportRun.objects.all()] == [cast.ashworth]
 
@@ -83,11 +89,11 @@ def test_a_council_of_which_the_file_says_nothing_waits_a_day(cast, publish):
     publish(register_files.school(cast.moss_bank.urn), days_ago=0)
 
     for _ in range(2):
-        update_register()
+        fetch()
 
     assert cast.elsewhere.imports.get().state == ImportRun.State.REFUSED
     ImportRun.objects.update(asked_at=timezone.now() - timedelta(days=1))
-    update_register()
+    fetch()
     assert [each.imports.count() for each in (cast.ashworth, cast.elsewhere)] == [1, 2]
 
 
@@ -96,6 +102,24 @@ def test_a_council_hears_that_its_school_closed_under_another_council(cast, publ
     rows = register_files.school(cast.brook_lane.urn), register_files.school(cast.moss_bank.urn, **elsewhere)
     publish(*rows, days_ago=0)
 
-    update_register()
+    fetch()
 
     assert "in authority 802 now, as closed" in str(cast.ashworth.imports.get().report)
+
+
+def test_councils_share_one_file_which_goes_after_the_last(cast, publish, django_capture_on_commit_callbacks):
+    rows = register_files.school(cast.moss_bank.urn), register_files.school(cast.far_away.urn, **{"LA (code)": "802"})
+    publish(*rows, days_ago=0)
+    for _ in range(2):
+        update_register()
+    first, second = ImportRun.objects.waiting()
+    assert first.file.name == second.file.name
+
+    kept = []
+    for run in (first, second):
+        with django_capture_on_commit_callbacks(execute=True):
+            read_file(run.pk)
+        kept.append(default_storage.exists(run.file.name))
+
+    assert kept == [True, False]
+    assert ImportRun.objects.imported().count() == 2
