@@ -51,6 +51,8 @@ def ask_supply_person(request, group):
 def supply_person(request, entry):
     """Agree to be on the list, change what it says of oneself, or leave it."""
     group = entry.group
+    if not SupplyPerson.objects.of_group(group).contains(entry):
+        return _no_longer_listed(request, entry)
     return form_page(
         request,
         DaysForm(request.POST or None, instance=entry),
@@ -69,6 +71,21 @@ def supply_person(request, entry):
             "You aren’t on the list.",
         ),
         done="You’re on the list.",
+        back="accounts:settings",
+        back_name="Your account",
+    )
+
+
+def _no_longer_listed(request, entry):
+    return form_page(
+        request,
+        None,
+        lambda _: actions.remove(entry, by=request.user),
+        title=f"You aren’t on the list of {entry.group}",
+        lead=f"Either you’ve left {entry.school}, or it has left the group. Other schools can’t see your details.",
+        happens=["The portal deletes what the list says about you", "A school in the group can ask you again"],
+        button="Delete my details",
+        done="Your details are deleted from the list.",
         back="accounts:settings",
         back_name="Your account",
     )

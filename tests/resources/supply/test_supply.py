@@ -72,7 +72,7 @@ def test_someone_declines_with_one_press(ask, sign_in, site_manager):
 
 
 @pytest.mark.parametrize("ends", ["posts", "memberships"])
-def test_who_leaves_the_school_or_whose_school_leaves_is_no_longer_listed(cast, ask, read, site_manager, ends):
+def test_who_leaves_the_school_or_whose_school_leaves_is_no_longer_listed(cast, ask, read, sign_in, site_manager, ends):
     ask()
     SupplyPerson.objects.update(agreed_at="2026-09-02T09:00Z")
     assert "Boilers" in read()
@@ -81,6 +81,10 @@ def test_who_leaves_the_school_or_whose_school_leaves_is_no_longer_listed(cast, 
     rows.update(ends_on="2026-11-23")
 
     assert "Boilers" not in read()
+    client, own = sign_in(site_manager), page("supply_person", SupplyPerson.objects.get())
+    assert "You aren’t on the list of North cluster" in text(client.get(own))
+    send(client, own)
+    assert not SupplyPerson.objects.exists()
 
 
 def test_a_person_is_asked_once_and_a_check_has_been_made(ask):
