@@ -15,7 +15,7 @@ LATEST_HEADER = 30
 
 COLUMNS = {
     "day": r"date|posted|day",
-    "net": r"net|nett",
+    "net": r"net|nett|goods",
     "amount": r"amount|value|total|gross|sum|gbp|£",
     "credit": r"credit|cr|(paid|money)? ?in|receipts?|received|income",
     "debit": r"debit|dr|(paid|money)? ?out|payments?|withdrawn|withdrawals?|expenditure",
@@ -23,10 +23,18 @@ COLUMNS = {
     r"|customer|supplier|notes?|comments?",
 }
 """What stands in the heading of a column, in small letters. The first that fits counts."""
-OTHERS = re.compile(r"\b(balance|running|cumulative|type|code|vat|tax|discount|outstanding|currency|account|sort)\b")
-IN_ALL = re.compile(r" (inc|incl|including|after) (vat|tax|discount)\b")
-SIGNS = re.compile(r"\b(type|[dc] [dc]|credit|cr|in out|out in)\b")
-"""A column such as "Debit/Credit" may hold a word or a letter that says which way the money went."""
+OTHERS = re.compile(
+    r"\b(balance|running|cumulative|type|code|vat|tax|discount|outstanding|currency|account|sort"
+    r"|limit|terms|run|batch)\b"
+)
+ASIDES = re.compile(
+    r" ((inc|incl\w*|with|after)( of)? (vat|tax|discount)|(vat|tax) inc(l\w*)?)\b"
+    r"|((?<=amount)|(?<=value)|(?<=total)|(?<= in)|(?<=out)) in (gbp|£)"
+)
+"""What doesn't change the kind of a column: "Total inc VAT" is no VAT, and "Amount in GBP" needn't have come in."""
+BOTH_WAYS = re.compile(r"\b(debit|credit|dr|cr|d|c|in|out|income)( or)? (debit|credit|dr|cr|d|c|in|out|expenditure)\b")
+"""A column such as "Debit/Credit" holds amounts of either kind, or a word or letter that says which they are."""
+SIGNS = re.compile(rf"(?<!card )\btype\b|\b(credit|cr)\b|{BOTH_WAYS.pattern}")
 NAMES = re.compile(r"\b(ref|reference|no|number|id|description|details?|narrative|method|name)\b")
 """A "Payment reference" or a "Receipt no" is no amount."""
 AMOUNTS = ("credit", "debit", "amount", "net")
@@ -75,28 +83,36 @@ def _lines(rows):
 def _columns(row):
     """{kind: numbers of its columns} if `row` is the heading of a table with days and amounts."""
     found = {kind: [] for kind in [*COLUMNS, "sign"]}
-    for number, name in sorted(enumerate(map(_heading, row)), key=_comes_last):
+    for number, name in sorted(enumerate(map(_heading, row)), key=_rank):
         if SIGNS.search(name) and "balance" not in name:
             found["sign"].append(number)
         kinds = [kind for kind, pattern in COLUMNS.items() if re.search(rf"(?<!\w)({pattern})(?!\w)", name)]
         if kinds and (kinds[0] == "day" or not OTHERS.search(name)):
-            found["text" if kinds[0] != "day" and NAMES.search(name) else _more_exact(kinds)].append(number)
+            found["text" if kinds[0] != "day" and NAMES.search(name) else _more_exact(kinds, name)].append(number)
     return found if found["day"] and any(found[kind] for kind in AMOUNTS) else None
 
 
 def _heading(cell):
     """The words of a heading: "receipt no" for "Receipt #", and "total" for "Total (inc. VAT)"."""
     words = re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))
-    return IN_ALL.sub("", " ".join(words))
+    return ASIDES.sub("", " ".join(words))
 
 
-def _comes_last(column):
-    """ "Net payment" comes after "Gross payment", and "Invoice total" after "Amount paid"."""
-    return bool(re.match(r"nett?\b|invoice (total|amount|value)", column[1]))
+def _rank(column):
+    """Of two amounts of one kind the likelier comes first: what was paid, then any other, then an invoice's total, and
+    last what is net or still due."""
+    _, name = column
+    if re.search(r"^nett?\b|\bdue\b", name):
+        return 3
+    if re.match(r"invoice (total|amount|value)", name):
+        return 2
+    return 0 if re.search(r"\b(amount|total|value) paid\b|\bpaid amount\b", name) else 1
 
 
-def _more_exact(kinds):
-    """ "Credit amount" is of credits, "Transaction date" is a day."""
+def _more_exact(kinds, name):
+    """ "Credit amount" is of credits, "Debit/Credit amount" of both, and "Transaction date" is a day."""
+    if kinds[0] != "day" and BOTH_WAYS.search(name):
+        return "amount"
     return next((kind for kind in ("day", "credit", "debit") if kind in kinds), kinds[0])
 
 
@@ -128,8 +144,7 @@ def _amount(cells, columns, number):
                 problem = f"Line {number}: “{written}” isn’t an amount we can read. Write it like 1,250.00"
                 raise ValidationError(problem) from unreadable
             if pence:
-                came_in = kind == "credit" and columns["debit"]  # beside those two, a sign is the balance's
-                return -abs(pence) if kind == "debit" or (is_debit and not came_in) else pence
+                return -abs(pence) if kind == "debit" or (is_debit and kind != "credit") else pence
     return 0
 
 
