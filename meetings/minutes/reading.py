@@ -86,14 +86,17 @@ def _item_named(line, items):
 def _action(item, found, said, rows, day):
     """(the Suggestion, whether it holds all that follows "Action"). What is to be done stands behind the names or
     before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
-    what, by = found["what"], BY.search(found["what"])
-    what, whole = BY.sub("", what), BY.sub("", what, count=1)
+    by, what = BY.search(found["what"]), BY.sub("", found["what"])
     owner, called = _person_in(what, rows)
     rest = re.sub(rf"\b{re.escape(called)}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
-    text = whole.strip(" ,.") if len(rest.split()) > 1 else found["before"].strip(" ,(") or (said or [rest])[-1]
+    if len(rest.split()) > 1:
+        text, has_the_words = BY.sub("", found["what"], count=1).strip(" ,."), True  # a second date stays in it
+    else:
+        earlier = [line for line in said or [] if not ACTION.fullmatch(line)]
+        text = found["before"].strip(" ,(") or (earlier or [rest])[-1]
+        has_the_words = rest in text and len(BY.findall(found["what"])) <= 1
     due_on = _day_of(by, after=day) if by else None
-    is_said = len(rest.split()) > 1 or (rest in text and what == whole)
-    has_it_all = len(text) <= LONGEST_ACTION and is_said and bool(due_on or not by)
+    has_it_all = has_the_words and len(text) <= LONGEST_ACTION and bool(due_on or not by)
     return Suggestion(item, text[:LONGEST_ACTION], True, owner, due_on), has_it_all
 
 

@@ -41,14 +41,15 @@ def write(request, meeting):
         return redirect(meeting)
     line, refusal, notes = None, "", {}
     if request.method == "POST":
-        typed, do = writing.notes_in(request.POST), request.POST.get("do")
+        notes, do = writing.notes_in(request.POST), request.POST.get("do")
         try:
-            if actions.write(meeting, typed, by=request.user):
+            if actions.write(meeting, notes, by=request.user):
                 writing.note_down(meeting, request.user)
+            notes = {}  # they are saved, whatever else is refused
             line = do and writing.line_of(meeting, request.POST.get("line", ""), request.POST)
             if do == "remove" and line:
                 line.remove(by=request.user)
-                writing.follow_button(meeting, request.POST, by=request.user)  # for a guest or an item that was typed
+                writing.add_typed(meeting, request.POST, by=request.user)
                 return redirect(f"{request.path}#item-{line.item.pk}")
             if line and do != "save" and line.was_removed:
                 raise ValidationError("Someone has removed the open line. Press “Save” to keep it, or “Remove it”.")
@@ -57,7 +58,7 @@ def write(request, meeting):
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):
                 return redirect(writing.follow_button(meeting, request.POST, by=request.user))
         except ValidationError as error:
-            refusal, notes = error.messages[0], typed
+            refusal = error.messages[0]
     line = line or writing.line_of(meeting, request.GET.get("line", ""))
     minutes = getattr(meeting, "minutes", None)
     if minutes and minutes.agreed_at and not refusal:

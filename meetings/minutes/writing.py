@@ -111,20 +111,24 @@ def notes_in(sent):
     }
 
 
-def follow_button(meeting, sent, *, by):
-    """Do what the pressed button says; the address that comes next. Raises ValidationError if it can't be done.
-
-    The name of someone else and something else to talk about are added whatever was pressed: the Enter key, for
-    example, presses "Save".
-    """
-    page = address = reverse("meetings:write_minutes", args=[meeting.pk])
-    what, _, about = sent["do"].partition("-")
+def add_typed(meeting, sent, *, by):
+    """Add the name of someone else and something else to talk about, whatever was pressed: the Enter key, for example,
+    presses "Save". Return where on the page that shows: "#here", or nothing."""
     item, guest = (" ".join(sent.get(name, "").split()) for name in ("item", "guest"))
-    if guest or what == "guest":
+    fragment = ""
+    if guest or sent["do"] == "guest":
         _add_guest(meeting, guest, sent.get("guest_of", ""), by=by)
-        address = f"{page}#here"
-    if item or what == "item":
-        address = f"{page}#item-{actions.add_item(meeting, item, by=by).pk}"
+        fragment = "#here"
+    if item or sent["do"] == "item":
+        fragment = f"#item-{actions.add_item(meeting, item, by=by).pk}"
+    return fragment
+
+
+def follow_button(meeting, sent, *, by):
+    """Do what the pressed button says; the address that comes next. Raises ValidationError if it can't be done."""
+    page = reverse("meetings:write_minutes", args=[meeting.pk])
+    what, _, about = sent["do"].partition("-")
+    address = page + add_typed(meeting, sent, by=by)
     if what == "finish":
         return reverse("meetings:send_minutes", args=[meeting.pk])
     if LINE.fullmatch(sent["do"]):

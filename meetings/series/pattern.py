@@ -91,8 +91,8 @@ def _half_terms(terms):
 
 
 def _goes_on(first, last, term):
-    """Whether only a long weekend lies between the half term from `first` to `last` and `term`. Two days off, or one in
-    February, may also be a council's short break, which shows in how long the half term would get."""
-    days_off = len(list(weekdays(last + ONE_DAY, term.first_day - ONE_DAY)))
-    may_be_a_break = days_off == 2 or (days_off == 1 and last.month == 2)
-    return days_off <= 2 and not (may_be_a_break and term.last_day - first > LONGEST_HALF_TERM)
+    """Whether only a long weekend lies between the half term from `first` to `last` and `term`. In February that may
+    be a council's whole break, which shows in how long the half term would get."""
+    if last.month == 2 and term.last_day - first > LONGEST_HALF_TERM:
+        return False
+    return len(list(weekdays(last + ONE_DAY, term.first_day - ONE_DAY))) <= 2

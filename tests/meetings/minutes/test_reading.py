@@ -156,3 +156,11 @@ def test_a_numbered_action_is_not_a_note_as_well(begun, number):
     read = reading.read([line], list(begun.agenda.accepted()), rows_of(begun), day=date(2027, 1, 14))
 
     assert ([each.text for each in read.suggestions], read.about) == (["Ask for quotes."], {})
+
+
+def test_two_actions_under_one_sentence_both_say_it(begun):
+    lines = ["Send the figures.", "Action: Clerk", "Action: Moss Bank by 20 January"]
+
+    read = reading.read(lines, list(begun.agenda.accepted()), rows_of(begun), day=date(2027, 1, 14))
+
+    assert [each.text for each in read.suggestions] == ["Send the figures."] * 2

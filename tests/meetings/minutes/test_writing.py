@@ -226,3 +226,15 @@ def test_words_typed_into_a_line_that_someone_else_removed_are_shown_again(cast,
     assert "Remove it</button>" in text(asked)
     assert "from Easter" not in text(press(client, asked, do="remove", item="Car park"))
     assert begun.agenda.filter(text="Car park").exists()
+
+
+def test_a_note_that_is_corrected_after_a_refusal_is_not_kept_twice(cast, begun, page, sign_in):
+    client, item = sign_in(cast.organiser), begun.agenda.first()
+    decision = decisions.record(begun, item=item, text="We share", by=cast.organiser)
+    opened = client.get(f"{page}?line=decision-{item.pk}-{decision.pk}")
+    decisions.remove(decision, by=cast.organiser)
+    refused = press(client, opened, do="finish", **{f"note-{item.pk}": "It costs £500."})
+
+    press(client, refused, do="remove", **{f"note-{item.pk}": "It costs £600."})
+
+    assert Note.objects.get(item=item).text == "It costs £600."
