@@ -23,7 +23,7 @@ def read_file(pk):
 @shared_task(expires=60)
 def read_fetched(after=0):
     """Read the weekly register for one authority after the other."""
-    tasks.in_batches(ImportRun.objects.fetched().waiting(), register.read_waiting, task=read_fetched, after=after)
+    tasks.in_batches(ImportRun.objects.automatic().waiting(), register.read_waiting, task=read_fetched, after=after)
 
 
 @shared_task(expires=60)

@@ -25,6 +25,7 @@ KEPT_FOR = timedelta(days=7)
 READ_WITHIN = timedelta(hours=1)
 """A file that stops every worker that reads it is given up after this."""
 GONE = "We no longer have this file. Upload it again."
+FETCHED_AGAIN = "We couldn’t read this file in time. We’ll fetch it again."
 
 
 @transaction.atomic
@@ -60,7 +61,13 @@ def bring_in(run, *, by):
 
 @transaction.atomic
 def bring_in_later(path, *, authorities, file_on):
-    """Have the file at `path` brought in for each of `authorities` without a preview. Their runs share one copy."""
+    """Have the file at `path` brought in for each of `authorities` without a preview. Their runs share one copy.
+    Asked twice, it happens once."""
+    _wait_for_other_imports()
+    runs = (ImportRun.objects.waiting() | ImportRun.objects.imported()).automatic().filter(file_on=file_on)
+    served = set(runs.values_list("authority", flat=True))
+    if not (authorities := [authority for authority in authorities if authority.pk not in served]):
+        return
     with path.open("rb") as file:
         name = default_storage.save(f"register/{path.name}", File(file))
     for authority in authorities:
@@ -86,7 +93,8 @@ def read_waiting(run):
         with run.file.open("rb") as file:
             _read(run, file)
     else:
-        run.state, run.refusal, run.finished_at = ImportRun.State.FAILED, GONE, timezone.now()
+        run.state, run.finished_at = ImportRun.State.FAILED, timezone.now()
+        run.refusal = GONE if run.started_by_id else FETCHED_AGAIN
         run.save()
     if not (run.is_done and run.is_dry_run):
         delete_file(run)
@@ -111,7 +119,7 @@ def read_at_once(path, *, kind, codes=(), file_on=None, is_dry_run=False, is_for
 
 @transaction.atomic
 def delete_file(run):
-    """Delete the run's file, which names head teachers. The report stays."""
+    """Delete the run's file, which names head teachers, unless another run still needs it. The report stays."""
     ImportRun.objects.filter(pk=run.pk).update(file="")
     transaction.on_commit(partial(_delete_unless_needed, run.file.name))
 
@@ -132,6 +140,11 @@ def refuse_older(codes, file_on):
             f"This file is dated {short_day(file_on)}, but one dated {short_day(newest)} has already been "
             "imported. Import the newer one."
         )
+
+
+def _wait_for_other_imports():
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT pg_advisory_xact_lock(hashtext('clusters.importrun'))")
 
 
 def _read_soon(pk):
@@ -173,8 +186,7 @@ def _import(run, file):
             raise WrongFile(f"This is the register’s file of {found}. Use {command} for it.")
         if run.kind == REGISTER and not run.is_forced:
             refuse_older(run.authority_codes, run.file_on)
-        with connection.cursor() as cursor:  # two imports at once would lock the same schools in different orders
-            cursor.execute("SELECT pg_advisory_xact_lock(hashtext('clusters.importrun'))")
+        _wait_for_other_imports()  # two at once would lock the same schools in different orders
         if run.kind == LINKS:
             import_links(run, opened, report)
         else:

@@ -36,7 +36,7 @@ def update():
 def _due(today):
     """The authorities with schools in the register for which no file of the last week was brought in. An authority
     whose file was refused is tried again a day later."""
-    fetched = ImportRun.objects.fetched().filter(asked_at__gt=timezone.now() - timedelta(days=1))
+    fetched = ImportRun.objects.automatic().filter(asked_at__gt=timezone.now() - timedelta(days=1))
     tried = fetched.filter(state__in=[ImportRun.State.WAITING, ImportRun.State.REFUSED])
     recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK) | tried
     done = {code for run in recent.values_list("authority_codes", flat=True) for code in run}

@@ -47,8 +47,8 @@ class ImportRunQuerySet(ScopedQuerySet):
     def uploaded(self):
         return self.exclude(started_by=None)
 
-    def fetched(self):
-        """Runs of the weekly fetch, and those of the server's command, which never wait."""
+    def automatic(self):
+        """Runs that nobody started on a page: those of the weekly fetch and of the server's command."""
         return self.filter(started_by=None)
 
     def imported(self, codes=()):

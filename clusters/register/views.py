@@ -56,7 +56,7 @@ def register_run(request, run):
         rows=[
             ("Kind of file", run.get_kind_display()),
             ("Date of the file", dates.day(run.file_on) if run.file_on else "Not known"),
-            ("Asked for by", run.started_by or "The portal’s command"),
+            ("Asked for by", run.started_by or "The portal"),
         ],
         about="clusters/register/_report.html",
         refusal=refusal,

@@ -17,15 +17,18 @@ from resources.cover.models import Weekday, Work
 PERSON = settings.AUTH_USER_MODEL
 
 
+def _works_there():
+    return Exists(Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school")))
+
+
 class SupplyPersonQuerySet(ScopedQuerySet):
     def for_guard(self):
         return super().for_guard().select_related("group", "school", "person", "asked_by")
 
     def of_group(self, group):
         """Those who still work at the school that added them, while it is in `group`; by name."""
-        posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
         members = Membership.objects.current().filter(group=group)
-        found = self.filter(Exists(posts), group=group, school__in=members.values("school"))
+        found = self.filter(_works_there(), group=group, school__in=members.values("school"))
         return found.select_related("person", "school").order_by("person__name", "pk")
 
     def agreed(self):
@@ -50,7 +53,10 @@ class SupplyPersonQuerySet(ScopedQuerySet):
         return self.filter(agreed_at=None, school__in=schools)
 
     def of_person(self, user):
-        return self.filter(person=user).select_related("group").order_by("group__name")
+        """Each says whether it `is_listed`, as in `of_group`."""
+        member = Membership.objects.current().filter(group=OuterRef("group"), school=OuterRef("school"))
+        found = self.filter(person=user).annotate(is_listed=_works_there() & Exists(member))
+        return found.select_related("group").order_by("group__name")
 
 
 class SupplyPerson(models.Model):

@@ -85,6 +85,7 @@ def _no_longer_listed(request, entry):
         lead=f"Either you’ve left {entry.school}, or it has left the group. Other schools can’t see your details.",
         happens=["The portal deletes what the list says about you", "A school in the group can ask you again"],
         button="Delete my details",
+        stops=True,
         done="Your details are deleted from the list.",
         back="accounts:settings",
         back_name="Your account",

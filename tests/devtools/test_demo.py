@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 import time_machine
 from django.apps import apps
-from django.core.management import CommandError, call_command
+from django.core.management import call_command
 from django.db import transaction
 from django.test import override_settings
 from django.urls import resolve
@@ -210,10 +210,3 @@ def counted():
     """{model: how many rows} of all our apps."""
     models = [model for app in OURS for model in apps.get_app_config(app).get_models()]
     return {model._meta.label: model._default_manager.count() for model in models}
-
-
-def test_production_is_refused(settings):
-    settings.DEBUG = False
-
-    with pytest.raises(CommandError, match="not loaded where DEBUG is off"):
-        call_command("demo")

@@ -6,6 +6,7 @@ import subprocess
 import sys
 
 import pytest
+from django.core.management import CommandError, call_command
 
 from devtools import environment
 from devtools.check import INSTALLATION
@@ -109,3 +110,10 @@ print(json.dumps(sorted(name for name in sys.modules if name.partition(".")[0] i
 
     assert done.returncode == 0, done.stderr
     assert json.loads(done.stdout.splitlines()[-1]) == []
+
+
+def test_the_demo_is_refused_in_production(settings):
+    settings.DEBUG = False
+
+    with pytest.raises(CommandError, match="not loaded where DEBUG is off"):
+        call_command("demo")

@@ -13,6 +13,7 @@ from django.utils import timezone
 from clusters.models import ImportRun, School
 from clusters.tasks import read_fetched, read_file, update_register
 from tests import factories, register_files
+from tests.together import at_once
 
 
 @pytest.fixture
@@ -123,3 +124,24 @@ def test_councils_share_one_file_which_goes_after_the_last(cast, publish, django
 
     assert kept == [True, False]
     assert ImportRun.objects.imported().count() == 2
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_workers_that_fetch_at_once_make_one_run_for_each_council(cast, publish):
+    publish(register_files.school(cast.moss_bank.urn), days_ago=0)
+
+    at_once(update_register, update_register)
+
+    assert [each.imports.count() for each in (cast.ashworth, cast.elsewhere)] == [1, 1]
+
+
+def test_a_file_that_waited_too_long_is_fetched_again(cast, publish):
+    publish(register_files.school(cast.moss_bank.urn), days_ago=0)
+    update_register()
+    ImportRun.objects.update(asked_at=timezone.now() - timedelta(hours=2))
+
+    read_fetched()
+
+    assert "We’ll fetch it again" in cast.ashworth.imports.get().refusal
+    fetch()
+    assert cast.ashworth.imports.latest("pk").is_done
