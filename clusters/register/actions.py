@@ -61,12 +61,13 @@ def bring_in(run, *, by):
 
 @transaction.atomic
 def bring_in_later(path, *, authorities, file_on):
-    """Have the file at `path` brought in for each of `authorities` without a preview. Their runs share one copy.
-    Asked twice, it happens once."""
+    """Queue an import of the file at `path` for each of `authorities`, without a preview. The runs share one copy of
+    the file. An authority that already has a run for it is left out."""
     _wait_for_other_imports()
     runs = (ImportRun.objects.waiting() | ImportRun.objects.imported()).automatic().filter(file_on=file_on)
-    served = set(runs.values_list("authority", flat=True))
-    if not (authorities := [authority for authority in authorities if authority.pk not in served]):
+    have_it = set(runs.values_list("authority", flat=True))
+    authorities = [authority for authority in authorities if authority.pk not in have_it]
+    if not authorities:
         return
     with path.open("rb") as file:
         name = default_storage.save(f"register/{path.name}", File(file))

@@ -21,8 +21,8 @@ PATIENCE = 60
 
 
 def update():
-    """Have the latest file brought in for each authority whose last one is a week old, with a report for each. What the
-    portal can't decide is left to officers, as after an upload."""
+    """Queue an import of the latest file for each authority whose last one is a week old, with a report for each.
+    What the portal can't decide is left to officers, as after an upload."""
     today = timezone.localdate()
     due = _due(today)
     for day in [today - timedelta(days=back) for back in range(DAYS_BACK)] if due else []:
@@ -34,8 +34,8 @@ def update():
 
 
 def _due(today):
-    """The authorities with schools in the register for which no file of the last week was brought in. An authority
-    whose file was refused is tried again a day later."""
+    """The authorities with schools in the register for which no file of the last week was brought in or is waiting.
+    An authority whose file was refused is tried again a day later."""
     fetched = ImportRun.objects.automatic().filter(asked_at__gt=timezone.now() - timedelta(days=1))
     tried = fetched.filter(state__in=[ImportRun.State.WAITING, ImportRun.State.REFUSED])
     recent = ImportRun.objects.imported().filter(file_on__gt=today - A_WEEK) | tried

@@ -31,7 +31,7 @@ ASIDES = re.compile(
     r" ((inc|incl\w*|with|after)( of)? (vat|tax|discount)|(vat|tax) inc(l\w*)?)\b"
     r"|((?<=amount)|(?<=value)|(?<=total)|(?<= in)|(?<=out)) in (gbp|£)"
 )
-"""What doesn't change the kind of a column: "Total inc VAT" is no VAT, and "Amount in GBP" needn't have come in."""
+"""Words to ignore, so that "Total inc VAT" isn't taken for VAT, nor "Amount in GBP" for money that came in."""
 BOTH_WAYS = re.compile(r"\b(debit|credit|dr|cr|d|c|in|out|income)( or)? (debit|credit|dr|cr|d|c|in|out|expenditure)\b")
 """A column such as "Debit/Credit" holds amounts of either kind, or a word or letter that says which they are."""
 SIGNS = re.compile(rf"(?<!card )\btype\b|\b(credit|cr)\b|{BOTH_WAYS.pattern}")
@@ -99,8 +99,7 @@ def _heading(cell):
 
 
 def _rank(column):
-    """Of two amounts of one kind the likelier comes first: what was paid, then any other, then an invoice's total, and
-    last what is net or still due."""
+    """The order in which columns are tried: what was paid, any other, an invoice's total, what is net or still due."""
     _, name = column
     if re.search(r"^nett?\b|\bdue\b", name):
         return 3

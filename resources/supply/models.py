@@ -17,8 +17,11 @@ from resources.cover.models import Weekday, Work
 PERSON = settings.AUTH_USER_MODEL
 
 
-def _works_there():
-    return Exists(Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school")))
+def _is_listed():
+    """Whether the person still works at the school that added them, and that school is still in the group."""
+    posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
+    memberships = Membership.objects.current().filter(group=OuterRef("group"), school=OuterRef("school"))
+    return Exists(posts) & Exists(memberships)
 
 
 class SupplyPersonQuerySet(ScopedQuerySet):
@@ -27,9 +30,7 @@ class SupplyPersonQuerySet(ScopedQuerySet):
 
     def of_group(self, group):
         """Those who still work at the school that added them, while it is in `group`; by name."""
-        members = Membership.objects.current().filter(group=group)
-        found = self.filter(_works_there(), group=group, school__in=members.values("school"))
-        return found.select_related("person", "school").order_by("person__name", "pk")
+        return self.filter(_is_listed(), group=group).select_related("person", "school").order_by("person__name", "pk")
 
     def agreed(self):
         return self.filter(agreed_at__isnull=False)
@@ -53,10 +54,7 @@ class SupplyPersonQuerySet(ScopedQuerySet):
         return self.filter(agreed_at=None, school__in=schools)
 
     def of_person(self, user):
-        """Each says whether it `is_listed`, as in `of_group`."""
-        member = Membership.objects.current().filter(group=OuterRef("group"), school=OuterRef("school"))
-        found = self.filter(person=user).annotate(is_listed=_works_there() & Exists(member))
-        return found.select_related("group").order_by("group__name")
+        return self.filter(person=user).annotate(is_listed=_is_listed()).select_related("group").order_by("group__name")
 
 
 class SupplyPerson(models.Model):
