@@ -14,6 +14,7 @@ from clusters.permissions.table import Permission
 from common.guards import signed_in
 from common.pages import form_page
 from common.wording import listed
+from home.booking.actions import go_ahead
 from home.booking.forms import GroupForm, MoveForm, SeveralDaysForm, moments
 from home.booking.preview import Preview, PreviewOfSeveral
 from home.booking.usual import Usual
@@ -157,14 +158,13 @@ def _follow(sent, former, usual, *, by):
 def _page(request, form, act, *, preview, **page):
     """Only the green button, which sends "save", acts. Whatever else is sent shows the page again, and whoever only
     looks has made no mistake yet."""
-
-    def act_once_warned(form):
-        # Someone else may have booked meanwhile, and without JavaScript the page doesn't follow each choice.
-        if unread := [warning for warning in preview.warnings if warning not in request.POST.getlist("warned")]:
-            raise ValidationError(f"{' '.join(unread)} Nobody has been told yet. To go ahead, press the button again.")
-        return act(form)
-
     if request.POST.get("step") != "save":
         form.errors.clear()
     page |= {"preview": preview, "template": "home/booking/book.html"}
-    return form_page(request, form, act_once_warned, check=lambda form: {"preview": preview}, **page)
+    return form_page(
+        request,
+        form,
+        lambda _: go_ahead(act, preview, read=request.POST.getlist("warned")),
+        check=lambda _: {"preview": preview},
+        **page,
+    )

@@ -11,6 +11,7 @@ from outbox.models import Email
 from tests import factories
 from tests.meetings.changing import change, lines
 from tests.pages import press, text
+from tests.together import at_once
 from training.models import Course, Place, Session
 
 
@@ -150,6 +151,23 @@ def test_of_two_who_book_the_same_time_the_second_is_warned_first(cast, sign_in,
     assert Meeting.objects.count() == 1
     press(second, warned, "save")
     assert Meeting.objects.latest("pk").title == "Attendance"
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("is_moved", [False, True])
+def test_of_two_who_take_the_same_time_at_once_one_is_warned(cast, sign_in, booking, is_moved):
+    first, second = sign_in(cast.member), sign_in(cast.organiser)
+    url = (
+        moving(factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-19"))
+        if is_moved
+        else booking
+    )
+    pages, same = (first.get(booking), second.get(url)), {"day": "2027-01-12", "time": "13:30-15:30"}
+
+    answers = at_once(lambda: press(first, pages[0], "save", **same), lambda: press(second, pages[1], "save", **same))
+
+    assert Meeting.objects.filter(starts_at__date="2027-01-12").count() == 1
+    assert sorted("Nobody has been told yet" in text(answer) for answer in answers) == [False, True]
 
 
 def test_without_javascript_nobody_moves_a_meeting_to_a_closed_day_unwarned(cast, sign_in, meeting):
