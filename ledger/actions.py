@@ -19,7 +19,7 @@ from ledger.funds.actions import move, promise
 from ledger.models import Agreement, Fund, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
 from ledger.parties import manages_for_others, manages_money, speaks_for
 from ledger.recharges.actions import issue as issue_recharges
-from ledger.recharges.actions import lock_creditors
+from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
 from ledger.recharges.models import PARTIES
 from ledger.shares.lines import new_shares, paid_lines, save_lines
@@ -273,7 +273,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     recharges = new_recharges(invoice, shares)
     silent = [share.school for share in shares if share.needs_agreement and not share.answer]
     # Two invoices at once count towards one limit.
-    lock_creditors([*silent, *(recharge.creditor for recharge in recharges)])
+    lock_parties(invoice, [*silent, *(recharge.creditor for recharge in recharges)])
     with_silence(shares)
     _refuse(why_not_issued(invoice, shares))
     _refuse(who_cannot_agree(shares, recharges))
@@ -332,7 +332,7 @@ def cancel(invoice, *, reason, by):
     """
     Group.objects.locked().get(pk=invoice.group_id)
     invoice = SharedInvoice.objects.locked(invoice)
-    lock_creditors(recharge.creditor for recharge in invoice.recharges.for_listing())
+    lock_parties(invoice, [recharge.creditor for recharge in invoice.recharges.for_listing()])
     list(invoice.recharges.order_by("pk").select_for_update(no_key=True))  # nobody records a payment meanwhile
     shares, paid = invoice.shares.by_member(), invoice.paid_lines.by_member()
     recharges = invoice.recharges.for_listing().with_paid()

@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 import pytest
 from django.core.cache import cache
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import Model
 from django.test import Client, override_settings
 
@@ -14,6 +14,7 @@ from config.celery import app
 from outbox.models import Email, News
 from tests.cast import assemble
 from tests.internet import Internet
+from tests.locks import Locks
 
 
 @pytest.fixture
@@ -54,6 +55,15 @@ def no_column_is_forgotten():
     with patch.object(Model, "refresh_from_db", watched):
         yield
     assert not forgotten
+
+
+@pytest.fixture(autouse=True)
+def locks_are_taken_in_order():
+    """Fail a test whose code locked rows in another order than that of tests/locks.py."""
+    locks = Locks()
+    with connection.execute_wrapper(locks):
+        yield
+    assert not locks.out_of_order
 
 
 def pytest_collection_finish():

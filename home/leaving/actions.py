@@ -4,12 +4,14 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import members
+from clusters.models import Group
 from clusters.people import actions as people
 from clusters.people import emails
 from clusters.permissions.table import Job, Permission
 from meetings.followups import actions as followups
 from meetings.minutes import actions as minutes
 from meetings.models import Followup
+from resources.models import SharedPerson
 from resources.staff import actions as staff
 
 
@@ -31,6 +33,9 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     does it instead}.
 
     Whoever may invite head teachers invites the next one by this; others suggest one to those who may."""
+    # What the steps below lock, in the order of tests/locks.py.
+    list(SharedPerson.objects.of_person(post.user_id).order_by("pk").select_for_update(no_key=True))
+    list(Group.objects.locked().filter(pk__in=members.groups_left_with(post)))
     for followup, owner in owners.items():
         followups.pass_on(followup, owner=owner, by=by)
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)

@@ -18,11 +18,11 @@ A_DAY = timedelta(days=1)
 CHANGING = ["left_pence", "due_on", "cancelled_at", "included_in"]
 
 
-def lock_creditors(parties):
+def lock_parties(invoice, parties):
     """Let whoever issues a recharge to one of these schools and funds wait until the transaction ends, so that numbers
-    have no gaps."""
-    parties = set(parties)
+    have no gaps. The funds of `invoice` are locked with them, before any recharge is."""
     schools, funds = [{party.pk for party in parties if isinstance(party, model)} for model in (School, Fund)]
+    funds |= {invoice.from_fund_id, invoice.into_fund_id} - {None}
     list(School.objects.filter(pk__in=schools).order_by("pk").select_for_update(no_key=True).values("pk"))
     list(Fund.objects.filter(pk__in=funds).order_by("pk").select_for_update(no_key=True).values("pk"))
 

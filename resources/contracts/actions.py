@@ -149,6 +149,7 @@ def invoice(contract):
     Each school pays its price, or its part if it is in it for a part of the year. A school that joins later gets an
     invoice of its own. Return the shared invoice, or None if every school has been invoiced: a second run.
     """
+    Group.objects.locked().get(pk=contract.group_id)  # the ledger does too, and a group comes before its contracts
     contract = Contract.objects.locked(contract)
     first, after = contract.year_of(timezone.localdate())
     nets, due = Counter(), []
