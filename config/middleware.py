@@ -42,7 +42,9 @@ class KeepPrivate:
         return response
 
 
-NOT_TYPED = re.compile(r".*password.*|csrf.*|code|credential|(.+_)?key|opened|seen(_.+)?|step|.+_which")
+NOT_TYPED = re.compile(
+    r".*password.*|csrf.*|code|credential|(.+_)?key|opened|seen(_.+)?|shown(_for)?|month|warned|step|.+_which"
+)
 """Names of boxes that hold secrets, and of hidden ones, whole: a cost's "cfr_code" was typed."""
 
 

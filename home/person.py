@@ -58,7 +58,7 @@ def _officer(user, areas):
 def _member(user, areas):
     ahead = meetings.home.next_meetings(user)
     questions = meetings.home.questions(user, ahead)
-    polls = list(meetings.polls.home.cards_for(user))
+    polls = sorted(meetings.polls.home.cards_for(user), key=lambda each: each.press == "undo")
     groups = list(Group.objects.where(user, may=Permission.GROUP_SEE_PEOPLE).active()[: GROUPS + 1])
     # The clusters of their own schools first: there they most often start something.
     groups.sort(key=lambda group: (not group.is_cluster, group.pk not in roles_of(user).budgets))

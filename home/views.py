@@ -67,8 +67,7 @@ def closed_days(request, school):
         button="Save",
         check=lambda form: _booked_by_others(school, **form.cleaned_data),
         done=lambda new: f"The closed days are saved. {person.still_on(new, school, request.user)}".strip(),
-        back=f"{school.get_absolute_url()}#closed-days",
-        back_name=school,
+        back=school,
     )
 
 

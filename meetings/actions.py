@@ -224,11 +224,15 @@ def _refuse_unless_possible(meeting):
         members.refuse_outsiders(meeting.group, [meeting.host_school], field="host_school")
 
 
-def _count_in(meeting, person):
-    """Answer for the school of `person`, who has just chosen when to meet. Who answers for several is asked."""
+def school_counted_in(meeting, person):
+    """The id of the school that is coming if `person` chooses when to meet, or None. Who answers for several is asked."""
     schools = roles_of(person).seats.get(meeting.group_id, ())
-    if len(schools) == 1:
-        _keep_answer(meeting, min(schools), Answer.Choice.COMING, by=person)
+    return min(schools) if len(schools) == 1 else None
+
+
+def _count_in(meeting, person):
+    if school := school_counted_in(meeting, person):
+        _keep_answer(meeting, school, Answer.Choice.COMING, by=person)
 
 
 def _keep_answer(meeting, school, choice, *, by):

@@ -21,10 +21,11 @@ def warnings(meeting, invited, *, by, closed=None):
     starts_at = dates.in_london(meeting.starts_at)
     closed = closures.warnings(invited.posts, starts_at.date(), closed=closed)
     about_time = [*closed, *_about_the_time(starts_at), *_about_clashes(meeting, invited, by)]
-    return [*about_time, *_about_the_host(meeting, invited)]
+    return [*about_time, *about_the_host(meeting, invited)]
 
 
-def _about_the_host(meeting, invited):
+def about_the_host(meeting, invited):
+    """A sentence if nobody at the host school would hear of the meeting."""
     host = meeting.host_school
     if host in invited.posts and not any(post.accepted_at for post in invited.posts[host]):
         yield f"Nobody at {host} gets an invitation yet. Please ask them whether you can meet there."

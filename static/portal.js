@@ -5,8 +5,18 @@
 for (const failure of ["htmx:responseError", "htmx:sendError"]) {
   document.addEventListener(failure, ({ target }) => {
     if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) location.reload();
+    else if (!target.matches("[hx-trigger=load]")) target.closest(".booking")?.classList.add("booking--stale");
   });
 }
+document.addEventListener("htmx:beforeRequest", ({ target }) => {
+  target.closest(".booking")?.classList.remove("booking--stale");
+});
+
+// After Back, the browser puts what was typed into a page that was drawn without it. Summaries are fetched again.
+addEventListener("pageshow", () => {
+  const [arrival] = performance.getEntriesByType("navigation");
+  if (arrival?.type === "back_forward") setTimeout(() => document.body.dispatchEvent(new Event("restored")));
+});
 
 // A part that refreshes itself waits while someone chooses from one of its lists.
 document.addEventListener("htmx:beforeRequest", (event) => {

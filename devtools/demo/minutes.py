@@ -27,7 +27,7 @@ SAID = {
         "Gas costs between £41 and £68 a pupil. The two schools with the highest bills have old boilers.\n\n"
         "The council’s energy team can read meters every half hour, free of charge.",
         "We ask the council to read our meters every half hour from next term.",
-        "Send last year’s bills to the organiser",
+        "Send last year’s bills to the council’s energy team",
     ),
     "Shared invoices this term": (
         "All schools have agreed their part of the phonics training. One invoice still needs its delivery note.",

@@ -108,8 +108,8 @@ def vote(request, asks):
         person, answer, score = (form.cleaned_data[name] for name in ("person", "answer", "score"))
         actions.vote(asks, person=person, is_for=answer, score=score, seen=form.cleaned_data["seen"], by=request.user)
 
-    if not press(request, act) and request.htmx:
-        return HttpResponseClientRefresh()  # the whole page says why
+    if not press(request, act):
+        return HttpResponseClientRefresh() if request.htmx else redirect(asks)  # the top of the page says why
     return redirect(f"{asks.get_absolute_url()}#votes")
 
 

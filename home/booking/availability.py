@@ -63,7 +63,7 @@ class Availability:
         start, end = (datetime.combine(day, each, dates.LONDON) for each in times or (time.min, time.max))
         return [each for each in self._taken[day] if each[1] < end and start < each[2]]
 
-    def _is_school_day(self, day):
+    def is_school_day(self, day):
         """Whether any of the schools is open. A college or another partner counts only where there is no school."""
         schools = [school for school in self.schools if not school.is_partner] or self.schools
         return any(day not in self.closed[school.pk] for school in schools)
@@ -73,9 +73,9 @@ class Availability:
         most schools are free. Nobody wants to meet on the first day after holidays."""
         today = timezone.localdate()
         pairs = pairwise(weekdays(today - timedelta(days=3), self.last))
-        days = [(before, day) for before, day in pairs if day > today and self._is_school_day(day)]
+        days = [(before, day) for before, day in pairs if day > today and self.is_school_day(day)]
         days = [pair for pair in days if pair[1] >= soonest] if soonest else days[NOTICE - 1 :]
-        suitable = (day for before, day in days if self._is_school_day(before) and self.free_on(day, times))
+        suitable = (day for before, day in days if self.is_school_day(before) and self.free_on(day, times))
         otherwise = next(weekdays(soonest or today + timedelta(days=7), self.last))
         return max(islice(suitable, CHOICE_OF_DAYS), key=lambda day: len(self.free_on(day, times)), default=otherwise)
 

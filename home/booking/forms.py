@@ -10,6 +10,7 @@ from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
 from common.forms import DateField, LinesField, LinkField, TimeField
+from common.school_days import ONE_DAY, weekdays
 from meetings.models import AgendaItem, Meeting
 
 USUAL_TIMES = [(time(13, 30), time(15, 30)), (time(9), time(11)), (time(16), time(17))]
@@ -103,6 +104,9 @@ class MeetingForm(forms.ModelForm):
         help_text="One item on each line, with its minutes if you like: Training 10 min",
     )
 
+    field_order = ["day", "date", "time", "start", "end", "where", "host_school", "place", "join_link", "title"]
+    """As on the page, so that errors are listed in that order."""
+
     class Meta:
         model = Meeting
         fields = ["title", "host_school", "place", *simple_fields(Meeting)]
@@ -126,7 +130,7 @@ class MeetingForm(forms.ModelForm):
         host.queryset = School.objects.filter(pk__in=[school.pk for school in schools])
         host.choices = [("", "Somewhere else"), *((school.pk, school.short_name) for school in schools)]
         host.error_messages["invalid_choice"] = f"Choose a school that is in {meeting.group}"
-        for name in ("date", "start", "end", "host_school", "join_link"):
+        for name in ("date", "start", "end", "host_school", "place", "join_link"):
             self.fields[name].marks_optional = False
         self.fields["place"].error_messages["required"] = "Choose a host school, or enter the place"
         self.fields["join_link"].error_messages["required"] = "Enter the Teams or Zoom link"
@@ -213,9 +217,10 @@ class SeveralDaysForm(MeetingForm):
         return self.cleaned_data
 
     def last_to_answer(self, first):
-        """The last day on which schools can answer, where `first` is the first date: they must know before."""
+        """The last day on which schools can answer, where `first` is the first date: a weekday before it."""
         typed = self.cleaned_data.get("answer_by") if self.is_bound else None
-        return min(typed or self.in_a_week, first - timedelta(days=1))
+        eve = first - ONE_DAY
+        return min(typed or self.in_a_week, max(weekdays(timezone.localdate(), eve), default=eve))
 
 
 class MoveForm(SharedForm, MeetingForm):

@@ -24,6 +24,9 @@ from meetings.models import Meeting
 MORE_DAYS = timedelta(days=14)
 """So much longer than usual schools may take to answer."""
 NO_TERM_DATES = "We don’t have the term dates for then. Check that the schools are open."
+NO_DAY_TO_ANSWER = (
+    "The schools are closed on every day on which they can answer. Give them longer, or offer later dates."
+)
 
 
 @dataclass(frozen=True)
@@ -242,6 +245,12 @@ class Preview:
     def asks_again(self):
         return actions.asks_again(self.changes)
 
+    @cached_property
+    def counted_in(self):
+        """The school that is coming because its own person chooses when to meet; None if there is none."""
+        own = actions.school_counted_in(self.meeting, self.by)
+        return next((school for school in self.schools if school.pk == own), None)
+
     @property
     def button(self):
         """Named for what pressing it does."""
@@ -277,6 +286,9 @@ class PreviewOfSeveral(Preview):
     @property
     def warnings(self):
         """None about clashes: beside each day stands how many schools are free."""
+        days = weekdays(timezone.localdate(), self.answer_by) if self.day else ()
+        if self.day and not any(map(self._availability.is_school_day, days)):
+            return [NO_DAY_TO_ANSWER, *self._about_term_dates]
         return self._about_term_dates
 
     @property

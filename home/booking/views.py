@@ -27,6 +27,7 @@ from meetings.terms import closures
 
 MOST_GROUPS = 100
 """Nobody but support looks after more."""
+ANOTHER_GROUP = "You chose another group. Check its schools and the place, then send. Nobody has been told yet."
 
 
 @signed_in
@@ -160,6 +161,8 @@ def _page(request, form, act, *, preview, **page):
     looks has made no mistake yet."""
     if request.POST.get("step") != "save":
         form.errors.clear()
+    elif request.POST.get("shown_for") not in (None, form.instance.group.slug):  # without JavaScript
+        form.add_error(None, ANOTHER_GROUP)
     page |= {"preview": preview, "template": "home/booking/book.html"}
     return form_page(
         request,

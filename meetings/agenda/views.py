@@ -47,11 +47,11 @@ def arrange(request, meeting):
     pressed = request.POST.get("accept") or request.POST.get("put_off")
     if pressed and pressed.isdecimal():
         item = get_object_or_404(meeting.agenda, pk=pressed)
-        if "accept" in request.POST:
-            press(request, lambda: actions.accept(item, by=request.user))
-        else:
+        if "accept" not in request.POST:
             press(request, lambda: actions.put_off(item, by=request.user), lambda following: _put_off(item, following))
-    return redirect(f"{meeting.get_absolute_url()}#agenda")
+        elif press(request, lambda: actions.accept(item, by=request.user)):
+            return redirect(f"{meeting.get_absolute_url()}#agenda")
+    return redirect(meeting)  # to the top, where the message is
 
 
 def _put_off(item, following):

@@ -13,6 +13,7 @@ from common import dates
 from common.facts import facts
 from common.pages import form_page
 from common.wording import count
+from meetings import clashes
 from meetings.invited import invited_to
 from meetings.models import Meeting
 from meetings.series import actions
@@ -62,6 +63,8 @@ def _dates(form, plan, *, by):
     if not number:
         problem = "No dates are left. Choose another week, day or end date"
         raise ValidationError({"until": problem, NON_FIELD_ERRORS: left_out})
+    invited = invited_to(Meeting(group=plan.group, booked_by=by))
+    hosts = dict.fromkeys(said for meeting in plan.meetings for said in clashes.about_the_host(meeting, invited))
     return {
         "title": str(form.pattern),
         "lead": f"{count(number, 'meeting')}, {plan.meetings[0].hours}. Nobody is told until you book them.",
@@ -69,8 +72,8 @@ def _dates(form, plan, *, by):
             *[(dates.day(meeting.starts_at), meeting.where or "Online") for meeting in plan.meetings],
             *[(f"{fact.label}, each time", fact.value) for fact in facts(plan.meetings[0], but=("when", "where"))],
         ],
-        "warnings": [*left_out, *plan.notes],
+        "warnings": [*left_out, *plan.notes, *hosts],
         "happens": ["They’re separate meetings: moving or cancelling one doesn’t affect the others"],
-        "told": invited_to(Meeting(group=plan.group, booked_by=by)).people,
+        "told": invited.people,
         "button": f"Book {count(number, 'meeting')}",
     }

@@ -54,6 +54,8 @@ class TermsForm(forms.Form):
         self.read.left_out += in_file.left_out if in_file else []
         if not self.read.terms and not self.errors:
             self.add_error("text", "We found no terms. Write them like this: 1 September to 23 October 2026")
+            for line, why in self.read.left_out[:3]:
+                self.add_error("text", f"“{line}”: {why}")
         return cleaned
 
 

@@ -284,7 +284,9 @@ def test_a_closed_account_is_signed_out_on_the_next_request(client, head):
 def test_a_form_sent_after_the_session_ended_shows_what_was_typed(client, cast):
     page = reverse("book_meeting", args=[cast.cluster.slug])
 
-    answer = client.post(page, {"title": "Spring meeting", "agenda": "Welcome\nR&D", "booking_key": "6f0d7c1e"})
+    hidden = dict.fromkeys(["booking_key", "shown", "shown_for", "month", "warned"], "6f0d7c1e")
+
+    answer = client.post(page, {"title": "Spring meeting", "agenda": "Welcome\nR&D", **hidden})
 
     shown = answer.content.decode()
     assert answer.status_code == 403

@@ -8,10 +8,12 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from clusters.permissions.table import Job
 from meetings import actions
 from meetings.models import Meeting, OwnCalendar
 from outbox.models import Email
 from outbox.rendering import text_of
+from tests import factories
 from tests.browser.axe import PHONE, assert_keyboard_reaches_everything, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press, stay_and_click
 from tests.meetings.calendars.test_busy import calendar
@@ -56,7 +58,9 @@ def test_a_meeting_from_booking_to_cancelling_on_a_phone(open_page, sign_in_page
     look(page)
     # Two presses move it.
     choose(page, "1:30pm to 3:30pm")
-    expect(page.get_by_text("Every school will be asked to reply again")).to_be_visible()
+    expect(
+        page.get_by_text("Brook Lane counts as coming. Every other school will be asked to reply again")
+    ).to_be_visible()
     press(page, "Move it and tell 2 people")
     expect(page.get_by_text("1 of 2 schools is coming")).to_be_visible()
 
@@ -93,6 +97,49 @@ def test_days_say_when_one_is_busy_and_the_calendar_is_read_once(open_page, sign
     expect(page.locator("#days")).to_contain_text("you’re free on all these dates")
     expect(days.last).not_to_contain_text("You’re busy")
     assert len(internet.asked) == asked + 1
+
+
+def test_after_back_the_page_says_what_its_button_will_book(open_page, sign_in_page, cast):
+    other = factories.cluster("South cluster", factories.school("Dale Primary School"))
+    factories.post(cast.organiser, other, Job.ORGANISER)
+    page = sign_in_page(open_page(PHONE), cast.organiser)
+    page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    stay_and_click(page.locator(f"#group-{other.pk}"))
+    expect(page.locator("#look")).to_contain_text("Dale")
+    month = page.locator("#days h3").inner_text()
+    stay_and_click(page.locator("#month-after"))
+    expect(page.locator("#days h3")).not_to_have_text(month)
+    stay_and_click(page.locator("#id_day_0"))
+    choose(page, "9am to 11am")
+    page.get_by_label("Agenda").fill("Transition")
+
+    page.goto(reverse("meetings:list"))
+    page.go_back()
+
+    expect(page.locator("#look")).to_contain_text("Dale")
+    expect(page.locator("#sum-more")).to_contain_text("9am to 11am, Dale")
+    expect(page.get_by_label("Agenda")).to_have_value("Transition")
+    day = date.fromisoformat(page.locator("#days input:checked").get_attribute("value"))
+    expect(page.locator("#sum")).to_contain_text(f"{day:%a} {day.day} {day:%b}")
+    press(page, "Send 1 invitation")
+    assert Meeting.objects.filter(group=other, starts_at__date=day).exists()
+
+
+def test_a_summary_that_could_not_be_fetched_is_not_left_standing(open_page, sign_in_page, cast):
+    page = sign_in_page(open_page(PHONE), cast.organiser)
+    page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    notice = page.get_by_text("We couldn’t update the summary")
+    expect(notice).to_be_hidden()
+
+    page.context.set_offline(True)
+    choose(page, "9am to 11am")
+    expect(notice).to_be_visible()
+    expect(page.locator("#sum-more")).to_be_hidden()
+
+    page.context.set_offline(False)
+    choose(page, "4pm to 5pm")
+    expect(page.locator("#sum-more")).to_contain_text("4pm to 5pm")
+    expect(notice).to_be_hidden()
 
 
 def test_it_is_booked_without_scripts(open_page, sign_in_page, cast):

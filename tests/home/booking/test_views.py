@@ -1,5 +1,6 @@
 """The page on which meetings are booked and moved."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -241,6 +242,30 @@ def test_another_group_brings_its_own_schools_and_habits(cast, sign_in, booking)
     )
 
 
+def test_without_javascript_another_group_is_shown_before_anyone_is_invited(cast, sign_in, booking):
+    other = factories.cluster("South cluster", factories.school("Dale Primary School"))
+    factories.post(cast.organiser, other, Job.ORGANISER)
+    client = sign_in(cast.organiser)
+
+    shown = press(client, client.get(booking), "save", group=other.slug)
+
+    assert "You chose another group" in text(shown)
+    assert not Meeting.objects.exists()
+    press(client, shown, "save")
+    assert Meeting.objects.get().group == other
+
+
+def test_errors_are_listed_in_the_order_of_the_page(cast, sign_in, booking):
+    client, wrong = (
+        sign_in(cast.organiser),
+        {"title": "", "host_school": "", "time": "other", "start": "4pm", "end": "3pm"},
+    )
+
+    page = text(press(client, client.get(booking), "save", **wrong))
+
+    assert re.findall(r'<li><a href="#id_(\w+)"', page) == ["end", "place", "title"]
+
+
 @pytest.mark.parametrize("count", [1, 5])
 def test_booking_takes_few_queries(cast, sign_in, booking, more_schools, count, django_assert_max_num_queries):
     more_schools(count)
@@ -282,7 +307,7 @@ def test_what_cannot_be_is_said_and_nobody_is_invited(cast, sign_in, booking, ty
     [
         (
             {"time": "other", "start": "2pm", "end": "3pm"},
-            "Every school will be asked to reply again",
+            "Every other school will be asked to reply again",
             "Move it and tell 2 people",
         ),
         ({"title": "Heads"}, "The schools’ answers stay as they are", "Change it and tell 2 people"),
@@ -332,3 +357,14 @@ def test_of_two_who_change_different_things_nothing_is_lost(cast, sign_in, meeti
 
     meeting.refresh_from_db()
     assert (meeting.title, meeting.place) == ("Heads", "Library")
+
+
+def test_whoever_moves_a_meeting_reads_whether_their_school_counts_as_coming(cast, sign_in, meeting):
+    factories.post(cast.officer, cast.cluster, Job.ORGANISER)
+    own, other = (
+        text(press(client, client.get(moving(meeting)), "look", day="2027-01-19"))
+        for client in map(sign_in, [cast.organiser, cast.officer])
+    )
+
+    assert "Brook Lane counts as coming. Every other school will be asked to reply again." in own
+    assert "Every school will be asked to reply again." in other

@@ -204,6 +204,14 @@ def test_the_answer_chosen_in_the_email_is_sent_by_one_press_without_signing_in(
     assert client.get(meeting.get_absolute_url()).status_code == 302
 
 
+def test_the_link_of_an_email_says_what_the_school_has_answered_already(cast, client, meeting, link):
+    answer(meeting, cast.moss_bank, choice="coming", by=cast.sbm)
+
+    page = text(client.get(f"{link}?answer=cant_come"))
+
+    assert f"{cast.sbm} answered on Monday 23 November: Moss Bank is coming." in page
+
+
 def test_the_link_of_an_email_undoes_nothing(cast, client, meeting, link):
     client.post(link, {"answer": "coming"})
 

@@ -1,16 +1,18 @@
 """The pages of a poll."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
 
 from meetings.actions import schedule
 from meetings.answers.links import answer_link
-from meetings.models import Meeting, Poll, PollAnswer
+from meetings.models import ClosedDay, Meeting, Poll, PollAnswer
 from meetings.polls import home
 from outbox.models import Email
 from outbox.rendering import text_of
+from tests import factories
 from tests.pages import confirm, press, queries, send, text
 
 
@@ -150,6 +152,31 @@ def test_the_same_page_that_books_asks_about_several_dates(cast, sign_in):
         f"{day}, 1:30pm" for day in ("Thursday 14 January", "Thursday 21 January", "Tuesday 2 February")
     ]
     assert not Meeting.objects.exists()
+
+
+def test_schools_answer_by_a_weekday_and_closed_days_are_no_time_to_answer(cast, sign_in):
+    client, days = sign_in(cast.organiser), ["2026-11-30", "2026-12-01"]
+    page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
+
+    shown = press(client, page, "look", days=days)
+    assert str(shown.context["preview"].answer_by) == "2026-11-27"
+    assert "closed on every day" not in text(shown)
+
+    for school in (cast.moss_bank, cast.brook_lane):
+        for day in range(23, 28):
+            ClosedDay.objects.create(school=school, day=f"2026-11-{day}", reason="Flood")
+    assert "closed on every day on which they can answer" in text(press(client, shown, "save"))
+    assert not Poll.objects.exists()
+
+
+def test_a_poll_that_waits_stands_above_one_just_answered(cast, poll, sign_in):
+    client, (card,) = sign_in(cast.member), home.waiting_for(cast.member)
+    factories.poll(cast.cluster, cast.organiser, "2027-03-01", "2027-03-02", title="Reading week")
+    Poll.objects.exclude(pk=poll.pk).update(closes_at=poll.closes_at + timedelta(days=1))
+
+    page = text(client.post(card.url, {"home": "all"}, follow=True))
+
+    assert page.index("Reading week") < page.index("Undo your answer")
 
 
 def test_whoever_is_signed_in_can_see_when_they_are_busy(cast, sign_in, client, poll, link):

@@ -163,6 +163,15 @@ def test_the_page_says_where_the_term_dates_end(cast, terms, sign_in):
     assert "We don’t have the term dates after Friday 26 February 2027" in said
 
 
+def test_a_host_where_nobody_has_signed_up_is_named_once(cast, terms, sign_in):
+    factories.membership(cast.cluster, factories.school("Dale Primary School"))
+
+    page = shown(sign_in(cast.organiser), cast.cluster, host="turns")
+
+    assert page.count("gets an invitation yet") == 1
+    assert "Nobody at Dale Primary School" in page
+
+
 def test_without_schools_nobody_takes_turns(cast, sign_in):
     party = factories.working_party(cast.partnership)
     factories.post(cast.lead, party)

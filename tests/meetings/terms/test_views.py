@@ -99,6 +99,7 @@ def test_a_calendar_file_adds_lines_to_the_text(cast, sign_in, terms, terms_page
     [
         ({"text": "See our website"}, "We found no terms"),
         ({"text": ""}, "We found no terms"),
+        ({"text": "4 Septmber to 19 December 2028"}, "We can’t read “4 Septmber”"),
         ({"text": "", "file": SimpleUploadedFile("terms.pdf", b"%PDF")}, "This isn’t a calendar file"),
         ({"text": "", "file": SimpleUploadedFile("big.ics", b" " * 1_000_001)}, "This file is too big"),
     ],
@@ -114,7 +115,7 @@ def test_a_school_adds_changes_and_removes_closed_days(cast, sign_in, terms, clo
     client = sign_in(cast.sbm)
 
     school = send(client, closed_days_page, closed="4 January, 12 February INSET")
-    assert school.redirect_chain == [(f"{cast.moss_bank.get_absolute_url()}#closed-days", 302)]
+    assert school.redirect_chain == [(cast.moss_bank.get_absolute_url(), 302)]  # at the top, where the message is
     assert "<li>Monday 4 January, INSET</li>" in text(school)
     assert "Monday 4 January 2027, INSET Friday 12 February 2027, INSET" in text(client.get(closed_days_page))
     send(client, closed_days_page, closed="Monday 4 January 2027, new boiler")
