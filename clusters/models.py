@@ -53,8 +53,6 @@ __all__ = [
     "Transfer",
 ]
 
-PERSON = settings.AUTH_USER_MODEL
-
 
 class GroupQuerySet(ScopedQuerySet):
     def clusters(self):

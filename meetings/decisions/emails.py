@@ -32,7 +32,7 @@ def what_you_missed(meeting, decisions, schools, *, by):
         }
 
     outbox.send(
-        "meetings/emails/missed",
+        "meetings/decisions/emails/missed",
         to=told,
         about=meeting,
         by=by,
@@ -51,7 +51,7 @@ def corrected(decision, before, schools, *, by):
     meeting, invited = decision.meeting, invited_to(decision.meeting)
     asked = _schools_by_person(invited, schools)
     outbox.send(
-        "meetings/emails/corrected",
+        "meetings/decisions/emails/corrected",
         to=asked,
         about=decision,
         by=by,

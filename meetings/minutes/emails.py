@@ -9,7 +9,7 @@ from outbox import actions as outbox
 
 def take_notes(meeting, *, by):
     """Ask whoever is to take the notes, who may have to do it today."""
-    outbox.send("meetings/emails/take_notes", to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
+    outbox.send("meetings/minutes/emails/take_notes", to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
 
 
 def who_is_told(meeting):
@@ -25,7 +25,7 @@ def sent(minutes, *, except_to=(), by):
     for followup in meeting.followups.all():
         own[followup.owner_id].append(followup)
     outbox.send(
-        "meetings/emails/minutes",
+        "meetings/minutes/emails/sent",
         to=[person for person in who_is_told(meeting) if person not in except_to],
         about=meeting,
         by=by,

@@ -12,17 +12,17 @@ from outbox import actions as outbox
 
 def asked(poll, *, by):
     """Ask the people of each school which dates suit it."""
-    _ask("poll", poll, by=by)
+    _ask("asked", poll, by=by)
 
 
 def added(poll, date, *, by):
     """Ask the schools about one more `date`."""
-    _ask("poll", poll, by=by, added=date)
+    _ask("asked", poll, by=by, added=date)
 
 
 def please_answer(poll, *, by=None):
     """Ask those that haven't answered every date once more, once a day; return how many people that are."""
-    return _ask("poll_reminder", poll, by=by, once=f"asked on {timezone.localdate()}")
+    return _ask("reminder", poll, by=by, once=f"asked on {timezone.localdate()}")
 
 
 def who_chooses(poll):
@@ -34,7 +34,7 @@ def time_to_choose(poll):
     """Say that a date can be chosen."""
     grid = Grid(poll)
     outbox.send(
-        "meetings/emails/poll_answered",
+        "meetings/polls/emails/answered",
         to=who_chooses(poll),
         about=poll,
         poll=poll,
@@ -51,7 +51,7 @@ def _ask(template, poll, *, by, once="", **context):
             if post.accepted_at and school not in schools.setdefault(post.user, []):
                 schools[post.user].append(school)
     outbox.send(
-        f"meetings/emails/{template}",
+        f"meetings/polls/emails/{template}",
         to=list(schools),
         about=poll,
         by=by,

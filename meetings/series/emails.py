@@ -21,7 +21,7 @@ def invitation(series, meetings, *, by):
         return [(school, answer_link(meeting, school, user)) for school in schools]
 
     outbox.send(
-        "meetings/emails/series",
+        "meetings/series/emails/invitation",
         to=invited.people,
         about=series,
         by=by,
