@@ -225,7 +225,7 @@ def _refuse_unless_possible(meeting):
 
 
 def school_counted_in(meeting, person):
-    """The id of the school that is coming if `person` chooses when to meet, or None. Who answers for several is asked."""
+    """The id of the school that is coming if `person` chooses when to meet; None if they answer for several or none."""
     schools = roles_of(person).seats.get(meeting.group_id, ())
     return min(schools) if len(schools) == 1 else None
 

@@ -1,4 +1,4 @@
-"""The order in which an action locks rows, so that two people at the same moment never wait for each other in a circle."""
+"""The order in which an action locks rows, so that two people at the same moment never wait in a circle."""
 
 import re
 
