@@ -20,11 +20,15 @@ from common.wording import count
 from outbox import actions as outbox
 
 
+def lock_addresses():
+    """Let whoever else makes a group wait until the transaction ends: all authorities share the addresses of groups."""
+    list(LocalAuthority.objects.select_for_update(no_key=True).order_by("pk"))
+
+
 @transaction.atomic
 def create(group, *, by):
     """Make `group`, a Group without an address yet. Raises ValidationError for a name that is taken."""
-    # All authorities share the addresses of groups, so they wait for each other here.
-    list(LocalAuthority.objects.select_for_update(no_key=True).order_by("pk"))
+    lock_addresses()
     stem = slugify(group.name)[:120] or "group"
     taken = set(Group.objects.filter(slug__startswith=stem).values_list("slug", flat=True))
     candidates = [stem, *(f"{stem}-{number}" for number in range(2, len(taken) + 2))]

@@ -1,17 +1,22 @@
 """One page for every form: it asks, refuses, checks, acts once, reports and leads on."""
 
 import hashlib
+import secrets
 import time
 
 from django.contrib import messages
 from django.core.cache import caches
 from django.core.exceptions import ValidationError
-from django.forms import Form
+from django.forms import Form, Textarea
 from django.http import HttpResponseRedirect
 from django.shortcuts import redirect, render, resolve_url
 
 MINUTE, DAY = 60, 24 * 60 * 60
 HAS_CHANGED = "This has changed since you opened the page, so nothing was done. Please read it again."
+ALREADY_ADDED = (
+    "You’ve already saved {} with this form, and sending it again doesn’t correct that. "
+    "To add another, press the button again."
+)
 
 
 class _PageChanged(Exception):
@@ -35,6 +40,7 @@ def form_page(
     kind="primary",
     refusal="",
     done="Saved.",
+    adds="",
     check=None,
     instead=None,
     shows=None,
@@ -59,6 +65,7 @@ def form_page(
       `back_name`
     - `refusal`: why this can't be done (any more), in place of the form
     - `done`: a sentence, or a function of what `act` returned
+    - `adds`: what the form makes, such as "a payment". Whoever goes back to it and sends it again is stopped once
     - `check`: a function of the valid form that returns what a second page says before anything is done: `rows` of
       (label, value), `happens`, `button`, or any other of these. It doesn't carry uploaded files. If it
       returns nothing, there is no second page
@@ -83,6 +90,7 @@ def form_page(
         "kind": kind,
         "refusal": refusal,
         "instead": instead and instead[0],
+        "visit_key": adds and (request.POST.get("visit_key") or secrets.token_urlsafe()),
         "back_url": resolve_url(back),
         "back_name": str(back) if hasattr(back, "get_absolute_url") else "Home" if back == "home" else "Back",
         **more,
@@ -104,7 +112,13 @@ def form_page(
         now = second_page() if step == "save" and "shown" in request.POST and not shows else page
         if now and not was_read(now):
             raise _PageChanged(now)
+        visit = checksum("visit", request.user.pk, page["visit_key"])
+        if adds and caches["forms"].get(visit):
+            page["visit_key"] = secrets.token_urlsafe()
+            raise ValidationError(ALREADY_ADDED.format(adds))
         result = act(form)
+        if adds:
+            caches["forms"].set(visit, True, DAY)
         if isinstance(result, HttpResponseRedirect):
             url = result.url
         else:
@@ -128,7 +142,10 @@ def form_page(
         if "instead" in request.POST:  # the form wasn't read, so it's opened afresh
             messages.warning(request, warning)
             return redirect(request.get_full_path())
-        page["warnings"] = [warning, *page["warnings"]]
+        page |= {"warnings": [warning, *page["warnings"]], "has_changed": True}
+    if refusal and request.method == "POST":
+        written = [field for field in form if isinstance(field.field.widget, Textarea)]
+        page |= {"is_too_late": True, "unsent": [(field.label, field.data) for field in written if field.data]}
     if form.errors or has_changed:
         _ask_again_for_files(form)
     return render(request, page.get("template", template), page)
@@ -224,5 +241,5 @@ def _ask_again_for_files(form):
 
 def typed(form):
     """(name, text) of all that was typed, which the second page carries."""
-    own = {"csrfmiddlewaretoken", "form_key", "shown", "step"}
+    own = {"csrfmiddlewaretoken", "form_key", "visit_key", "shown", "step"}
     return [(name, text) for name, texts in form.data.lists() if name not in own for text in texts]

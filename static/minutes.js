@@ -27,6 +27,7 @@ form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
   if (!detail.successful || !page.getElementById("minutes")) {
     const kept = document.getElementById("kept");
     kept.textContent = kept.dataset.lost;
+    kept.classList.add("kept--lost");
     return;
   }
   if (page.querySelector(".kept--not")) return; // The server says why not.

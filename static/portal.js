@@ -1,21 +1,55 @@
 // Wakes the GOV.UK components that stand on the page. Every page works without this file.
 
+// What this page noted in its history entry before it was left or reloaded.
+const noted = history.state ?? {};
+
 // What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
 // so does a page that has asked by itself.
 for (const failure of ["htmx:responseError", "htmx:sendError"]) {
-  document.addEventListener(failure, ({ target }) => {
-    if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) location.reload();
-    else if (!target.matches("[hx-trigger=load]")) target.closest(".booking")?.classList.add("booking--stale");
+  document.addEventListener(failure, ({ target, detail }) => {
+    if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) {
+      history.replaceState({ hasFailed: detail.requestConfig.verb === "post" }, "");
+      location.reload();
+    } else if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.add("booking--stale");
   });
 }
 document.addEventListener("htmx:beforeRequest", ({ target }) => {
-  target.closest(".booking")?.classList.remove("booking--stale");
+  target.closest("[data-redraw]")?.classList.remove("booking--stale");
 });
+if (noted.hasFailed) {
+  history.replaceState(null, "");
+  history.scrollRestoration = "manual";
+  document.getElementById("not-saved")?.removeAttribute("hidden");
+}
 
-// After Back, the browser puts what was typed into a page that was drawn without it. Summaries are fetched again.
-addEventListener("pageshow", () => {
-  const [arrival] = performance.getEntriesByType("navigation");
-  if (arrival?.type === "back_forward") setTimeout(() => document.body.dispatchEvent(new Event("restored")));
+// Back fetches a page afresh, and the browser fills it in by position, though the month or the list of times may be
+// another one. So the server draws these forms again from what they said. It also knows by `visit_key` that a form
+// has been sent before.
+const redrawn = () => document.querySelector("[data-redraw]");
+const visitKey = () => document.querySelector("[name=visit_key]");
+
+function note() {
+  const form = redrawn();
+  form?.setAttribute("autocomplete", "off");
+  const typed = form && [...new FormData(form)].filter(([, value]) => typeof value === "string");
+  history.replaceState({ visit: visitKey()?.value, typed }, "");
+}
+
+function redraw(typed) {
+  const values = new FormData();
+  for (const [name, value] of typed) values.append(name, value);
+  values.set("csrfmiddlewaretoken", redrawn().elements.csrfmiddlewaretoken.value);
+  values.set("step", "edit");
+  htmx.ajax("POST", location.pathname + location.search, { values, target: "main", select: "main", swap: "outerHTML" });
+}
+
+addEventListener("DOMContentLoaded", () => {
+  if (!redrawn() && !visitKey()) return;
+  const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+  if (isBack && noted.visit && visitKey()) visitKey().value = noted.visit;
+  if (isBack && noted.typed && redrawn()) redraw(noted.typed);
+  else history.replaceState({ visit: visitKey()?.value }, "");
+  for (const event of ["input", "htmx:afterSettle", "hashchange"]) addEventListener(event, note);
 });
 
 // A part that refreshes itself waits while someone chooses from one of its lists.
@@ -44,6 +78,12 @@ for (const button of document.querySelectorAll("[data-copy]")) {
     button.textContent = "Copied";
   });
 }
+
+// Followed as a link, it would lose what is typed.
+document.querySelector("[data-tick-all]")?.addEventListener("click", (event) => {
+  event.preventDefault();
+  for (const box of event.target.closest("form").querySelectorAll("[type=checkbox]")) box.checked = true;
+});
 
 for (const button of document.querySelectorAll("[data-print]")) {
   button.addEventListener("click", () => print());

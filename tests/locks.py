@@ -36,19 +36,24 @@ HOLDS_A_ROOM = {"meetings_meeting", "training_course"}
 
 
 class Locks:
-    """Watches the statements of a test, in whose transaction each action is a savepoint. It sees only
-    `select_for_update()`, not the lock that an UPDATE takes."""
+    """Watches the statements of a test, in whose transaction each action is a savepoint. It sees in which order
+    `select_for_update()` first reaches each table. It doesn't see the order of rows, the lock that an UPDATE takes, or
+    tests with `transaction=True`."""
 
     def __init__(self):
-        self.depth, self.held, self.out_of_order = 0, [], set()
+        self.held, self.out_of_order = [], set()
+        self.savepoints = []
+        """How many tables were held at each."""
 
     def __call__(self, execute, sql, *args):
         if sql.startswith("SAVEPOINT"):
-            self.depth += 1
+            self.savepoints.append(len(self.held))
+        elif sql.startswith("ROLLBACK TO SAVEPOINT"):
+            del self.held[self.savepoints[-1] :]
         elif sql.startswith("RELEASE SAVEPOINT"):
-            self.depth -= 1
-            self.held = self.held if self.depth else []
-        elif self.depth and (" FOR UPDATE" in sql or " FOR NO KEY UPDATE" in sql):
+            self.savepoints.pop()
+            self.held = self.held if self.savepoints else []
+        elif self.savepoints and (" FOR UPDATE" in sql or " FOR NO KEY UPDATE" in sql):
             self._take((re.search(r'UPDATE OF "(\w+)"', sql) or re.search(r'FROM "(\w+)"', sql))[1])
         return execute(sql, *args)
 

@@ -7,7 +7,7 @@ from django.urls import reverse
 from clusters.models import GroupRequest
 from outbox.models import Email
 from resources.models import Contract
-from tests.pages import hidden
+from tests.pages import confirm, hidden, text
 from tests.resources.contracts.test_views import TYPED as CONTRACT
 
 WRITER = {"name": "Ada Lowe", "email": "ada@schools.example"}
@@ -37,3 +37,14 @@ def test_a_form_that_is_sent_five_times_works_once(cast, sign_in, page, group, t
 
     assert {(answer.status_code, answer.get("Location")) for answer in answers} == {(302, answers[0]["Location"])}
     assert model.objects.count() == 1
+
+
+def test_a_form_with_a_second_page_knows_that_it_was_sent_before(cast, sign_in):
+    client, page = sign_in(cast.organiser), reverse("resources:record_contract", args=[cast.cluster.slug])
+    sent = hidden(client.get(page)) | CONTRACT
+    confirm(client, client.post(page, sent))
+
+    stopped = confirm(client, client.post(page, sent | {"title": "Corrected"}))
+
+    assert "You’ve already saved a contract with this form" in text(stopped)
+    assert Contract.objects.count() == 1

@@ -118,6 +118,7 @@ def commission(request, group):
         ),
         lambda form: actions.commission(form.instance, by=request.user),
         title="Commission a course",
+        adds="a course",
         lead="Nobody is told yet. You add the sessions next, and then open the course for places.",
         button="Save the course",
         done="The course is saved. Add its sessions, then open it for places.",

@@ -15,8 +15,9 @@ from outbox import actions as outbox
 def start(group, schools, *, by):
     """Make `group`, a working party or network of the group that manages it, with `by` as its organiser; add `schools`
     or, where their own side must agree, invite them. Raises ValidationError if the managing group is closed."""
-    groups.create(group, by=by)  # first, because it locks the authorities
+    groups.lock_addresses()  # authorities come before groups
     Group.objects.lock_open(group.managed_by)
+    groups.create(group, by=by)
     posts.found(group, by=by)
     joined = groups.put_in(group, schools, starts_on=timezone.localdate(), by=by).new
     if group.kind == Group.Kind.NETWORK:

@@ -120,10 +120,12 @@ def _of(form):
 # --- small components -------------------------------------------------------------------------------
 
 
-@register.simple_tag
-def form_key():
-    """A hidden field by which `form_page` and `press` know that a form is sent a second time."""
-    return format_html('<input type="hidden" name="form_key" value="{}">', secrets.token_urlsafe())
+@register.simple_tag(takes_context=True)
+def form_key(context):
+    """Hidden fields by which `form_page` and `press` know that a form is sent a second time. `form_key` is new each
+    time the page is drawn; `visit_key` lasts through its refusals and its second page."""
+    keys = {"form_key": secrets.token_urlsafe(), "visit_key": context.get("visit_key")}
+    return format_html_join("", '<input type="hidden" name="{}" value="{}">', (key for key in keys.items() if key[1]))
 
 
 @register.simple_tag

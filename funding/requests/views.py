@@ -65,6 +65,7 @@ def ask(request, budget):
         lines=lines,
         initial={"partners": partners},
         title="Ask for money",
+        adds="a request",
         schools=own,
         refusal=budget.why_closed,
         back=budget,

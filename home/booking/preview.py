@@ -267,7 +267,7 @@ class PreviewOfSeveral(Preview):
 
     @property
     def _asked_for(self):
-        return self.form.chosen_days
+        return [timezone.localdate(), *self.form.chosen_days]  # schools answer from today on
 
     @cached_property
     def day(self):

@@ -21,6 +21,7 @@ def pay(request, recharge):
         PaymentForm(request.POST or None, initial={"pence": recharge.unrecorded_pence}),
         lambda form: [actions.record(recharge, **form.cleaned_data, by=request.user)],
         title="Record a payment",
+        adds="a payment",
         lead=f"{recharge.payer} pays {recharge.payee} for {recharge.invoice}.",
         happens=["The other side is asked to confirm it. Until then it doesn’t count as paid"],
         refusal=actions.why_not_payable(recharge),

@@ -9,8 +9,8 @@ HIGHEST_LIMIT = 10_000_000  # in pence: more than £100,000 is a slip of the fin
 
 
 class AnswerForm(forms.Form):
-    """What the school answers about `share`. A hidden field remembers which version of the invoice the page showed:
-    nobody agrees to an amount that they haven't seen."""
+    """What the school answers about `share`. A hidden field remembers which version of it the page showed:
+    nobody agrees to an amount that they haven't seen, or replaces a question that they haven't read."""
 
     marks_optional = False
 
@@ -32,7 +32,7 @@ class AnswerForm(forms.Form):
     version = forms.CharField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, data=None, *, share, **kwargs):
-        now = str(share.invoice.version)
+        now = share.version
         self.is_changed = bool(data) and data.get("version") != now
         super().__init__({**data.dict(), "version": now} if data else None, **kwargs)
         self.initial["version"] = now

@@ -170,6 +170,12 @@ class Share(Line):
         """What the school answered, or None."""
         return getattr(self, "agreement", None)
 
+    @property
+    def version(self):
+        """Changes with the shared invoice, and when someone at the school asks a question about it."""
+        is_asked = self.answer and self.answer.is_question
+        return f"{self.invoice.version} {self.answer.queried_at.timestamp()}" if is_asked else str(self.invoice.version)
+
     silence_counts = False
     """Until `with_silence` finds that it does."""
 

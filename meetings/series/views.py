@@ -47,6 +47,7 @@ def book_series(request, group):
             by=request.user,
         ),
         title="Book a series of meetings",
+        adds="a series",
         lead=f"For {group}. You’ll see every date before anyone is told.",
         refusal=group.why_closed,
         button="Show the dates",

@@ -66,6 +66,7 @@ class BookingForm(SlotForm):
 
     def __init__(self, *args, schools, decisions=(), **kwargs):
         super().__init__(*args, **kwargs)
+        self.ticked, self.has_gap = [], False
         ask_which_school(self, schools)
         ask_which_decision(self, decisions)
 
@@ -73,17 +74,18 @@ class BookingForm(SlotForm):
     def chosen(self):
         """The Slots that are chosen, as far as they can be read."""
         booking = self.instance
-        ticked = self.cleaned_data.get("times") if self.is_bound else []
-        return ticked or ([times.Slot(booking.starts_at, booking.ends_at)] if booking.starts_at else [])
+        return self.ticked or ([times.Slot(booking.starts_at, booking.ends_at)] if booking.starts_at else [])
 
     def clean(self):
-        cleaned, ticked = self.cleaned_data, self.cleaned_data.get("times")
+        cleaned = self.cleaned_data
+        ticked = self.ticked = cleaned.get("times", [])  # an error would take them out of `cleaned`
         if ticked:
             whole = times.Slot(ticked[0].starts_at, ticked[-1].ends_at)
             starts, ends = map(dates.in_london, (whole.starts_at, whole.ends_at))
             cleaned |= {"date": starts.date(), "start": cleaned.get("start") or starts.time()}
             cleaned["end"] = cleaned.get("end") or ends.time()
-            if any(one.ends_at != other.starts_at for one, other in pairwise(ticked)):
+            self.has_gap = any(one.ends_at != other.starts_at for one, other in pairwise(ticked))
+            if self.has_gap:
                 self.add_error("times", "Choose back-to-back times on one day. Book any others separately")
         elif not cleaned.get("date"):
             self.add_error("times", "Choose a time that is free")

@@ -10,6 +10,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates, school_days
 from common.facts import facts
+from common.money import pounds
 from common.pages import form_page
 from meetings.models import Decision
 from meetings.terms import closures
@@ -38,7 +39,7 @@ def booking_page(request, resource):
         decisions=Decision.objects.recent_for(request.user, *resource.shared_with.all()) if schools else [],
     )
     errors = form.errors  # this reads the form
-    if request.method != "POST":
+    if request.method != "POST" or sent.get("step") == "edit":
         errors.clear()  # whoever only looks has made no mistake yet
     if booking.starts_at:
         booking.copy_terms()
@@ -58,6 +59,7 @@ def booking_page(request, resource):
         form,
         lambda form: actions.book(booking, until=form.cleaned_data["until"], by=request.user),
         title=str(resource),
+        adds="a booking",
         button=f"Ask {resource.owner.short_name}" if booking.needs_approval else "Book it",
         check=check,
         shows=(f"{resource.price} {resource.vat_percent}", "The price has just changed. Please check it."),
@@ -87,9 +89,11 @@ def _first_day(resource, schools, asked, known):
 def _weekly(booking, weeks):
     """What the page says before the school of `booking` has it every week."""
     owner, free = booking.resource.owner, [each for each, why_not in weeks if not why_not]
+    pence = sum(each.planned_pence or 0 for each in [booking, *free])
+    total = [(f"All {len(free) + 1} bookings", f"About {pounds(pence)}")] if free and pence else []
     return {
         "title": "Check before you book",
-        "rows": _rows(booking, [each.when for each in free]),
+        "rows": [*_rows(booking, [each.when for each in free]), *total],
         "warnings": [f"Not on {dates.day(each.starts_at)}: {why_not}" for each, why_not in weeks if why_not],
         "happens": [f"{owner} approves or rejects them. Until then the times are kept for you"]
         * booking.needs_approval,

@@ -102,6 +102,7 @@ def record_contract(request, group):
         form,
         lambda form: actions.record(form.instance, schools=form.cleaned_data["schools"], by=request.user),
         title="Record a contract",
+        adds="a contract",
         check=check,
         done=lambda _: f"The contract is recorded.{asked if form.cleaned_data['schools'] else ''}",
         back=reverse("resources:contracts", args=[group.slug]),

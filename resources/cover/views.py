@@ -72,6 +72,7 @@ def ask_cover(request, group):
         form,
         lambda form: actions.ask(form.instance, by=request.user),
         title="Ask for cover",
+        adds="a request for cover",
         lead=f"Schools of {group} that could help are asked, the nearest first. The first to accept sends someone.",
         template="resources/cover/ask.html",
         people=SupplyPerson.objects.of_group(group).agreed().on(form.initial["date"]),
@@ -158,7 +159,7 @@ def _offer(request, cover, person, *, then):
     people = candidates(cover, schools) if schools and cover.qualification else []
     refusal = cover.why_closed
     if cover.lender in own and not cover.cancelled_at:
-        refusal = f"{cover.lender} is sending someone. Thank you."
+        refusal = f"{cover.lender} is sending {cover.who}. Thank you."
     elif not (schools or refusal):
         refusal = "Your school asked for this itself, or nobody there could come."
     form = AcceptForm(request.POST or None, schools=schools, candidates=people)

@@ -99,8 +99,8 @@ def test_days_say_when_one_is_busy_and_the_calendar_is_read_once(open_page, sign
     assert len(internet.asked) == asked + 1
 
 
-def test_after_back_the_page_says_what_its_button_will_book(open_page, sign_in_page, cast):
-    other = factories.cluster("South cluster", factories.school("Dale Primary School"))
+def test_after_back_the_page_is_as_it_was_left_and_knows_that_it_was_sent(open_page, sign_in_page, cast):
+    other = factories.cluster("South cluster", factories.school("Dale Primary School"), factories.school("Elm School"))
     factories.post(cast.organiser, other, Job.ORGANISER)
     page = sign_in_page(open_page(PHONE), cast.organiser)
     page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
@@ -109,20 +109,26 @@ def test_after_back_the_page_says_what_its_button_will_book(open_page, sign_in_p
     month = page.locator("#days h3").inner_text()
     stay_and_click(page.locator("#month-after"))
     expect(page.locator("#days h3")).not_to_have_text(month)
-    stay_and_click(page.locator("#id_day_0"))
+    day = date.fromisoformat(page.locator("#id_day_7").get_attribute("value"))
+    stay_and_click(page.locator("#id_day_7"))
     choose(page, "9am to 11am")
+    page.get_by_label("Host school").select_option(label="Elm")
+    expect(page.locator("#sum-more")).to_contain_text("9am to 11am, Elm")
     page.get_by_label("Agenda").fill("Transition")
 
     page.goto(reverse("meetings:list"))
     page.go_back()
 
-    expect(page.locator("#look")).to_contain_text("Dale")
-    expect(page.locator("#sum-more")).to_contain_text("9am to 11am, Dale")
-    expect(page.get_by_label("Agenda")).to_have_value("Transition")
-    day = date.fromisoformat(page.locator("#days input:checked").get_attribute("value"))
+    expect(page.locator("#sum-more")).to_contain_text("9am to 11am, Elm")
     expect(page.locator("#sum")).to_contain_text(f"{day:%a} {day.day} {day:%b}")
     press(page, "Send 1 invitation")
-    assert Meeting.objects.filter(group=other, starts_at__date=day).exists()
+    meeting = Meeting.objects.get(group=other, starts_at__date=day)
+    assert [str(item) for item in meeting.agenda.all()] == ["Transition"]
+
+    page.go_back()
+    expect(page.locator("#warnings")).to_contain_text("another meeting at that time")
+    press(page, "Send 1 invitation")
+    expect(page.get_by_text("You’ve already saved a meeting with this form")).to_be_visible()
 
 
 def test_a_summary_that_could_not_be_fetched_is_not_left_standing(open_page, sign_in_page, cast):

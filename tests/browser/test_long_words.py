@@ -31,7 +31,7 @@ def test_a_long_word_widens_no_page(page, sign_in_page, cast):
         page.goto(address)
         assert_fits(page)
     page.goto(reverse("move_meeting", kwargs={"pk": meeting.pk}))
-    page.get_by_label("Room or place (optional)").fill("V" * 200)
+    page.get_by_label("Room or place").fill("V" * 200)
     page.keyboard.press("Tab")
     expect(page.locator("#look")).to_contain_text("V" * 200)
     assert_fits(page)

@@ -55,6 +55,8 @@ def test_two_people_write_into_the_same_note(cast, open_page, sign_in_page, meet
     ours.context.set_offline(True)
     note.press_sequentially(" Next time: prices.")
     expect(ours.locator("#kept")).to_contain_text("Not saved yet.", timeout=WAIT)
+    ours.locator("footer").scroll_into_view_if_needed()
+    expect(ours.locator("#kept")).to_be_in_viewport()
     ours.context.set_offline(False)
     note.press_sequentially(" And dates.")
     expect(ours.locator("#kept")).to_contain_text("Saved at", timeout=WAIT)

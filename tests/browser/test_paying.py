@@ -3,12 +3,13 @@
 import re
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
 from ledger.models import Payment, Recharge, SharedInvoice
 from tests.browser.axe import PHONE, assert_fits, look
-from tests.browser.clicks import follow, go_by, press
+from tests.browser.clicks import follow, go_by, press, stay_and_click
 from tests.ledger.conftest import assemble
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -69,8 +70,9 @@ def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven
     look(page)
     follow(page, "owed to your school")
     look(page)
-    follow(page, "Tick all")
     page.get_by_label("Journal or bank reference").fill("Journal 17")
+    stay_and_click(page.get_by_role("link", name="Tick all"))
+    expect(page.get_by_label("Journal or bank reference")).to_have_value("Journal 17")
     press(page, "Mark as paid")
 
     expect(page.get_by_text("is marked as paid")).to_be_visible()
@@ -84,6 +86,28 @@ def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven
     expect(colleague.get_by_text("Confirmed: ")).to_be_visible()
     assert not Recharge.objects.unpaid().exists()
     assert presses(colleague) == 2
+
+
+def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven, phone):
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    for name, typed in {"title": "Coach", "supplier": "Acme", "net": "700"}.items():
+        page.locator(f"#id_{name}").fill(typed)
+    stay_and_click(page.locator("[name=split][value=places]"))
+    figures = page.locator("#boxes input[type=text]")
+    expect(figures).to_have_count(7)
+    for figure in figures.all():
+        figure.fill("3")
+    figures.last.blur()
+    press(page, "Ask 6 schools to agree")
+
+    page.go_back()
+    expect(figures.last).to_have_value("3")
+    page.locator("#id_net").fill("770")
+    press(page, "Ask 6 schools to agree")
+
+    expect(page.get_by_text("it may be the same one")).to_be_visible()
+    assert SharedInvoice.objects.count() == 1
 
 
 def test_payments_are_found_in_a_bank_file(seven, phone):

@@ -1,13 +1,17 @@
 """Finding a date on a phone: a head offers four, a school answers them from the email, and one is chosen."""
 
 import re
+from datetime import timedelta
 
 import pytest
+from django.urls import reverse
+from django.utils import timezone
 from playwright.sync_api import expect
 
 from meetings.models import Meeting, Poll, PollAnswer
 from outbox.models import Email
 from outbox.rendering import text_of
+from tests import factories
 from tests.browser.axe import PHONE, look
 from tests.browser.clicks import follow, go_by, press, stay_and_click
 
@@ -54,6 +58,21 @@ def test_from_four_dates_to_a_meeting_in_few_presses(open_page, sign_in_page, li
     go_by(page.get_by_role("button", name=re.compile("^Choose ")))
     expect(page.get_by_text("The meeting is booked")).to_be_visible()
     assert Meeting.objects.get().answers.count() == 2
+
+
+def test_a_press_that_gets_lost_is_not_dropped_in_silence(open_page, sign_in_page, cast):
+    poll = factories.poll(cast.cluster, cast.organiser, *(str(timezone.localdate() + timedelta(n)) for n in (30, 31)))
+    page = sign_in_page(open_page(PHONE), cast.member)
+    page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
+    notice = page.get_by_text("may not have been saved")
+    expect(notice).to_be_hidden()
+
+    page.route("**/answer/**", lambda route: route.abort(), times=1)
+    go_by(page.locator(f"#date-{poll.dates.last().pk}-yes"))
+
+    expect(notice).to_be_in_viewport()
+    page.reload()
+    expect(notice).to_be_hidden()
 
 
 def test_a_school_answers_without_scripts(open_page, sign_in_page, cast):

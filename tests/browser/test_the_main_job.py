@@ -146,7 +146,7 @@ def move_the_meeting(page, mail, invitation, starts_at):
     expect(page.get_by_role("main")).to_contain_text("We support the shared training.")
     follow(page, "Move or change the meeting")
     stay_and_click(page.get_by_role("radio", name="4pm to 5pm"))
-    expect(page.get_by_text("Every school will be asked to reply again")).to_be_visible()
+    expect(page.get_by_text("Every other school will be asked to reply again")).to_be_visible()
     press(page, "Move it and tell ")
 
     (before,) = post_office.calendar_in(invitation).walk("VEVENT")

@@ -143,6 +143,7 @@ def plan_event(request, group):
         EventForm(request.POST or None, event=event),
         lambda form: actions.plan(form.event, form.cleaned_data["programme"], by=request.user),
         title="Plan an event",
+        adds="an event",
         check=_closed_schools,
         lead="Nobody is told yet. You’ll see the page as others will, and then publish it.",
         button="See the page",

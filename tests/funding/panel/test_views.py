@@ -40,6 +40,7 @@ def test_a_vote_that_cannot_be_read_is_not_dropped_in_silence(money, cast, sign_
     page = sign_in(cast.of_cluster.chair).post(f"/funding/requests/{money.request().pk}/vote/", follow=True)
 
     assert "That vote couldn’t be read" in text(page)
+    assert "#" not in page.redirect_chain[0][0]  # which would scroll past it
 
 
 def test_only_the_panel_sees_who_voted_how(money, cast, sign_in):

@@ -155,14 +155,14 @@ def test_of_two_who_book_the_same_time_the_second_is_warned_first(cast, sign_in,
 
 
 @pytest.mark.django_db(transaction=True)
-@pytest.mark.parametrize("is_moved", [False, True])
-def test_of_two_who_take_the_same_time_at_once_one_is_warned(cast, sign_in, booking, is_moved):
-    first, second = sign_in(cast.member), sign_in(cast.organiser)
-    url = (
-        moving(factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-19"))
-        if is_moved
-        else booking
-    )
+@pytest.mark.parametrize("second_one", ["books", "moves", "books for another group"])
+def test_of_two_who_take_the_same_time_at_once_one_is_warned(cast, sign_in, booking, second_one):
+    first, second, url = sign_in(cast.member), sign_in(cast.organiser), booking
+    if second_one == "moves":
+        url = moving(factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-19"))
+    elif second_one == "books for another group":
+        factories.post(cast.organiser, cast.partnership, Job.ORGANISER)
+        url = reverse("book_meeting", args=[cast.partnership.slug])
     pages, same = (first.get(booking), second.get(url)), {"day": "2027-01-12", "time": "13:30-15:30"}
 
     answers = at_once(lambda: press(first, pages[0], "save", **same), lambda: press(second, pages[1], "save", **same))

@@ -6,7 +6,7 @@ from django.urls import reverse
 from ledger import actions
 from ledger.payments.actions import record
 from tests.ledger.pages import page
-from tests.pages import queries, today_in, words
+from tests.pages import press, queries, text, today_in, words
 
 TYPED = {"pence": "178.58", **today_in("paid_on")}
 
@@ -100,3 +100,17 @@ def test_the_same_payment_typed_again_is_said_to_be_left_out(seven, sign_in):
 
     assert "You’d already recorded £50.00" in words(payer.post(page("pay", recharge), typed, follow=True))
     assert recharge.payments.count() == 1
+
+
+def test_whoever_goes_back_to_correct_a_payment_is_stopped_once(seven, sign_in):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    client, url = sign_in(seven.heads[1]), reverse("ledger:pay", args=[recharge.pk])
+    opened = client.get(url)
+    press(client, opened, pence="50", reference="J5")
+
+    stopped = [press(client, opened, pence="50", reference="J55") for _ in range(2)][-1]
+
+    assert "You’ve already saved a payment with this form" in text(stopped)
+    assert recharge.payments.count() == 1
+    press(client, stopped)
+    assert [each.reference for each in recharge.payments.order_by("pk")] == ["J5", "J55"]

@@ -6,10 +6,11 @@ import pytest
 from django.utils import timezone
 
 from clusters.models import HistoryLine
+from clusters.permissions.table import Job
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import Agreement
-from ledger.shares.actions import set_silence_limit
+from ledger.shares.actions import query, set_silence_limit
 from tests import factories
 from tests.ledger.pages import let_the_day_pass, page, share_of
 from tests.pages import hidden, queries, text, words
@@ -70,6 +71,31 @@ def test_nobody_agrees_to_an_amount_that_they_have_not_seen(seven, sign_in):
     assert "Cost to your budget £625.00" in words(refused)
     assert not Agreement.objects.filter(share__school=seven.schools[1]).exists()
     assert "has been saved" in words(client.post(button, hidden(refused) | {"answer": "agree"}, follow=True))
+
+
+def test_nobody_replaces_a_colleagues_question_that_they_have_not_read(seven, sign_in):
+    share, client = share_of(seven.asked(), seven.schools[1]), sign_in(seven.heads[1])
+    agree = hidden(client.get(share.invoice.get_absolute_url())) | {"answer": "agree"}
+    colleague = factories.person()
+    factories.post(colleague, seven.schools[1], Job.SBM)
+    query(share, reason="We only sent one", by=colleague)
+
+    refused = client.post(page("agree", share), agree)
+
+    assert "This was changed since you opened the page." in words(refused)
+    assert "Question: We only sent one" in words(refused)
+    assert Agreement.objects.get(share=share).is_question
+    client.post(page("agree", share), hidden(refused) | {"answer": "agree"})
+    assert Agreement.objects.get(share=share).is_agreed
+
+
+def test_a_question_that_comes_too_late_is_shown_to_whoever_typed_it(seven, sign_in):
+    share = share_of(seven.issued(), seven.schools[1])
+
+    late = words(sign_in(seven.heads[1]).post(page("agree", share), {"answer": "query", "reason": "Why two places?"}))
+
+    assert late.index("What you sent wasn’t saved. The recharges are issued") < late.index("Cost to your budget")
+    assert "Your question Why two places?" in late
 
 
 def test_a_share_that_cannot_be_answered_says_why(seven, sign_in):

@@ -70,6 +70,14 @@ def test_an_item_is_removed_or_with_the_views_of_schools_only_moved(cast, sign_i
     assert AgendaItem.objects.count() == 1
 
 
+def test_what_became_of_an_item_that_is_put_off_is_not_scrolled_past(cast, sign_in, meeting):
+    pressed = {"put_off": meeting.agenda.first().pk}
+
+    answer = sign_in(cast.organiser).post(reverse("meetings:arrange", args=[meeting.pk]), pressed)
+
+    assert answer.url == meeting.get_absolute_url()
+
+
 def test_a_school_that_cannot_come_gives_its_view_from_the_email_in_one_press(cast, client, sign_in, meeting):
     link = reverse(
         "meetings:answer_by_email",

@@ -7,7 +7,7 @@ import pytest
 from meetings.calendars.busy import as_text
 from meetings.terms.models import ClosedDay
 from resources.bookings import actions
-from resources.models import Booking
+from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import confirm, hidden, queries, send, text
 from tests.resources.helpers import at, boxes, page
@@ -39,6 +39,21 @@ def test_ticked_times_are_booked_at_one_press(cast, minibus, book):
     booking = Booking.objects.get()
     assert (booking.school, booking.booked_by) == (cast.moss_bank, cast.sbm)
     assert (booking.starts_at, booking.ends_at) == (at(14, 8), at(14, 12))
+
+
+def test_times_with_a_gap_stay_ticked_and_are_not_summed_up(cast, book):
+    refused = book(cast.sbm, **tick((12, 8, 10), (14, 12, 14)))
+
+    assert len(re.findall(r'name="times"[^>]* checked', refused)) == 2
+    assert "8am to 2pm" not in refused
+
+
+def test_weekly_bookings_say_what_they_cost_together(cast, minibus, book):
+    Resource.objects.update(rate_pence=25_00, rate_unit="hour")
+
+    checked = book(cast.sbm, **tick((14, 8, 10)), until_day="28", until_month="1", until_year="2027")
+
+    assert re.search(r"All 3 bookings.{0,80}About £150.00", checked)
 
 
 def test_exact_times_shorten_what_is_ticked(cast, book):

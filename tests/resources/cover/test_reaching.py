@@ -170,7 +170,7 @@ def test_a_school_accepts_from_the_link(cast, third, tomorrow, client):
 
     tomorrow.refresh_from_db()
     assert (tomorrow.lender, tomorrow.accepted_by) == (cast.ferndale, third)
-    assert "Ferndale Primary School is sending someone. Thank you." in text(accepted)
+    assert "Ferndale Primary School is sending Relief caretaker. Thank you." in text(accepted)
     assert "Another school has already accepted. Nobody else is needed." in text(client.get(theirs))
     third.posts.update(ends_on="2026-11-01")
     assert client.get(ours).status_code == 410
