@@ -7,14 +7,15 @@ const noted = history.state ?? {};
 // so does a page that has asked by itself.
 for (const failure of ["htmx:responseError", "htmx:sendError"]) {
   document.addEventListener(failure, ({ target, detail }) => {
-    if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) {
+    if (target === document.body) redrawn().classList.add("booking--stale"); // a reload tries to redraw it again
+    else if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) {
       history.replaceState({ hasFailed: detail.requestConfig.verb === "post" }, "");
       location.reload();
     } else if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.add("booking--stale");
   });
 }
 document.addEventListener("htmx:beforeRequest", ({ target }) => {
-  target.closest("[data-redraw]")?.classList.remove("booking--stale");
+  if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.remove("booking--stale");
 });
 if (noted.hasFailed) {
   history.replaceState(null, "");
@@ -24,14 +25,15 @@ if (noted.hasFailed) {
 
 // Back fetches a page afresh, and the browser fills it in by position, though the month or the list of times may be
 // another one. So the server draws these forms again from what they said. It also knows by `visit_key` that a form
-// has been sent before.
+// has been sent before. A reload does the same.
 const redrawn = () => document.querySelector("[data-redraw]");
 const visitKey = () => document.querySelector("[name=visit_key]");
 
 function note() {
   const form = redrawn();
   form?.setAttribute("autocomplete", "off");
-  const typed = form && [...new FormData(form)].filter(([, value]) => typeof value === "string");
+  const asText = ([name, value]) => (value instanceof File ? [`had_${name}`, value.name] : [name, value]);
+  const typed = form && [...new FormData(form)].map(asText);
   history.replaceState({ visit: visitKey()?.value, typed }, "");
 }
 
@@ -40,16 +42,22 @@ function redraw(typed) {
   for (const [name, value] of typed) values.append(name, value);
   values.set("csrfmiddlewaretoken", redrawn().elements.csrfmiddlewaretoken.value);
   values.set("step", "edit");
-  htmx.ajax("POST", location.pathname + location.search, { values, target: "main", select: "main", swap: "outerHTML" });
+  const how = { values, target: "main", select: "main", swap: "outerHTML" };
+  htmx.ajax("POST", location.pathname + location.search, how).catch(() => {}); // the listener for failures says so
 }
 
 addEventListener("DOMContentLoaded", () => {
-  if (!redrawn() && !visitKey()) return;
-  const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+  // Noting anything turns a page that answered a POST into one that is fetched empty, unless it can be redrawn.
+  const isPosted = "posted" in document.body.dataset;
+  if (!redrawn() && (!visitKey() || isPosted)) return;
+  const isBack = ["back_forward", "reload"].includes(performance.getEntriesByType("navigation")[0]?.type);
   if (isBack && noted.visit && visitKey()) visitKey().value = noted.visit;
   if (isBack && noted.typed && redrawn()) redraw(noted.typed);
+  else if (isPosted) note();
   else history.replaceState({ visit: visitKey()?.value }, "");
-  for (const event of ["input", "htmx:afterSettle", "hashchange"]) addEventListener(event, note);
+  addEventListener("input", note);
+  addEventListener("hashchange", note);
+  addEventListener("htmx:afterSettle", ({ detail }) => detail.requestConfig.elt.matches("[hx-trigger=load]") || note());
 });
 
 // A part that refreshes itself waits while someone chooses from one of its lists.

@@ -21,7 +21,7 @@ def follow(page, name, *, exact=False):
 
 def go_by(link_or_button):
     """Click it, and wait for the page it leads to."""
-    with link_or_button.page.expect_navigation():
+    with link_or_button.page.expect_event("load"):  # `expect_navigation` would also take a note in the history for one
         link_or_button.click()
 
 

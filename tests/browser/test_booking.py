@@ -131,6 +131,24 @@ def test_after_back_the_page_is_as_it_was_left_and_knows_that_it_was_sent(open_p
     expect(page.get_by_text("You’ve already saved a meeting with this form")).to_be_visible()
 
 
+def test_a_refused_form_outlasts_a_reload_and_a_failed_attempt_to_draw_it(open_page, sign_in_page, cast):
+    page = sign_in_page(open_page(PHONE), cast.organiser)
+    page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    page.get_by_label("Agenda").fill("Transition")
+    page.get_by_label("Title").fill("")
+    press(page, "Send 2 invitations")
+
+    page.route(
+        "**/meetings/new/", lambda route: route.abort() if "hx-request" in route.request.headers else route.fallback()
+    )
+    page.reload()
+    expect(page.get_by_text("We couldn’t update the summary")).to_be_visible()
+    page.unroute_all()
+    page.reload()
+
+    expect(page.get_by_label("Agenda")).to_have_value("Transition")
+
+
 def test_a_summary_that_could_not_be_fetched_is_not_left_standing(open_page, sign_in_page, cast):
     page = sign_in_page(open_page(PHONE), cast.organiser)
     page.goto(reverse("book_meeting", args=[cast.cluster.slug]))

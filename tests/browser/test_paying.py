@@ -98,11 +98,14 @@ def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven
     expect(figures).to_have_count(7)
     for figure in figures.all():
         figure.fill("3")
-    figures.last.blur()
+    page.locator("#id_file").set_input_files(
+        {"name": "bill.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 x"}
+    )
     press(page, "Ask 6 schools to agree")
 
     page.go_back()
     expect(figures.last).to_have_value("3")
+    expect(page.get_by_text("Choose bill.pdf again")).to_be_visible()
     page.locator("#id_net").fill("770")
     press(page, "Ask 6 schools to agree")
 
