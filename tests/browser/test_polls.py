@@ -64,7 +64,7 @@ def test_a_press_that_gets_lost_is_not_dropped_in_silence(open_page, sign_in_pag
     poll = factories.poll(cast.cluster, cast.organiser, *(str(timezone.localdate() + timedelta(n)) for n in (30, 31)))
     page = sign_in_page(open_page(PHONE), cast.member)
     page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
-    notice = page.get_by_text("may not have been saved")
+    notice = page.get_by_text("may not have reached us")
     expect(notice).to_be_hidden()
 
     page.route("**/answer/**", lambda route: route.abort(), times=1)
