@@ -62,7 +62,7 @@ def locks_are_taken_in_order():
     """Fail a test whose code locked rows in another order than that of tests/locks.py."""
     locks = Locks()
     with connection.execute_wrapper(locks):
-        yield
+        yield locks
     assert not locks.out_of_order
 
 

@@ -44,6 +44,8 @@ class Locks:
         self.held, self.out_of_order = [], set()
         self.savepoints = []
         """How many tables were held at each."""
+        self.own_savepoints = 0
+        """How many of them the test itself opens around its actions."""
 
     def __call__(self, execute, sql, *args):
         if sql.startswith("SAVEPOINT"):
@@ -52,7 +54,7 @@ class Locks:
             del self.held[self.savepoints[-1] :]
         elif sql.startswith("RELEASE SAVEPOINT"):
             self.savepoints.pop()
-            self.held = self.held if self.savepoints else []
+            self.held = self.held if len(self.savepoints) > self.own_savepoints else []
         elif self.savepoints and (" FOR UPDATE" in sql or " FOR NO KEY UPDATE" in sql):
             self._take((re.search(r'UPDATE OF "(\w+)"', sql) or re.search(r'FROM "(\w+)"', sql))[1])
         return execute(sql, *args)

@@ -74,7 +74,9 @@ def accept(page):
     page.get_by_label("We have made the safeguarding checks").check()
     press(page, "Accept")
 
-    expect(page.get_by_role("main")).to_contain_text("Brook Lane Primary School is sending Caretaker of Brook Lane. Thank you.")
+    expect(page.get_by_role("main")).to_contain_text(
+        "Brook Lane Primary School is sending Caretaker of Brook Lane. Thank you."
+    )
     look(page)
 
 

@@ -281,7 +281,8 @@ def left(index):
 @pytest.mark.trial
 @settings(max_examples=HISTORIES, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(DRAFT, HISTORY)
-def test_any_history_comes_out_as_a_plain_ledger_says(seven, first, history):
+def test_any_history_comes_out_as_a_plain_ledger_says(seven, locks_are_taken_in_order, first, history):
+    locks_are_taken_in_order.own_savepoints = 1
     Post.objects.all().delete()  # with nobody to write to, there is time for more histories
     with transaction.atomic():
         run = Run(seven, seven.fund())
