@@ -10,8 +10,8 @@ from clusters.permissions.table import Role
 from common import constraints, ordering
 from common.money import pounds
 from common.wording import count
-from funding import emails
 from funding.models import Budget, FundingRequest, PanelMember, Remark, Vote
+from funding.panel import emails
 from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
 from funding.payments.actions import promise
 from ledger.funds.actions import left_in

@@ -10,8 +10,8 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.permissions.roles import roles_of
 from common.money import pounds
-from funding import emails
 from funding.models import Budget, FundingRequest, Instalment
+from funding.payments import emails
 from funding.payments.sharing import parts
 from funding.terms import terms_from
 from ledger import actions as ledger

@@ -6,8 +6,8 @@ from django.utils import timezone
 
 from clusters import history, members
 from common import constraints
-from funding import emails
 from funding.models import CostLine, FundingRequest, Question
+from funding.requests import emails
 from outbox import actions as outbox
 
 KEPT = ("sent_at", "round", "position", "panel_asks", "drafted_by")

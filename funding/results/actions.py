@@ -6,9 +6,9 @@ from django.utils import timezone
 
 from clusters import history
 from common import constraints, dates
-from funding import emails
 from funding.models import Disagreement, FundingRequest
 from funding.panel.seats import why_no_part
+from funding.results import emails
 from meetings.terms.closures import school_day_after
 
 DAYS_TO_DISAGREE = DAYS_TO_ANSWER = 10

@@ -7,8 +7,8 @@ from django.utils import timezone
 from clusters import history
 from common import constraints, dates
 from common.wording import listed
-from funding import emails
 from funding.models import Budget, Round
+from funding.rounds import emails
 
 
 @transaction.atomic

@@ -1,0 +1,26 @@
+"""The emails about a panel and what it decides."""
+
+from funding.emails import who_asks, who_runs
+from outbox import actions as outbox
+
+
+def invited_to_panel(member, *, by):
+    """The person, who accepts or declines."""
+    outbox.send("funding/panel/emails/panel", to=[member.person], about=member, by=by, member=member)
+
+
+def left_panel(budget, *, by):
+    outbox.tell(f"{by} isn’t on the panel", to=who_runs(budget), about=budget, by=by)
+
+
+def remarked(request, *, by):
+    """Both sides."""
+    line = f"{by} asks or answers something about a request of {request.school}"
+    outbox.tell(line, to={request.drafted_by, *who_runs(request.budget)}, about=request.budget, by=by)
+
+
+def decided(request, *, by):
+    """All the schools that asked together or get the money, with when it is paid."""
+    parts = list(request.instalments.for_listing())
+    to = who_asks(request, {*request.schools, *(part.school for part in parts)})
+    outbox.send("funding/panel/emails/decided", to=to, about=request, by=by, request=request, parts=parts)

@@ -1,0 +1,27 @@
+"""The emails about what follows a decision."""
+
+from clusters import members
+from clusters.permissions.people import people_with
+from clusters.permissions.table import WHO_MAY, Permission
+from funding.emails import who_asks
+from outbox import actions as outbox
+
+
+def ask_for_review(request):
+    _send("review", request, who_asks(request))
+
+
+def disagreed(request, disagreement, *, by):
+    """Whoever may answer it and didn't decide."""
+    to = people_with(WHO_MAY[Permission.FUNDING_HEAR], on=request).exclude(pk=request.decided_by_id)
+    _send("disagrees", request, to, by=by, disagreement=disagreement)
+
+
+def answered(request, disagreement, *, by):
+    """Whoever disagreed, and their school."""
+    to = {disagreement.person, *members.budget_holders([request.school])}
+    _send("answered", request, to, by=by, disagreement=disagreement)
+
+
+def _send(template, request, to, **said):
+    outbox.send(f"funding/results/emails/{template}", to=to, about=request, request=request, **said)

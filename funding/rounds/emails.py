@@ -1,0 +1,16 @@
+"""The emails about the days on which a panel meets."""
+
+from clusters import members
+from funding.emails import people_of
+from outbox import actions as outbox
+
+
+def planned(budget, days, *, by):
+    """All the group's people: on which `days` a panel meets."""
+    outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
+
+
+def to_read(round):
+    """The panel, with what the schools have sent."""
+    requests, to = round.requests.undecided().for_listing(), people_of(round.budget.panel.accepted())
+    outbox.send("funding/rounds/emails/to_read", to=to, about=round, round=round, requests=requests)
