@@ -133,7 +133,10 @@ def closed_days_in(text, *, today):
             )
         if len(why) > LONGEST_REASON:
             raise ValueError(f"Shorten “{why}” to {LONGEST_REASON} characters or fewer")
+        has_year = YEAR.search(line) or any(match["figures"] for match in DAY.finditer(line))
         for days in found:
+            if days.first > today + 2 * HALF_A_YEAR and not has_year:  # a wrong weekday fits the year after
+                raise ValueError(f"Do you mean {dates.day(days.first)}? If so, add the year")
             on = list(weekdays(days.first, days.last))
             if not on:
                 raise ValueError(f"{dates.day(days.first)} is at a weekend, when schools are closed anyway")
@@ -211,7 +214,7 @@ class TermDates:
 
     def _add(self, first, last, meaning=None):
         if last - first > A_YEAR:
-            raise ValueError("That’s more than a year. Check the years")
+            raise ValueError("That’s more than a year. Check the weekdays and the years")
         is_summer = first <= date(last.year, 8, 1) <= last and last - first < ELEVEN_WEEKS
         if meaning == "term" or (last - first >= THREE_WEEKS and not is_summer):
             self._terms = [term for term in self._terms if term[1] < first or last < term[0]] + [(first, last)]

@@ -1,6 +1,7 @@
 """Days are read as councils and schools write them."""
 
 import io
+import re
 from datetime import date
 
 import pytest
@@ -137,7 +138,11 @@ def test_terms_read_as_they_are_shown():
         ("INSET day: Friday 4 September 2026", "Each school adds its own INSET days"),
         ("Half term: Monday 12 Febuary to Friday 16 February", "We can’t read “Monday 12 Febuary”"),
         ("Half term: 12 Febuary to 16 February", "We can’t read “12 Febuary”"),
-        ("Autumn term: 4 September 2028 to 19 December 2029", "That’s more than a year. Check the years"),
+        (
+            "Autumn term: 4 September 2028 to 19 December 2029",
+            "That’s more than a year. Check the weekdays and the years",
+        ),
+        ("Monday 22 February to Friday 24 March", "That’s more than a year. Check the weekdays and the years"),
         ("Term ends: Tuesday 31 September 2026", "There is no Tuesday 31 September 2026"),
         ("Term ends: Monday 17 July 2026", "17 July 2026 is a Friday"),
         ("Open evening: 8 October 2026, 6pm", ""),
@@ -180,6 +185,7 @@ def test_a_calendar_file_tells_terms_holidays_and_closed_schools():
         ("12.2.27\n6 May (polling day)", {"2027-02-12": "INSET", "2027-05-06": "polling day"}),
         ("4 January INSET and 12 February INSET", {"2027-01-04": "INSET", "2027-02-12": "INSET"}),
         ("22 March\t19 April\t7 June", {"2027-03-22": "INSET", "2027-04-19": "INSET", "2027-06-07": "INSET"}),
+        ("Wednesday 5 January 2028\n6.1.28", {"2028-01-05": "INSET", "2028-01-06": "INSET"}),
         ("4 January: INSET, boiler", {"2027-01-04": "INSET, boiler"}),
     ],
 )
@@ -193,6 +199,7 @@ def test_closed_days_are_read_as_schools_write_them(text, closed):
         ("Easter", "We can’t read the day in “Easter”. Write it like 4 January"),
         ("12 Febuary, 22 March INSET", "We can’t read “12 Febuary”"),
         ("Saturday 9 January", "Saturday 9 January 2027 is at a weekend, when schools are closed anyway"),
+        ("Wednesday 5 January", "Do you mean Wednesday 5 January 2028? If so, add the year"),
         ("4 January 2027 to 4 January 2028", "Check the years in “4 January 2027 to 4 January 2028”"),
         (
             "Friday 12 Feb, snow day maybe 3 May",
@@ -203,6 +210,6 @@ def test_closed_days_are_read_as_schools_write_them(text, closed):
     ],
 )
 def test_closed_days_that_are_not_clear_are_refused(text, problem):
-    with pytest.raises(ValueError, match=problem.split("“")[0]) as refusal:
+    with pytest.raises(ValueError, match=re.escape(problem)) as refusal:
         closed_days_in(text, today=TODAY)
     assert str(refusal.value) == problem
