@@ -166,6 +166,7 @@ def test_an_invoice_that_is_there_already_is_named_to_those_who_may_see_it(seven
     ]
 
     assert "This invoice may have been added already:" in same
+    assert "It may have been added already" in same  # beside the button, which is all that a phone shows
     assert "Ladders" in same
     assert "Paint" not in same
     for said in others:
