@@ -136,7 +136,7 @@ def closed_days_in(text, *, today):
         has_year = YEAR.search(line) or any(match["figures"] for match in DAY.finditer(line))
         for days in found:
             if days.first > today + 2 * HALF_A_YEAR and not has_year:  # a wrong weekday fits the year after
-                raise ValueError(f"Do you mean {dates.day(days.first)}? If so, add the year")
+                raise ValueError(f"{dates.day(days.first)} is over a year away. Check the weekday, or add the year")
             on = list(weekdays(days.first, days.last))
             if not on:
                 raise ValueError(f"{dates.day(days.first)} is at a weekend, when schools are closed anyway")
