@@ -196,6 +196,17 @@ class Preview:
         return f"{count(len(closed), 'school')} closed: {listed(reasons[:2])}" if closed else ""
 
     @property
+    def caution(self):
+        """What to think of most, in a few words for beside the button: the warnings may be out of sight."""
+        if self.who_is_closed:
+            return self.who_is_closed
+        if self.is_timed and not self.is_several and not self.free:
+            return "No school is free"
+        if self.lacks_term_dates:
+            return "Check it’s term time"
+        return "Read the warning" if self.warnings else ""
+
+    @property
     def time_and_place(self):
         """ "1:30pm to 3pm, Brook Lane", or only the time while there is no place."""
         if self.is_several or not self.is_timed:

@@ -14,7 +14,7 @@ from meetings.models import Meeting, OwnCalendar
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
-from tests.browser.axe import PHONE, assert_keyboard_reaches_everything, assert_summary_links_focus, look
+from tests.browser.axe import DESKTOP, PHONE, assert_keyboard_reaches_everything, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press, stay_and_click
 from tests.meetings.calendars.test_busy import calendar
 
@@ -164,6 +164,19 @@ def test_a_summary_that_could_not_be_fetched_is_not_left_standing(open_page, sig
     choose(page, "4pm to 5pm")
     expect(page.locator("#sum-more")).to_contain_text("4pm to 5pm")
     expect(notice).to_be_hidden()
+
+
+@pytest.mark.parametrize("width", [PHONE, DESKTOP])
+def test_a_warning_that_is_out_of_sight_is_one_press_from_the_button(open_page, sign_in_page, cast, width):
+    page = sign_in_page(open_page(width), cast.organiser)
+    page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    warning = page.locator("#warnings").get_by_text("We don’t have the term dates")
+    page.get_by_role("link", name="Book a series of meetings instead").scroll_into_view_if_needed()
+    expect(warning).not_to_be_in_viewport()
+
+    page.get_by_role("link", name="Check it’s term time").click()
+
+    expect(warning).to_be_in_viewport()
 
 
 def test_it_is_booked_without_scripts(open_page, sign_in_page, cast):
