@@ -174,7 +174,7 @@ def test_a_warning_that_is_out_of_sight_is_one_press_from_the_button(open_page, 
     page.get_by_role("link", name="Book a series of meetings instead").scroll_into_view_if_needed()
     expect(warning).not_to_be_in_viewport()
 
-    page.get_by_role("link", name="Check it’s term time").click()
+    stay_and_click(page.get_by_role("link", name="Check it’s term time"))
 
     expect(warning).to_be_in_viewport()
 
