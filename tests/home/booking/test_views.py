@@ -1,13 +1,17 @@
 """The page on which meetings are booked and moved."""
 
 import re
+import threading
+import time
 from datetime import UTC, datetime, timedelta
 
 import pytest
+from django.db import transaction
 from django.urls import reverse
 
 from clusters.permissions.table import Job
 from meetings.models import ClosedDay, Meeting
+from meetings.series import actions as series
 from outbox.models import Email
 from tests import factories
 from tests.meetings.changing import change, lines
@@ -169,6 +173,29 @@ def test_of_two_who_take_the_same_time_at_once_one_is_warned(cast, sign_in, book
 
     assert Meeting.objects.filter(starts_at__date="2027-01-12").count() == 1
     assert sorted("Nobody has been told yet" in text(answer) for answer in answers) == [False, True]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_whoever_books_while_a_series_is_being_saved_is_warned(cast, sign_in, booking):
+    client, is_saving = sign_in(cast.member), threading.Event()
+    page = client.get(booking)
+
+    @transaction.atomic
+    def book_series():
+        starts_at = datetime(2027, 1, 12, 13, 30, tzinfo=UTC)
+        times = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=2)}
+        series.book([Meeting(group=cast.cluster, title="Heads", place="Hall", **times)], pattern="", by=cast.organiser)
+        is_saving.set()
+        time.sleep(0.5)
+
+    def book():
+        assert is_saving.wait(10)
+        return press(client, page, "save", day="2027-01-12", time="13:30-15:30")
+
+    _, answer = at_once(book_series, book)
+
+    assert "another meeting at that time" in text(answer)
+    assert Meeting.objects.count() == 1
 
 
 def test_without_javascript_nobody_moves_a_meeting_to_a_closed_day_unwarned(cast, sign_in, meeting):
