@@ -2,14 +2,22 @@
 
 // What this page noted in its history entry before it was left or reloaded.
 const noted = history.state ?? {};
+const { user } = document.body.dataset;
+const remember = (what) => history.replaceState({ user, ...what }, "");
+
+// A tab's history outlasts signing out. Back mustn't show the next person what was typed, here or by the browser.
+if (user && noted.user && noted.user !== user) {
+  document.querySelector("main").remove();
+  location.replace("/");
+}
 
 // What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
 // so does a page that has asked by itself.
 for (const failure of ["htmx:responseError", "htmx:sendError"]) {
   document.addEventListener(failure, ({ target, detail }) => {
-    if (target === document.body) redrawn().classList.add("booking--stale"); // a reload tries to redraw it again
+    if (target === document.body) redrawn().classList.add("booking--lost"); // a reload tries to redraw it again
     else if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) {
-      history.replaceState({ hasFailed: detail.requestConfig.verb === "post" }, "");
+      remember({ hasFailed: detail.requestConfig.verb === "post" });
       location.reload();
     } else if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.add("booking--stale");
   });
@@ -18,7 +26,7 @@ document.addEventListener("htmx:beforeRequest", ({ target }) => {
   if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.remove("booking--stale");
 });
 if (noted.hasFailed) {
-  history.replaceState(null, "");
+  remember();
   history.scrollRestoration = "manual";
   document.getElementById("not-saved")?.removeAttribute("hidden");
 }
@@ -32,9 +40,10 @@ const visitKey = () => document.querySelector("[name=visit_key]");
 function note() {
   const form = redrawn();
   form?.setAttribute("autocomplete", "off");
+  form?.classList.remove("booking--lost");
+  const isChosen = ([, value]) => value.name !== ""; // all but an empty box for a file
   const asText = ([name, value]) => (value instanceof File ? [`had_${name}`, value.name] : [name, value]);
-  const typed = form && [...new FormData(form)].map(asText);
-  history.replaceState({ visit: visitKey()?.value, typed }, "");
+  remember({ visit: visitKey()?.value, typed: form && [...new FormData(form)].filter(isChosen).map(asText) });
 }
 
 function redraw(typed) {
@@ -49,14 +58,15 @@ function redraw(typed) {
 addEventListener("DOMContentLoaded", () => {
   // Noting anything turns a page that answered a POST into one that is fetched empty, unless it can be redrawn.
   const isPosted = "posted" in document.body.dataset;
-  if (!redrawn() && (!visitKey() || isPosted)) return;
+  if (!document.querySelector("main form[method=post]") || (isPosted && !redrawn())) return;
   const isBack = ["back_forward", "reload"].includes(performance.getEntriesByType("navigation")[0]?.type);
   if (isBack && noted.visit && visitKey()) visitKey().value = noted.visit;
   if (isBack && noted.typed && redrawn()) redraw(noted.typed);
   else if (isPosted) note();
-  else history.replaceState({ visit: visitKey()?.value }, "");
-  addEventListener("input", note);
+  else remember({ visit: visitKey()?.value });
   addEventListener("hashchange", note);
+  if (!redrawn()) return;
+  addEventListener("input", note);
   addEventListener("htmx:afterSettle", ({ detail }) => detail.requestConfig.elt.matches("[hx-trigger=load]") || note());
 });
 

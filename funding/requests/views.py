@@ -133,16 +133,8 @@ def _request_page(request, asks, *, lines, initial=None, **page):
         preview=preview,
         budget=budget,
         next_round=budget.rounds.open().first(),
-        later_url=_later(request),
         **page,
     )
-
-
-def _later(request):
-    """The address that saves a draft, for the same school."""
-    query = request.GET.copy()
-    query["later"] = "yes"
-    return f"?{query.urlencode()}"
 
 
 def _day(budget):

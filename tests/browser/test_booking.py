@@ -142,7 +142,7 @@ def test_a_refused_form_outlasts_a_reload_and_a_failed_attempt_to_draw_it(open_p
         "**/meetings/new/", lambda route: route.abort() if "hx-request" in route.request.headers else route.fallback()
     )
     page.reload()
-    expect(page.get_by_text("We couldn’t update the summary")).to_be_visible()
+    expect(page.get_by_text("We couldn’t bring back what you typed")).to_be_visible()
     page.unroute_all()
     page.reload()
 

@@ -1,0 +1,86 @@
+"""Forms that people come back to: with Back, by reloading, or after they were refused."""
+
+import pytest
+from django.urls import reverse
+from playwright.sync_api import expect
+
+from funding.models import FundingRequest
+from ledger.models import SharedInvoice
+from tests.browser.clicks import press, sign_out
+from tests.funding.conftest import WORDS, give_money
+from tests.ledger.conftest import assemble
+
+pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
+
+
+@pytest.fixture
+def invoice_page(page, sign_in_page):
+    seven = assemble()
+    sign_in_page(page, seven.organiser).goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    return page
+
+
+@pytest.mark.parametrize("form", ["request for money", "request for cover"])
+def test_the_next_person_at_a_computer_does_not_get_what_was_typed(page, sign_in_page, cast, form):
+    if form == "request for money":
+        url, box = reverse("funding:ask", args=[give_money(cast).budget.pk]), page.locator("[name=difficulty]")
+    else:
+        url, box = reverse("resources:ask_cover", args=[cast.cluster.slug]), page.locator("[name=location]")
+    sign_in_page(page, cast.member).goto(url)
+    box.fill("Only for Moss Bank")
+    sign_out(page)
+    sign_in_page(page, cast.organiser)
+
+    page.evaluate("history.back()")
+
+    expect(page.get_by_role("heading", name="Good ")).to_be_visible()
+
+
+def test_after_a_draft_was_refused_the_green_button_still_asks_the_schools(invoice_page):
+    press(invoice_page, "save it as a draft")
+    invoice_page.locator("#id_title").fill("Coach")
+    invoice_page.locator("#id_net").fill("700")
+    invoice_page.locator("#id_net").blur()
+
+    press(invoice_page, "schools to agree")
+
+    assert SharedInvoice.objects.get().is_asked
+
+
+def test_after_saving_for_later_was_refused_the_green_button_still_sends(page, sign_in_page, cast):
+    sign_in_page(page, cast.member).goto(reverse("funding:ask", args=[give_money(cast).budget.pk]))
+    page.get_by_label("A project").check()
+    for name in ("title", "difficulty", "tried", "plan", "worked_if"):
+        page.locator(f"[name={name}]").fill(WORDS[name])
+    for name in ("need", "support"):
+        page.locator(f"[name={name}]").select_option(WORDS[name])
+    for name, text in {
+        "years": "Year 3",
+        "line-0-what": "Hours",
+        "line-0-number": "10",
+        "line-0-each_pence": "x",
+    }.items():
+        page.locator(f"[name={name}]").fill(text)
+    press(page, "save it for later")
+    page.locator("[name=line-0-each_pence]").fill("15")
+
+    press(page, "Send to the panel")
+
+    assert FundingRequest.objects.get().sent_at
+
+
+def test_a_file_that_the_browser_has_lost_is_asked_for_until_it_is_chosen(invoice_page):
+    bill = {"name": "bill.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 x"}
+    reminder = invoice_page.get_by_text("Choose bill.pdf again")
+    invoice_page.locator("#id_file").set_input_files(bill)
+    press(invoice_page, "save it as a draft")
+
+    for title in ("Coach", "Coach hire"):
+        invoice_page.reload()
+        expect(reminder).to_be_visible()
+        invoice_page.locator("#id_title").fill(title)
+
+    invoice_page.locator("#id_file").set_input_files(bill | {"name": "right.pdf"})
+    with invoice_page.expect_event("load"):
+        invoice_page.locator("#id_title").press("Enter")
+    expect(invoice_page.get_by_text("Choose right.pdf again")).to_be_visible()
