@@ -84,3 +84,12 @@ def test_a_file_that_the_browser_has_lost_is_asked_for_until_it_is_chosen(invoic
     with invoice_page.expect_event("load"):
         invoice_page.locator("#id_title").press("Enter")
     expect(invoice_page.get_by_text("Choose right.pdf again")).to_be_visible()
+
+
+def test_the_browser_keeps_no_copy_of_what_a_search_found(page, sign_in_page, cast):
+    sign_in_page(page, cast.member).goto(reverse("search") + "?q=exclusion")
+
+    page.locator("#id_q").fill("transition")
+
+    page.wait_for_url(lambda url: "q=transition" in url)
+    assert "Signed in as" not in page.evaluate("JSON.stringify(sessionStorage)")
