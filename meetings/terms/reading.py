@@ -133,10 +133,11 @@ def closed_days_in(text, *, today):
             )
         if len(why) > LONGEST_REASON:
             raise ValueError(f"Shorten “{why}” to {LONGEST_REASON} characters or fewer")
-        has_year = YEAR.search(line) or any(match["figures"] for match in DAY.finditer(line))
+        in_figures = any(match["figures"] for match in DAY.finditer(line))
         for days in found:
+            has_year = in_figures or any(str(day.year) in line for day in (days.first, days.last))
             if days.first > today + 2 * HALF_A_YEAR and not has_year:  # a wrong weekday fits the year after
-                raise ValueError(f"{dates.day(days.first)} is over a year away. Check the weekday, or add the year")
+                raise ValueError(f"{dates.day(days.first)} is over a year away. Add the year, and check any weekday")
             on = list(weekdays(days.first, days.last))
             if not on:
                 raise ValueError(f"{dates.day(days.first)} is at a weekend, when schools are closed anyway")

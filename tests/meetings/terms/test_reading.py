@@ -199,7 +199,11 @@ def test_closed_days_are_read_as_schools_write_them(text, closed):
         ("Easter", "We can’t read the day in “Easter”. Write it like 4 January"),
         ("12 Febuary, 22 March INSET", "We can’t read “12 Febuary”"),
         ("Saturday 9 January", "Saturday 9 January 2027 is at a weekend, when schools are closed anyway"),
-        ("Wednesday 5 January", "Wednesday 5 January 2028 is over a year away. Check the weekday, or add the year"),
+        ("Wednesday 5 January", "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday"),
+        (
+            "4 January 2027, Wednesday 5 January",
+            "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday",
+        ),
         ("4 January 2027 to 4 January 2028", "Check the years in “4 January 2027 to 4 January 2028”"),
         (
             "Friday 12 Feb, snow day maybe 3 May",
