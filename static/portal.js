@@ -6,7 +6,7 @@ const { user } = document.body.dataset;
 const remember = (what) => history.replaceState({ user, ...what }, "");
 
 // A tab's history outlasts signing out. Back mustn't show the next person what was typed, here or by the browser.
-if (user && noted.user && noted.user !== user) {
+if (noted.user && noted.user !== user) {
   document.querySelector("main").remove();
   location.replace("/");
 }

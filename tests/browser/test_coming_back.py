@@ -93,3 +93,24 @@ def test_the_browser_keeps_no_copy_of_what_a_search_found(page, sign_in_page, ca
 
     page.wait_for_url(lambda url: "q=transition" in url)
     assert "Signed in as" not in page.evaluate("JSON.stringify(sessionStorage)")
+
+
+def test_what_was_typed_on_a_public_page_is_gone_after_signing_out(page, sign_in_page, cast):
+    sign_in_page(page, cast.member).goto(reverse("clusters:contact", args=[cast.cluster.slug]))
+    page.locator("main textarea").fill("Only for the organisers")
+    sign_out(page)
+
+    with page.expect_response(lambda response: response.url.endswith("/contact/")):
+        page.evaluate("history.back()")
+
+    expect(page).to_have_url("/")
+    expect(page.locator("textarea")).to_have_count(0)
+
+
+def test_after_the_session_has_ended_a_reload_leads_to_signing_in(invoice_page):
+    invoice_page.locator("#id_title").fill("Coach")
+    invoice_page.context.clear_cookies()
+
+    invoice_page.reload()
+
+    expect(invoice_page.get_by_label("Password", exact=True)).to_be_visible()
