@@ -1,10 +1,12 @@
-"""What follows when someone signs in, sets up two-step verification or chooses another password."""
+"""What follows when someone signs in or out, sets up two-step verification or chooses another password."""
 
 from allauth.account.signals import password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authenticator_added
 from allauth.usersessions.models import UserSession
+from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
+from django.middleware.csrf import rotate_token
 
 from accounts import attempts, organisations
 
@@ -16,6 +18,12 @@ TWO_STEP_CONFIRMED = "two_step_confirmed"
 def trust_second_factor_of_organisation(sender, *, request, user, sociallogin=None, **kwargs):
     """Let the session count as having used two-step verification if the person's organisation says that they did."""
     request.session[TWO_STEP_CONFIRMED] = bool(sociallogin) and organisations.has_confirmed_two_steps(sociallogin)
+
+
+@receiver(user_logged_out)
+def refuse_earlier_forms(sender, *, request, **kwargs):
+    """Django does so at signing in. Sent again from the browser's history, a form would show what was typed."""
+    rotate_token(request)
 
 
 @receiver(authenticator_added)

@@ -241,5 +241,5 @@ def _ask_again_for_files(form):
 
 def typed(form):
     """(name, text) of all that was typed, which the second page carries."""
-    own = {"csrfmiddlewaretoken", "form_key", "visit_key", "shown", "step"}
+    own = {"csrfmiddlewaretoken", "form_key", "visit_key", "typed_by", "shown", "step"}
     return [(name, text) for name, texts in form.data.lists() if name not in own for text in texts]

@@ -27,15 +27,15 @@ class AnswerMachines:
 
 
 class KeepPrivate:
-    """No browser or proxy keeps a copy of a page that was made for one person (ASVS 5.0, 14.3.2), and no page that is
-    opened from it learns an address that ends in a secret."""
+    """No browser or proxy keeps a copy of a page that was made for one person or may say what they typed (ASVS 5.0,
+    14.3.2), and no page that is opened from it learns an address that ends in a secret."""
 
     def __init__(self, get_response):
         self.get_response = get_response
 
     def __call__(self, request):
         response = self.get_response(request)
-        if request.user.is_authenticated:
+        if request.method == "POST" or request.user.is_authenticated:
             response.headers.setdefault("Cache-Control", "private, no-store")
         if request.resolver_match and "token" in request.resolver_match.kwargs:
             response.headers.setdefault("Referrer-Policy", "origin")
@@ -43,7 +43,7 @@ class KeepPrivate:
 
 
 NOT_TYPED = re.compile(
-    r".*password.*|csrf.*|code|credential|(.+_)?key|opened|seen(_.+)?|shown(_for)?|month|warned|step|.+_which"
+    r".*password.*|csrf.*|code|credential|(.+_)?key|opened|seen(_.+)?|shown(_for)?|month|warned|step|typed_by|.+_which"
 )
 """Names of boxes that hold secrets, and of hidden ones, whole: a cost's "cfr_code" was typed."""
 

@@ -4,7 +4,7 @@ from django.conf import settings
 from django.contrib.sitemaps import GenericSitemap
 from django.contrib.sitemaps.views import sitemap as contrib_sitemap
 from django.http import HttpResponse, JsonResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import cache_control
 
@@ -12,6 +12,7 @@ from clusters.models import Group
 from common import pdf
 from common.guards import public
 from common.links import absolute
+from common.templatetags.portal import VISITOR
 from config import health, notices
 from config.middleware import what_was_typed
 from partnerships.models import Story
@@ -26,8 +27,15 @@ FOR_ONE_PERSON = ("/account/", "/admin/", "/answer/", "/calendar/", "/emails/")
 
 
 def csrf_failure(request, reason=""):
-    """The page for a form that cannot be shown to come from the person's own browser: Django calls it by its name."""
-    return render(request, "403_csrf.html", {"typed": what_was_typed(request)}, status=403)
+    """The page for a form that cannot be shown to come from the person's own browser: Django calls it by its name.
+
+    Someone has usually signed in or out since the form was opened, so somebody else may be at the computer."""
+    if request.user.is_anonymous and request.resolver_match.url_name == "account_logout":
+        return redirect("home")  # they have done so in another tab
+    typed, typed_by = what_was_typed(request), request.POST.get("typed_by")
+    if typed_by in (VISITOR, str(request.user.pk)):
+        return render(request, "403_csrf.html", {"typed": typed}, status=403)
+    return render(request, "403_csrf.html", {"is_held_back": typed and typed_by}, status=403)
 
 
 @public

@@ -19,6 +19,7 @@ register = template.Library()
 FORMS_IN_CONTEXT = ("form", "formset", "forms", "verify_form", "change_form")
 PHONE = re.compile(r"(?<![\w.+-])(\+?\d[\d ]{8,13}\d)(?![\w@])")
 BUTTONS = {"primary": "go", "secondary": "", "warning": "stop", "plain": "plain"}
+VISITOR = "visitor"
 
 register.filter("london_date", lambda value: dates.day(value) if value else "")
 register.filter("london_time", lambda value: dates.clock(value) if value is not None else "")
@@ -121,11 +122,19 @@ def _of(form):
 
 
 @register.simple_tag(takes_context=True)
+def typed_by(context):
+    """A hidden field that says whose form it is. If the form can't be taken once someone has signed in or out, only
+    they are shown what was typed. `form_key` includes it."""
+    return format_html('<input type="hidden" name="typed_by" value="{}">', context["request"].user.pk or VISITOR)
+
+
+@register.simple_tag(takes_context=True)
 def form_key(context):
     """Hidden fields by which `form_page` and `press` know that a form is sent a second time. `form_key` is new each
     time the page is drawn; `visit_key` lasts through its refusals and its second page."""
     keys = {"form_key": secrets.token_urlsafe(), "visit_key": context.get("visit_key")}
-    return format_html_join("", '<input type="hidden" name="{}" value="{}">', (key for key in keys.items() if key[1]))
+    boxes = format_html_join("", '<input type="hidden" name="{}" value="{}">', (key for key in keys.items() if key[1]))
+    return boxes + typed_by(context)
 
 
 @register.simple_tag

@@ -15,6 +15,7 @@ from qrcode import QRCode
 from accounts import actions
 from tests import factories
 from tests.factories import PASSWORD
+from tests.pages import hidden, text
 
 ANOTHER = {"password1": "another long pass phrase", "password2": "another long pass phrase"}
 
@@ -284,9 +285,9 @@ def test_a_closed_account_is_signed_out_on_the_next_request(client, head):
 def test_a_form_sent_after_the_session_ended_shows_what_was_typed(client, cast):
     page = reverse("book_meeting", args=[cast.cluster.slug])
 
-    hidden = dict.fromkeys(["booking_key", "shown", "shown_for", "month", "warned"], "6f0d7c1e")
+    unseen = dict.fromkeys(["booking_key", "shown", "shown_for", "month", "warned", "typed_by"], "6f0d7c1e")
 
-    answer = client.post(page, {"title": "Spring meeting", "agenda": "Welcome\nR&D", **hidden})
+    answer = client.post(page, {"title": "Spring meeting", "agenda": "Welcome\nR&D", **unseen})
 
     shown = answer.content.decode()
     assert answer.status_code == 403
@@ -294,6 +295,45 @@ def test_a_form_sent_after_the_session_ended_shows_what_was_typed(client, cast):
     assert "Welcome<br>R&amp;D" in shown
     assert f'href="{reverse("account_login")}?next={page}"' in shown
     assert "6f0d7c1e" not in shown
+    assert "no-store" in answer.headers["Cache-Control"]
+
+
+def press_sign_out(browser):
+    signing_out = hidden(browser.get("/account/logout/"))
+    browser.post("/account/logout/", signing_out)
+    return signing_out
+
+
+@pytest.mark.parametrize("page", ["book_meeting", "clusters:contact"])
+def test_after_signing_out_what_was_typed_is_shown_only_to_whoever_typed_it(cast, page):
+    browser, page = Client(enforce_csrf_checks=True), reverse(page, args=[cast.cluster.slug])
+    browser.force_login(cast.member)
+    sent = hidden(browser.get(page)) | {"message": "Only for Moss Bank"}
+    press_sign_out(browser)
+
+    assert "Only for Moss Bank" not in text(browser.post(page, sent))
+    browser.force_login(cast.organiser)
+    assert "Only for Moss Bank" not in text(browser.post(page, sent))
+    browser.force_login(cast.member)
+    assert "Only for Moss Bank" in text(browser.post(page, sent))
+
+
+def test_a_form_that_does_not_say_whose_it_is_shows_nothing_of_what_was_typed(db):
+    answer = Client(enforce_csrf_checks=True).post("/account/email/", {"email": "ada@home.example"})
+
+    assert answer.status_code == 403
+    assert "ada@home.example" not in text(answer)
+
+
+def test_signing_out_in_a_second_tab_is_no_mistake(head):
+    browser = Client(enforce_csrf_checks=True)
+    browser.force_login(head)
+    signing_out = press_sign_out(browser)
+
+    assert browser.post("/account/logout/", signing_out).url == "/"
+
+    browser.force_login(head)
+    assert browser.post("/account/logout/", signing_out).status_code == 403
 
 
 def test_every_email_bears_the_portals_name(client, head):

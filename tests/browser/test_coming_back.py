@@ -114,3 +114,20 @@ def test_after_the_session_has_ended_a_reload_leads_to_signing_in(invoice_page):
     invoice_page.reload()
 
     expect(invoice_page.get_by_label("Password", exact=True)).to_be_visible()
+
+
+def test_a_refused_form_that_is_sent_again_shows_what_was_typed_only_to_its_writer(page, sign_in_page, cast):
+    sign_in_page(page, cast.member).goto(reverse("resources:ask_cover", args=[cast.cluster.slug]))
+    page.locator("[name=location]").fill("Only for Moss Bank")
+    page.locator("[name=location]").press("Enter")
+    expect(page.get_by_text("to put right")).to_be_visible()
+    other_tab = page.context.new_page()
+    other_tab.goto("/")
+    sign_out(other_tab)
+
+    page.reload()
+    expect(page.get_by_text("If that’s you, sign in")).to_be_visible()
+    assert "Only for Moss Bank" not in page.content()
+
+    sign_in_page(page, cast.member).reload()
+    expect(page.get_by_text("Only for Moss Bank")).to_be_visible()

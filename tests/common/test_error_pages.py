@@ -97,6 +97,7 @@ class TestErrorPages:
             "cfr_code": "E09",
             "password": "a long pass phrase",
             "csrfmiddlewaretoken": "x" * 64,
+            "typed_by": "visitor",
         }
 
         answer = Client(enforce_csrf_checks=True).post("/accepting/", typed)
