@@ -208,7 +208,8 @@ def _invoice_page(request, form, act, **page):
     preview = Preview(form, by=request.user)
     if request.POST.get("step") != "save":
         form.errors.clear()
-    page |= {"preview": preview, "template": "ledger/form.html"}
+    chosen = request.FILES["file"].name if "file" in request.FILES else request.POST.get("had_file")
+    page |= {"preview": preview, "had_file": None if form.has_error("file") else chosen, "template": "ledger/form.html"}
     return form_page(request, form, act, check=lambda form: {"preview": preview}, **page)
 
 

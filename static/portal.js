@@ -70,6 +70,11 @@ addEventListener("DOMContentLoaded", () => {
   addEventListener("htmx:afterSettle", ({ detail }) => detail.requestConfig.elt.matches("[hx-trigger=load]") || note());
 });
 
+// A file that the browser has lost is asked for until one is chosen.
+document.addEventListener("input", ({ target }) => {
+  if (target.files?.length) document.getElementById("had-file")?.remove();
+});
+
 // A part that refreshes itself waits while someone chooses from one of its lists.
 document.addEventListener("htmx:beforeRequest", (event) => {
   if (event.target.matches("[hx-trigger^=every]:has(select:focus)")) event.preventDefault();

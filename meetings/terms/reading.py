@@ -133,9 +133,9 @@ def closed_days_in(text, *, today):
             )
         if len(why) > LONGEST_REASON:
             raise ValueError(f"Shorten “{why}” to {LONGEST_REASON} characters or fewer")
-        in_figures = any(match["figures"] for match in DAY.finditer(line))
+        in_figures = {_date(match, today).year for match in DAY.finditer(line) if match["figures"]}
         for days in found:
-            has_year = in_figures or any(str(day.year) in line for day in (days.first, days.last))
+            has_year = any(day.year in in_figures or str(day.year) in line for day in (days.first, days.last))
             if days.first > today + 2 * HALF_A_YEAR and not has_year:  # a wrong weekday fits the year after
                 raise ValueError(f"{dates.day(days.first)} is over a year away. Add the year, and check any weekday")
             on = list(weekdays(days.first, days.last))

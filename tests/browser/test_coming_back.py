@@ -34,6 +34,7 @@ def test_the_next_person_at_a_computer_does_not_get_what_was_typed(page, sign_in
     page.evaluate("history.back()")
 
     expect(page.get_by_role("heading", name="Good ")).to_be_visible()
+    assert "Only for Moss Bank" not in page.evaluate("JSON.stringify(history.state)") + page.content()
 
 
 def test_after_a_draft_was_refused_the_green_button_still_asks_the_schools(invoice_page):
@@ -81,9 +82,20 @@ def test_a_file_that_the_browser_has_lost_is_asked_for_until_it_is_chosen(invoic
         invoice_page.locator("#id_title").fill(title)
 
     invoice_page.locator("#id_file").set_input_files(bill | {"name": "right.pdf"})
+    expect(reminder).to_have_count(0)
     with invoice_page.expect_event("load"):
         invoice_page.locator("#id_title").press("Enter")
     expect(invoice_page.get_by_text("Choose right.pdf again")).to_be_visible()
+
+
+def test_a_file_that_was_refused_is_not_asked_for_again(invoice_page):
+    invoice_page.locator("#id_file").set_input_files({"name": "bill.exe", "mimeType": "text/plain", "buffer": b"MZ"})
+    press(invoice_page, "save it as a draft")
+
+    press(invoice_page, "save it as a draft")
+
+    expect(invoice_page.get_by_text("to put right")).to_be_visible()
+    expect(invoice_page.get_by_text("bill.exe")).to_have_count(0)
 
 
 def test_the_browser_keeps_no_copy_of_what_a_search_found(page, sign_in_page, cast):

@@ -204,6 +204,10 @@ def test_closed_days_are_read_as_schools_write_them(text, closed):
             "4 January 2027, Wednesday 5 January",
             "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday",
         ),
+        (
+            "4/1/27, Wednesday 5 January",
+            "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday",
+        ),
         ("4 January 2027 to 4 January 2028", "Check the years in “4 January 2027 to 4 January 2028”"),
         (
             "Friday 12 Feb, snow day maybe 3 May",
