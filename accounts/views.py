@@ -1,12 +1,23 @@
 """Each person's own account page."""
 
+from allauth.account.views import logout
 from allauth.mfa.adapter import get_adapter
 from django.conf import settings as portal
+from django.middleware.csrf import rotate_token
 from django.shortcuts import render
 
 from accounts.forms import NameForm
-from common.guards import signed_in
+from common.guards import public, signed_in
 from common.pages import form_page
+
+
+@public
+def sign_out(request):
+    """allauth's page. Earlier forms are refused from now on even if the session has ended already, by itself or at a
+    first press, in which case no signal is sent."""
+    if request.method == "POST":
+        rotate_token(request)
+    return logout(request)
 
 
 @signed_in

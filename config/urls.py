@@ -4,6 +4,7 @@ from django.conf import settings
 from django.contrib import admin
 from django.urls import include, path
 
+from accounts.views import sign_out
 from common import components
 from config import monitoring, views
 
@@ -18,6 +19,7 @@ urlpatterns = [
     path("readyz", views.readyz, name="readyz"),
     path("metrics", monitoring.metrics, name="metrics"),
     path("", include("home.urls")),
+    path("account/logout/", sign_out, name="account_logout"),
     path("account/", include("allauth.urls")),
     path("account/", include("accounts.urls")),
     path("emails/", include("outbox.urls")),

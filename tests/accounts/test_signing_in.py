@@ -318,6 +318,18 @@ def test_after_signing_out_what_was_typed_is_shown_only_to_whoever_typed_it(cast
     assert "Only for Moss Bank" in text(browser.post(page, sent))
 
 
+def test_signing_out_also_counts_once_the_session_has_ended(cast):
+    browser, page = Client(enforce_csrf_checks=True), reverse("book_meeting", args=[cast.cluster.slug])
+    browser.force_login(cast.member)
+    sent = hidden(browser.get(page)) | {"title": "Only for Moss Bank"}
+    browser.session.flush()
+    assert "Only for Moss Bank" in text(browser.post(page, sent))
+
+    browser.post("/account/logout/", sent)
+
+    assert "Only for Moss Bank" not in text(browser.post(page, sent))
+
+
 def test_a_form_that_does_not_say_whose_it_is_shows_nothing_of_what_was_typed(db):
     answer = Client(enforce_csrf_checks=True).post("/account/email/", {"email": "ada@home.example"})
 
