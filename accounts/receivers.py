@@ -22,7 +22,9 @@ def trust_second_factor_of_organisation(sender, *, request, user, sociallogin=No
 
 @receiver(user_logged_out)
 def refuse_earlier_forms(sender, *, request, **kwargs):
-    """Django does so at signing in. Sent again from the browser's history, a form would show what was typed."""
+    """Change the CSRF token, so that a form from the browser's history can't be sent again to show what was typed.
+
+    This covers signing out of the admin. See also `accounts.views.sign_out`."""
     rotate_token(request)
 
 

@@ -1,4 +1,4 @@
-"""Each person's own account page."""
+"""Each person's own account page, and signing out."""
 
 from allauth.account.views import logout
 from allauth.mfa.adapter import get_adapter
@@ -13,8 +13,9 @@ from common.pages import form_page
 
 @public
 def sign_out(request):
-    """allauth's page. Earlier forms are refused from now on even if the session has ended already, by itself or at a
-    first press, in which case no signal is sent."""
+    """Sign out with allauth, and refuse the forms that were opened before.
+
+    The receiver `refuse_earlier_forms` isn't called if the session has timed out or the button is pressed twice."""
     if request.method == "POST":
         rotate_token(request)
     return logout(request)

@@ -31,7 +31,7 @@ def csrf_failure(request, reason=""):
 
     Someone has usually signed in or out since the form was opened, so somebody else may be at the computer."""
     if request.user.is_anonymous and request.resolver_match.url_name == "account_logout":
-        return redirect("home")  # they have done so in another tab
+        return redirect("home")  # already signed out in another tab
     typed, typed_by = what_was_typed(request), request.POST.get("typed_by")
     if typed_by in (VISITOR, str(request.user.pk)):
         return render(request, "403_csrf.html", {"typed": typed}, status=403)

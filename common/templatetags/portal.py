@@ -123,8 +123,8 @@ def _of(form):
 
 @register.simple_tag(takes_context=True)
 def typed_by(context):
-    """A hidden field that says whose form it is. If the form can't be taken once someone has signed in or out, only
-    they are shown what was typed; what a visitor typed, anyone is. `form_key` includes it."""
+    """A hidden field that says who opened the form. If it fails the CSRF check, only that person sees what they typed.
+    A visitor's text is shown to anyone. `form_key` includes this field."""
     return format_html('<input type="hidden" name="typed_by" value="{}">', context["request"].user.pk or VISITOR)
 
 
