@@ -1,5 +1,7 @@
 """What every page's frame needs: whose portal it is, and whether it's a demo."""
 
+from hashlib import sha256
+
 from django.conf import settings
 
 
@@ -9,4 +11,10 @@ def portal(request):
         "portal_name": settings.PORTAL_NAME,
         "council": settings.COUNCIL,
         "two_step_is_off": not settings.REQUIRE_SECOND_FACTOR,
+        "csrf_fingerprint": csrf_fingerprint(request),
     }
+
+
+def csrf_fingerprint(request):
+    """What lets portal.js tell signing out from a timeout: the CSRF cookie changes only when someone signs in or out."""
+    return sha256(request.COOKIES.get(settings.CSRF_COOKIE_NAME, "").encode()).hexdigest()[:16]

@@ -2,11 +2,13 @@
 
 // What this page noted in its history entry before it was left or reloaded.
 const noted = history.state ?? {};
-const { user } = document.body.dataset;
-const remember = (what) => history.replaceState({ user, ...what }, "");
+const { user, fingerprint } = document.body.dataset;
+const remember = (what) => history.replaceState({ user, fingerprint, ...what }, "");
 
 // A tab's history outlasts signing out. Back mustn't show the next person what was typed, here or by the browser.
-if (noted.user && noted.user !== user) {
+// After a timeout, nobody has signed in or out since, and the writer keeps their text.
+const isTimedOut = !user && noted.fingerprint === fingerprint;
+if (noted.user && noted.user !== user && !isTimedOut) {
   document.querySelector("main").remove();
   location.replace("/");
 }

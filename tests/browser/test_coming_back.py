@@ -4,9 +4,11 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
+from accounts.models import User
 from funding.models import FundingRequest
 from ledger.models import SharedInvoice
-from tests.browser.clicks import press, sign_out
+from tests.browser.clicks import follow, press, sign_in_by_form, sign_out
+from tests.factories import PASSWORD
 from tests.funding.conftest import WORDS, give_money
 from tests.ledger.conftest import assemble
 
@@ -107,16 +109,36 @@ def test_the_browser_keeps_no_copy_of_what_a_search_found(page, sign_in_page, ca
     assert "Signed in as" not in page.evaluate("JSON.stringify(sessionStorage)")
 
 
-def test_what_was_typed_on_a_public_page_is_gone_after_signing_out(page, sign_in_page, cast):
-    sign_in_page(page, cast.member).goto(reverse("clusters:contact", args=[cast.cluster.slug]))
+@pytest.fixture
+def contact_page(page, cast):
+    """A public form that is being filled in. Signing in by the form gives the browser its CSRF cookie too."""
+    sign_in_by_form(page, User.objects.create_user("asha@example.org", PASSWORD, name="Asha Patel"))
+    page.goto(reverse("clusters:contact", args=[cast.cluster.slug]))
     page.locator("main textarea").fill("Only for the organisers")
-    sign_out(page)
+    return page
 
-    with page.expect_response(lambda response: response.url.endswith("/contact/")):
-        page.evaluate("history.back()")
 
-    expect(page).to_have_url("/")
-    expect(page.locator("textarea")).to_have_count(0)
+@pytest.mark.parametrize("has_timed_out", [False, True])
+def test_what_was_typed_on_a_public_page_is_gone_after_signing_out(contact_page, has_timed_out):
+    if has_timed_out:
+        contact_page.context.clear_cookies(name="session")
+    sign_out(contact_page)
+
+    with contact_page.expect_response(lambda response: response.url.endswith("/contact/")):
+        contact_page.evaluate("history.back()")
+
+    expect(contact_page).to_have_url("/")
+    expect(contact_page.locator("textarea")).to_have_count(0)
+
+
+def test_what_was_typed_on_a_public_page_is_kept_when_the_session_runs_out(contact_page):
+    follow(contact_page, "Privacy", exact=True)
+    contact_page.context.clear_cookies(name="session")
+
+    contact_page.go_back()
+
+    expect(contact_page.get_by_text("Signed in as")).to_have_count(0)
+    expect(contact_page.locator("main textarea")).to_have_value("Only for the organisers")
 
 
 def test_after_the_session_has_ended_a_reload_leads_to_signing_in(invoice_page):
