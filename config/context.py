@@ -16,5 +16,5 @@ def portal(request):
 
 
 def csrf_fingerprint(request):
-    """What lets portal.js tell signing out from a timeout: the CSRF cookie changes only when someone signs in or out."""
+    """Lets portal.js tell signing out from a timeout: the CSRF cookie changes when someone signs in or out."""
     return sha256(request.COOKIES.get(settings.CSRF_COOKIE_NAME, "").encode()).hexdigest()[:16]

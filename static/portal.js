@@ -2,12 +2,12 @@
 
 // What this page noted in its history entry before it was left or reloaded.
 const noted = history.state ?? {};
-const { user, fingerprint } = document.body.dataset;
-const remember = (what) => history.replaceState({ user, fingerprint, ...what }, "");
+const { user, csrfFingerprint } = document.body.dataset;
+const remember = (what) => history.replaceState({ user: user ?? noted.user, csrfFingerprint, ...what }, "");
 
 // A tab's history outlasts signing out. Back mustn't show the next person what was typed, here or by the browser.
-// After a timeout, nobody has signed in or out since, and the writer keeps their text.
-const isTimedOut = !user && noted.fingerprint === fingerprint;
+// If nobody has signed in or out since, the session only ran out, and the text stays.
+const isTimedOut = !user && noted.csrfFingerprint === csrfFingerprint;
 if (noted.user && noted.user !== user && !isTimedOut) {
   document.querySelector("main").remove();
   location.replace("/");

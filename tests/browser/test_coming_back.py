@@ -141,6 +141,23 @@ def test_what_was_typed_on_a_public_page_is_kept_when_the_session_runs_out(conta
     expect(contact_page.locator("main textarea")).to_have_value("Only for the organisers")
 
 
+@pytest.mark.parametrize("who_is_next", ["visitor", "someone signed in"])
+def test_text_that_was_kept_after_a_timeout_is_still_its_writers(contact_page, sign_in_page, cast, who_is_next):
+    follow(contact_page, "Privacy", exact=True)
+    contact_page.context.clear_cookies(name="session")
+    contact_page.go_back()
+    other_tab = contact_page.context.new_page()
+    sign_in_page(other_tab, cast.member).goto("/")
+    if who_is_next == "visitor":
+        sign_out(other_tab)
+    follow(contact_page, "Privacy", exact=True)
+
+    with contact_page.expect_response(lambda response: response.url.endswith("/contact/")):
+        contact_page.evaluate("history.back()")
+
+    expect(contact_page).to_have_url("/")
+
+
 def test_after_the_session_has_ended_a_reload_leads_to_signing_in(invoice_page):
     invoice_page.locator("#id_title").fill("Coach")
     invoice_page.context.clear_cookies()

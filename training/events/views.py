@@ -3,6 +3,7 @@
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.views.decorators.cache import never_cache
 
 from accounts import attempts
 from clusters import members
@@ -38,6 +39,7 @@ def _open_to(user, pk):
 
 
 @public
+@never_cache
 def event(request, pk):
     """The event with its programme, and the form to book."""
     user = request.user

@@ -152,6 +152,14 @@ def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
     assert queries(client, event.get_absolute_url()) <= 12
 
 
+def test_the_browser_keeps_no_copy_of_a_guests_form(cast, plan, sign_in, client):
+    plan(is_public="on")
+    event = Event.objects.get()
+    send(sign_in(cast.organiser), reverse("training:publish_event", args=[event.pk]))
+
+    assert "no-store" in client.get(event.get_absolute_url())["Cache-Control"]
+
+
 def test_other_groups_are_invited_and_their_people_told(cast, event, sign_in, told):
     client, school, head = sign_in(cast.officer), factories.school(), factories.person("head@south.example")
     factories.post(head, school)
