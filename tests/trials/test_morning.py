@@ -5,7 +5,7 @@ import shutil
 import subprocess
 import threading
 import time
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 
 import pytest
@@ -85,6 +85,7 @@ def p95(times):
 
 def test_a_hundred_people_who_sign_in_slow_nobody_down(portal, dose):
     browsers = [sign_in(portal, number) for number in range(AT_WORK)]
+    waits = []
     with ThreadPoolExecutor(AT_WORK + LATECOMERS) as people:
 
         def at_work(meanwhile):
@@ -98,11 +99,15 @@ def test_a_hundred_people_who_sign_in_slow_nobody_down(portal, dose):
             return p95([seconds for worker in workers for seconds in worker.result()]), took
 
         def morning():
-            latecomers = range(AT_WORK, AT_WORK + LATECOMERS)
-            list(people.map(lambda number: sign_in(portal, number), latecomers))
+            began = time.monotonic()
+            latecomers = [people.submit(sign_in, portal, AT_WORK + number) for number in range(LATECOMERS)]
+            for latecomer in as_completed(latecomers):
+                latecomer.result()
+                waits.append(time.monotonic() - began)
 
         usual, _ = at_work(lambda: time.sleep(dose(5, 20)))
         busy, took = at_work(morning)
 
     print(f"{LATECOMERS} sign in within {took:.1f} s; p95 of a page for others {busy:.2f} s, {usual:.2f} s before")
     assert busy < 3
+    assert waits[9] < took / 3, "the first ten waited for everyone else's sign-in page"
