@@ -1,12 +1,13 @@
 """Signing in by password, code and passkey; resetting the password; sessions; changing the address."""
 
 import re
-import time
+from unittest.mock import patch
 
 import pytest
 from allauth.account.models import EmailAddress
 from allauth.mfa.adapter import get_adapter
 from allauth.mfa.models import Authenticator
+from django.contrib.auth.hashers import get_hasher
 from django.core import mail
 from django.test import Client
 from django.urls import reverse
@@ -83,18 +84,17 @@ def test_a_person_who_has_not_joined_reads_like_an_unknown_address(head):
     assert invited == unknown
 
 
-def test_a_wrong_password_takes_as_long_as_an_unknown_address(head, settings):
-    settings.ACCOUNT_RATE_LIMITS = {"login_failed": None, "login": None}
-    took = {head.email: [], "nobody@mossbank.example": []}
+@pytest.mark.parametrize("name", ["head", "nobody", "invited", "closed"])
+def test_a_wrong_password_is_hashed_once_whoever_has_the_address(head, name):
+    """Hashing is most of the wait, so doing it twice or not at all would tell a stranger who has an account."""
+    actions.invite("invited@mossbank.example", "Head teacher", purpose="head teacher", by=head)
+    factories.person("closed@mossbank.example", is_active=False)
+    hasher = get_hasher()
 
-    for _ in range(5):
-        for email, times in took.items():
-            began = time.process_time()  # what the processor did, whatever else the machine was doing
-            sign_in_by_password(Client(), email, "wrong password")
-            times.append(time.process_time() - began)
+    with patch.object(hasher, "encode", wraps=hasher.encode) as hashing:
+        sign_in_by_password(Client(), f"{name}@mossbank.example", "wrong password")
 
-    known, unknown = (min(times) for times in took.values())
-    assert known == pytest.approx(unknown, rel=0.25)
+    assert hashing.call_count == 1
 
 
 def test_a_code_by_email_signs_in(client, head):
