@@ -6,6 +6,8 @@ from django.contrib.auth.decorators import login_not_required
 from django.contrib.auth.views import redirect_to_login
 from django.http import Http404
 
+from common.typed import signed_out_page
+
 
 def public(view):
     """Let anyone open `view`, signed in or not."""
@@ -19,7 +21,7 @@ def not_found(request):
     is one."""
     if request.user.is_authenticated:
         raise Http404
-    return redirect_to_login(request.get_full_path())
+    return signed_out_page(request) or redirect_to_login(request.get_full_path())
 
 
 def signed_in(view):

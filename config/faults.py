@@ -8,8 +8,8 @@ from django.http import HttpResponse
 from django.template.loader import render_to_string
 from django.views import defaults
 
+from common.typed import what_was_typed
 from config import monitoring
-from config.middleware import what_was_typed
 
 
 def server_error(request):

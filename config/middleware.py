@@ -1,15 +1,13 @@
 """What every answer to a signed-in person carries, and the portal's own pages for what is missing or came too late."""
 
-import re
-from urllib.parse import urlsplit
-
 from django.conf import settings
 from django.contrib.auth.middleware import LoginRequiredMiddleware
 from django.core.exceptions import MiddlewareNotUsed
 from django.http import Http404
-from django.shortcuts import render
 from django.urls import Resolver404, resolve
 from django.views.defaults import page_not_found
+
+from common.typed import signed_out_page
 
 
 class AnswerMachines:
@@ -42,29 +40,12 @@ class KeepPrivate:
         return response
 
 
-NOT_TYPED = re.compile(
-    r".*password.*|csrf.*|code|credential|(.+_)?key|opened|seen(_.+)?|shown(_for)?|month|warned|step|typed_by|.+_which"
-)
-"""Names of boxes that hold secrets, and of hidden ones, whole: a cost's "cfr_code" was typed."""
-
-
-def what_was_typed(request):
-    """[(the name of a box, its text)] of a form that could not be taken, without what nobody typed or may read. Empty
-    for a form of another site, which could put its own words here."""
-    sent_by = urlsplit(request.headers.get("Origin", "")).netloc or request.get_host()
-    boxes = request.POST.lists() if request.method == "POST" and sent_by == request.get_host() else ()
-    filled = [(name, text) for name, texts in boxes for text in texts if text.strip() and not NOT_TYPED.fullmatch(name)]
-    return [(name.replace("_", " ").replace("-", " ").capitalize(), text) for name, text in filled]
-
-
 class AskToSignIn(LoginRequiredMiddleware):
     """Django's; but where a form was sent after the session had ended, signing in would lose what was typed, so it is
     shown first."""
 
     def handle_no_permission(self, request, view_func):
-        if typed := what_was_typed(request):
-            return render(request, "signed_out.html", {"typed": typed}, status=403)
-        return super().handle_no_permission(request, view_func)
+        return signed_out_page(request) or super().handle_no_permission(request, view_func)
 
 
 class NotFoundPageInDebug:

@@ -4,6 +4,7 @@ from django.conf import settings
 from django.contrib.sitemaps import GenericSitemap
 from django.contrib.sitemaps.views import sitemap as contrib_sitemap
 from django.http import HttpResponse, JsonResponse
+from django.middleware.csrf import rotate_token
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import cache_control
@@ -13,8 +14,8 @@ from common import pdf
 from common.guards import public
 from common.links import absolute
 from common.templatetags.portal import VISITOR
+from common.typed import is_from_another_site, what_was_typed
 from config import health, notices
-from config.middleware import what_was_typed
 from partnerships.models import Story
 from training.models import Event
 
@@ -31,7 +32,10 @@ def csrf_failure(request, reason=""):
 
     Someone has usually signed in or out since the form was opened, so somebody else may be at the computer."""
     if request.user.is_anonymous and request.resolver_match.url_name == "account_logout":
-        return redirect("home")  # already signed out in another tab
+        # Signed out in another tab, or timed out there: then that tab's forms must still be refused from now on.
+        if not is_from_another_site(request):
+            rotate_token(request)
+        return redirect("home")
     typed, typed_by = what_was_typed(request), request.POST.get("typed_by")
     if typed_by in (VISITOR, str(request.user.pk)):
         return render(request, "403_csrf.html", {"typed": typed}, status=403)

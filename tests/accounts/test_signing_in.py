@@ -330,6 +330,20 @@ def test_signing_out_also_counts_once_the_session_has_ended(cast):
     assert "Only for Moss Bank" not in text(browser.post(page, sent))
 
 
+@pytest.mark.parametrize(("origin", "is_shown"), [("http://testserver", False), ("https://elsewhere.example", True)])
+def test_signing_out_in_an_older_tab_counts_too_but_not_from_another_site(cast, origin, is_shown):
+    browser, page = Client(enforce_csrf_checks=True), reverse("book_meeting", args=[cast.cluster.slug])
+    browser.force_login(cast.member)
+    older_tab = press_sign_out(browser)
+    browser.force_login(cast.member)
+    sent = hidden(browser.get(page)) | {"title": "Only for Moss Bank"}
+    browser.session.flush()
+
+    browser.post("/account/logout/", older_tab, headers={"Origin": origin})
+
+    assert ("Only for Moss Bank" in text(browser.post(page, sent))) == is_shown
+
+
 def test_a_form_that_does_not_say_whose_it_is_shows_nothing_of_what_was_typed(db):
     answer = Client(enforce_csrf_checks=True).post("/account/email/", {"email": "ada@home.example"})
 

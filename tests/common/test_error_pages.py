@@ -108,6 +108,15 @@ class TestErrorPages:
         assert "a long pass phrase" not in shown
         assert "x" * 64 not in shown
 
+    @pytest.mark.parametrize("origin", ["https://elsewhere.example", "null", "https://["])
+    def test_another_site_cannot_put_its_own_words_on_a_page(self, origin):
+        sent = {"message": "Ring us with your password", "typed_by": "visitor"}
+
+        answer = Client(enforce_csrf_checks=True).post("/accepting/", sent, headers={"Origin": origin})
+
+        assert answer.status_code == 403
+        assert "Ring us" not in answer.content.decode()
+
     def test_what_cannot_be_read_is_explained(self, client, settings):
         settings.DATA_UPLOAD_MAX_NUMBER_FIELDS = 1
 

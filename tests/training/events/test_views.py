@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from tests import factories
-from tests.pages import confirm, press, queries, send, text
+from tests.pages import confirm, press, queries, send, text, words
 from tests.training.events.typed import EVENT, publish
 from training.costs.actions import BOOKED, places_by_school
 from training.events import actions
@@ -65,6 +65,17 @@ def test_publishing_tells_those_it_is_for(cast, event, sign_in, told):
     assert told() == {person: [subject] for person in people}
     assert sign_in(cast.site_manager).get(event.get_absolute_url()).status_code == 200
     assert sign_in(cast.outsider).get(event.get_absolute_url()).status_code == 404
+
+
+def test_booking_after_the_session_has_ended_loses_nothing_and_shows_nothing_of_the_event(cast, event, client):
+    actions.publish(event, by=cast.organiser)
+
+    booked = client.post(event.get_absolute_url(), {"needs": "No nuts"})
+    missing = client.post(reverse("training:event", args=[event.pk + 1]), {"needs": "No nuts"})
+
+    assert (booked.status_code, missing.status_code) == (403, 403)
+    assert "No nuts" in words(booked)
+    assert words(booked) == words(missing)
 
 
 def test_an_event_for_some_jobs_invites_only_them(cast, plan):
