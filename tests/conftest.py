@@ -5,6 +5,7 @@ import socket
 from unittest.mock import patch
 
 import pytest
+import time_machine
 from django.core.cache import cache
 from django.db import connection, transaction
 from django.db.models import Model
@@ -15,6 +16,7 @@ from outbox.models import Email, News
 from tests.cast import assemble
 from tests.internet import Internet
 from tests.locks import Locks
+from tests.present import NOW
 
 
 @pytest.fixture
@@ -41,6 +43,18 @@ def media_root(tmp_path_factory):
     folder = tmp_path_factory.getbasetemp() / "media"
     with override_settings(MEDIA_ROOT=folder):
         yield folder
+
+
+@pytest.fixture(autouse=True)
+def every_day_is_the_same(request):
+    """Begin each test at the moment of tests/present.py, so that a day which it names is never suddenly past.
+
+    Browser tests and trials keep the real time, which they share with the programs that they start."""
+    if request.node.get_closest_marker("browser") or request.node.get_closest_marker("trial"):
+        yield
+    else:
+        with time_machine.travel(NOW):
+            yield
 
 
 @pytest.fixture(autouse=True)

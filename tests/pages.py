@@ -90,10 +90,14 @@ def confirm(client, response):
     return client.post(url, {**hidden(response), "step": "save"}, follow=True)
 
 
+def day_in(name, day):
+    """The day, in the three boxes of the date field `name`."""
+    return {f"{name}_day": day.day, f"{name}_month": day.month, f"{name}_year": day.year}
+
+
 def today_in(name):
-    """Today, in the three boxes of the date field `name`."""
-    today = timezone.localdate()
-    return {f"{name}_day": today.day, f"{name}_month": today.month, f"{name}_year": today.year}
+    """Today, in the same way."""
+    return day_in(name, timezone.localdate())
 
 
 def queries(client, url):

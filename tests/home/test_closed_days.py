@@ -1,6 +1,5 @@
 """A school that is closed tells those who have booked something of it."""
 
-import time_machine
 from django.urls import reverse
 
 from meetings import actions as meetings
@@ -11,7 +10,6 @@ from tests.pages import confirm, send, text
 from tests.resources.helpers import at
 
 
-@time_machine.travel("2026-11-23T09:00Z", tick=False)
 def test_whoever_booked_something_for_a_closed_day_is_told_once(cast, sign_in, emails_to, news_to, told):
     hall = Resource.objects.create(owner=cast.brook_lane, kind="room", name="Hall", offered_by=cast.organiser)
     hall.shared_with.add(cast.cluster)
@@ -40,7 +38,6 @@ def test_whoever_booked_something_for_a_closed_day_is_told_once(cast, sign_in, e
     assert news_to(cast.sbm)[-1] == opened
 
 
-@time_machine.travel("2026-11-23T09:00Z", tick=False)
 def test_meetings_on_a_day_that_is_closed_now_are_named(cast, sign_in):
     times = {"starts_at": at(14, 13), "ends_at": at(14, 15)}
     meetings.schedule(Meeting(group=cast.cluster, title="Moderation", place="Hall", **times), by=cast.organiser)

@@ -22,13 +22,6 @@ from tests import factories
 from tests.pages import text
 
 
-@pytest.fixture(autouse=True)
-def in_november():
-    """The meetings lie ahead whenever the tests run."""
-    with time_machine.travel("2026-11-23T09:00Z", tick=False):
-        yield
-
-
 def an_email_that_failed(*, by, to):
     outbox.send("outbox/emails/foot", to=to, by=by)
     Email.objects.update(state=Email.State.FAILED)

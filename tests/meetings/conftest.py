@@ -8,15 +8,13 @@ import time_machine
 from meetings import actions
 from meetings.models import Meeting
 from tests import factories
-
-# A Monday in winter, 9am.
-TODAY = datetime(2026, 11, 23, 9, tzinfo=UTC)
+from tests.present import NOW
 
 
 @pytest.fixture(autouse=True)
 def now():
     """The tests' present, which stands still while they don't move it."""
-    with time_machine.travel(TODAY, tick=False) as present:
+    with time_machine.travel(NOW, tick=False) as present:
         yield present
 
 

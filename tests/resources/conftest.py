@@ -1,7 +1,5 @@
 """A fixed present, a third school, a minibus that is shared, and a booking of it."""
 
-from datetime import UTC, datetime
-
 import pytest
 import time_machine
 
@@ -9,13 +7,14 @@ from resources import actions
 from resources.bookings import actions as bookings
 from resources.models import Booking, CoverRequest, Resource
 from tests import factories
+from tests.present import NOW
 from tests.resources.helpers import at, certify
 
 
 @pytest.fixture(autouse=True)
 def now():
     """The tests' present, a Monday in winter, which stands still while they don't move it."""
-    with time_machine.travel(datetime(2026, 11, 23, 9, tzinfo=UTC), tick=False) as present:
+    with time_machine.travel(NOW, tick=False) as present:
         yield present
 
 

@@ -5,18 +5,16 @@ from datetime import UTC, date, datetime
 import pytest
 import time_machine
 
+from tests.present import NOW
 from training import actions
 from training.models import Course, Session
 from training.places import actions as places
-
-# A Monday in winter, 9am.
-TODAY = datetime(2026, 11, 23, 9, tzinfo=UTC)
 
 
 @pytest.fixture(autouse=True)
 def now():
     """The tests' present, which stands still while they don't move it."""
-    with time_machine.travel(TODAY, tick=False) as present:
+    with time_machine.travel(NOW, tick=False) as present:
         yield present
 
 

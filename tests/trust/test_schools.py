@@ -7,9 +7,10 @@ from django.urls import reverse
 from clusters import tasks
 from clusters.models import ImportRun, Membership, Post, School, Succession
 from tests import factories, register_files
-from tests.pages import today_in
+from tests.pages import day_in, today_in
+from tests.present import NOW
 
-SAVE = {**today_in("starts_on"), "step": "save"}
+SAVE = {**day_in("starts_on", NOW), "step": "save"}
 
 
 @pytest.fixture

@@ -3,7 +3,6 @@
 from datetime import date
 
 import pytest
-import time_machine
 
 from clusters.models import Post, Qualification
 from clusters.permissions.table import Job
@@ -12,12 +11,6 @@ from tests import factories
 from tests.pages import press, queries, text
 
 HEADINGS = "School,Name,Email,Type,Appointed,Term ends,Course,Date,Expires"
-
-
-@pytest.fixture(autouse=True)
-def in_november():
-    with time_machine.travel("2026-11-23T09:00Z", tick=False):
-        yield
 
 
 @pytest.fixture

@@ -17,6 +17,7 @@ from outbox.models import label_of
 from tests import factories
 from tests.factories import PASSWORD
 from tests.pages import hidden, text
+from tests.present import NOW
 from tests.together import at_once
 
 JOINING = {"name": "Head teacher, Moss Bank", "password": PASSWORD}
@@ -51,7 +52,7 @@ def test_the_link_goes_on_at_an_address_without_the_token(client, link):
     assert "no-store" in response["Cache-Control"]
 
 
-@pytest.mark.parametrize("moments", [{}, {"withdrawn_at": timezone.now()}])
+@pytest.mark.parametrize("moments", [{}, {"withdrawn_at": NOW}])
 def test_the_token_stays_out_of_the_logs_and_of_the_pages(client, link, caplog, moments):
     spoil(**moments)
     token = link.split("/")[-2]
@@ -117,9 +118,9 @@ def test_a_weak_password_is_refused_beside_its_field(client, link, password, err
 @pytest.mark.parametrize(
     ("moments", "says"),
     [
-        ({"expires_at": timezone.now() - timedelta(days=1)}, "This invitation has expired"),
-        ({"withdrawn_at": timezone.now()}, "This invitation was withdrawn"),
-        ({"accepted_at": timezone.now()}, "You’ve already joined"),
+        ({"expires_at": NOW - timedelta(days=1)}, "This invitation has expired"),
+        ({"withdrawn_at": NOW}, "This invitation was withdrawn"),
+        ({"accepted_at": NOW}, "You’ve already joined"),
     ],
 )
 def test_an_invitation_that_cannot_be_used_says_why(client, link, moments, says):

@@ -4,7 +4,6 @@ import csv
 from datetime import UTC, date, datetime, timedelta
 
 import pytest
-import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
@@ -14,13 +13,6 @@ from home.governors.views import HEADER
 from meetings.governors import places
 from meetings.models import Attendance, Meeting
 from tests import factories
-
-
-@pytest.fixture(autouse=True)
-def in_november():
-    """Within the school year whose meetings are counted."""
-    with time_machine.travel("2026-11-23T09:00Z", tick=False):
-        yield
 
 
 @pytest.fixture

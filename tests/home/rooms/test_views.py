@@ -16,7 +16,7 @@ from resources.bookings import actions as bookings
 from resources.bookings import rooms
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import press, send, text
+from tests.pages import press, send, text, words
 
 
 @pytest.fixture
@@ -99,7 +99,7 @@ def test_only_rooms_that_are_free_then_are_offered(cast, sign_in, meeting):
     client, hall = sign_in(cast.organiser), room(cast)
     room(cast, "Gym", closes_at="09:00")
     page = reverse("hold_room", args=[meeting.pk])
-    offered = text(client.get(page))
+    offered = words(client.get(page))
     assert "Hall" in offered
     assert "Gym" not in offered
 

@@ -6,9 +6,10 @@ from django.urls import reverse
 from ledger import actions
 from ledger.payments.actions import record
 from tests.ledger.pages import page
-from tests.pages import press, queries, text, today_in, words
+from tests.pages import day_in, press, queries, text, words
+from tests.present import NOW
 
-TYPED = {"pence": "178.58", **today_in("paid_on")}
+TYPED = {"pence": "178.58", **day_in("paid_on", NOW)}
 
 
 def test_a_payment_is_recorded_confirmed_by_the_other_side_and_undone(seven, sign_in):

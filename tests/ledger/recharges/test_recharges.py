@@ -25,9 +25,10 @@ from ledger.recharges.document import draw
 from ledger.tasks import remind_of_late_payments
 from tests import factories
 from tests.ledger.pages import page
-from tests.pages import hidden, press, queries, text, today_in, words
+from tests.pages import day_in, hidden, press, queries, text, words
+from tests.present import NOW
 
-PAID = {"reference": "Bank 17", **today_in("paid_on")}
+PAID = {"reference": "Bank 17", **day_in("paid_on", NOW)}
 
 
 def let_it_be_late(days=3):

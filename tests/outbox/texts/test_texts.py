@@ -17,10 +17,9 @@ MOBILE = "/emails/mobile/"
 
 
 @pytest.fixture
-def taken(settings, monkeypatch):
+def taken(settings):
     """The texts that Notify took."""
     settings.NOTIFY_KEY, settings.NOTIFY_TEMPLATE = notify_server.KEY, notify_server.TEMPLATE
-    monkeypatch.setattr(delivery, "PATIENCE", 0.2)
     with notify_server.running(pause=0.5) as (settings.NOTIFY_URL, taken):
         yield taken
 
@@ -75,9 +74,11 @@ def test_one_trouble_holds_up_no_other_text(send, taken, ending, state, number, 
     assert len(taken) == 1
 
 
-def test_a_text_that_notify_took_without_saying_so_is_not_sent_twice(send, taken):
+def test_a_text_that_notify_took_without_saying_so_is_not_sent_twice(send, taken, monkeypatch):
     sent = send("+447700900111")
-    delivery.deliver_texts()
+    with monkeypatch.context() as briefly:
+        briefly.setattr(delivery, "PATIENCE", 0.2)
+        delivery.deliver_texts()
     sent.refresh_from_db()
     assert sent.state == "queued"
 

@@ -10,7 +10,8 @@ from clusters.models import HistoryLine
 from partnerships.models import Notice
 from partnerships.notices import actions
 from tests import factories
-from tests.pages import confirm, queries, send, text
+from tests.pages import confirm, day_in, queries, send, text
+from tests.present import NOW
 
 POST = "/area/801/notices/new/"
 
@@ -33,8 +34,7 @@ def post(cast):
 
 def in_days(count):
     """What is typed for a day so many days ahead."""
-    day = timezone.localdate() + timedelta(days=count)
-    return {"ends_on_day": day.day, "ends_on_month": day.month, "ends_on_year": day.year}
+    return day_in("ends_on", NOW + timedelta(days=count))
 
 
 def test_an_officer_sees_who_is_told_before_a_notice_is_posted(cast, officer):

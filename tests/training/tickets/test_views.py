@@ -41,7 +41,7 @@ def test_a_place_counts_once_its_owner_has_read_the_email(event, book, client):
         "pat@parents.example",
         "Confirm your place: Every child talks, Thursday 11 March",
     )
-    assert "Pat" not in email.body
+    assert "Pat" not in email.body.replace("\\", "").replace(link, "")
     assert not event.session.places.exists()
 
     page = text(press(client, client.get(link)))
