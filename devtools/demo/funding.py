@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from clusters import actions as groups
 from common.school_days import first_of_year, year_in_words, year_of
-from devtools.demo.lookup import heads, holder, on, school, school_day
+from devtools.demo.lookup import heads, holder, on, school, school_day, school_day_from
 from devtools.demo.people import PRIMARY
 from funding import actions as budgets
 from funding.models import Budget, CostLine, FundingRequest, Round
@@ -118,7 +118,7 @@ def build(made, *, officer):
                 panel.vote(request, person=member.person, is_for=True, by=chair)
             outcome = "advice" if request.kind == "advice" else "all"
             panel.decide(request, outcome=outcome, reason=why, by=chair)
-    with on(school_day(-18)):
+    with on(max(school_day(-18), school_day_from(budget.first_day))):  # in September, the panel met before the summer
         payments.pay(budget, by=officer)
     with on(school_day(-1)):
         for each in NEXT:
