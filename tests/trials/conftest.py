@@ -65,24 +65,31 @@ def bucket(tmp_path):
     parts = ["master", "volume", "filer", "s3"]
     ports = {f"{part}.port{grpc}": free_port() for part in parts for grpc in ("", ".grpc")}
     options = ["-s3", "-ip=127.0.0.1", f"-dir={tmp_path}", *(f"-{name}={port}" for name, port in ports.items())]
+    options.append("-s3.port.iceberg=0")  # not needed, and two servers can't both have its usual port
     with (tmp_path / "weed.log").open("wb") as log:
         server = subprocess.Popen(
             [HOME / SEAWEEDFS / "bin" / "weed", "server", *options], env=os.environ | account, stdout=log, stderr=log
         )
     account |= {"AWS_ENDPOINT_URL": f"http://127.0.0.1:{ports['s3.port']}", "AWS_DEFAULT_REGION": "eu-west-2"}
+    try:
+        _make_bucket(account, tmp_path / "weed.log")
+        yield {"MEDIA_BUCKET": "documents", **account}
+    finally:
+        server.kill()
+        server.wait()
+
+
+def _make_bucket(account, log):
+    """Try until the server has started."""
     keys = {"aws_access_key_id": "portal", "aws_secret_access_key": account["AWS_SECRET_ACCESS_KEY"]}
     s3 = boto3.client("s3", endpoint_url=account["AWS_ENDPOINT_URL"], region_name="eu-west-2", **keys)
     until = time.monotonic() + 60
     while True:
         try:
-            s3.create_bucket(Bucket="documents")
-            break
+            return s3.create_bucket(Bucket="documents")
         except (BotoCoreError, ClientError):
-            assert time.monotonic() < until, (tmp_path / "weed.log").read_text()[-3000:]
+            assert time.monotonic() < until, log.read_text()[-3000:]
             time.sleep(0.5)
-    yield {"MEDIA_BUCKET": "documents", **account}
-    server.kill()
-    server.wait()
 
 
 @pytest.fixture
