@@ -128,7 +128,8 @@ def read_the_approval(mail, day):
     (event,) = calendar.walk("VEVENT")
 
     assert (calendar["METHOD"], event["STATUS"]) == ("REQUEST", "CONFIRMED")
-    assert (event.start.date(), event.start.hour, event.end.hour) == (day, 10, 12)
+    start, end = timezone.localtime(event.start), timezone.localtime(event.end)
+    assert (start.date(), start.hour, end.hour) == (day, 10, 12)
 
 
 def a_third_school_is_offered_other_times(page, day):

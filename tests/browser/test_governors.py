@@ -85,12 +85,13 @@ def find_it_beside_their_term(page):
     look(page)
     assert_tables_fit(page)
     follow(page, "import terms and certificates")
-    page.get_by_label("Paste your list").fill("School\tName\tTerm ends\nMoss Bank\tGovernor, Moss Bank\t31/8/2030")
+    year = timezone.localdate().year + 3
+    page.get_by_label("Paste your list").fill(f"School\tName\tTerm ends\nMoss Bank\tGovernor, Moss Bank\t31/8/{year}")
     press(page, "Continue")
     look(page)
     press(page, "Save 1 term")
 
-    expect(page.locator("tbody tr").filter(has_text="Moss Bank")).to_contain_text("Term ends on 31 August 2030")
+    expect(page.locator("tbody tr").filter(has_text="Moss Bank")).to_contain_text(f"Term ends on 31 August {year}")
 
 
 def read_the_register_of_interests(page, cast):
