@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 import training.home
@@ -26,7 +27,8 @@ def school_taken_over_by(user):
     if not schools:
         return None
     mine = Post.objects.current().filter(user=user, school__in=schools, job__in=BUDGET_HOLDERS).select_related("school")
-    return next((post.school for post in mine.order_by("-starts_on") if _former(post.school, post.job, user)), None)
+    post = mine.filter(Exists(_former(OuterRef("school"), OuterRef("job"), user))).order_by("-starts_on").first()
+    return post.school if post else None
 
 
 def page_of(school, user):
@@ -40,7 +42,7 @@ def page_of(school, user):
     papers = Document.objects.where(user, may=Permission.DOCUMENT_VIEW).filter(group__in=groups)
     return {
         "school": school,
-        "former": _former(school, job, user),
+        "former": _former(school, job, user).first(),
         "to_do": person.to_do_of(user),
         "waiting": sum(map(meetings.is_waiting, ahead.values())),
         "diary": diary[: person.DATES * 2],
@@ -56,6 +58,6 @@ def page_of(school, user):
 
 
 def _former(school, job, user):
-    """The post of whoever had `job` at `school` last, with what they wanted the next person to know."""
+    """The posts of those who had `job` at `school`, the last first, with what they wanted the next person to know."""
     posts = Post.objects.filter(school=school, job=job, accepted_at__isnull=False, ends_on__isnull=False)
-    return posts.exclude(user=user).select_related("user").order_by("-ends_on", "-pk").first()
+    return posts.exclude(user=user).select_related("user").order_by("-ends_on", "-pk")

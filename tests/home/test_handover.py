@@ -7,7 +7,7 @@ from clusters.models import Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import confirm, send, text, today_in
+from tests.pages import confirm, queries, send, text, today_in
 
 
 def test_a_new_head_finds_what_the_last_one_knew_on_the_home_page(cast, sign_in):
@@ -30,6 +30,18 @@ def test_a_new_head_finds_what_the_last_one_knew_on_the_home_page(cast, sign_in)
 
 def test_the_first_head_teacher_of_a_school_takes_over_from_nobody(cast, sign_in):
     assert "You’re new at" not in text(sign_in(cast.member).get("/"))
+
+
+def test_the_home_page_asks_no_more_for_someone_who_is_new_at_several_schools(cast, sign_in):
+    client, today = sign_in(cast.member), timezone.localdate()
+    factories.post(cast.member, factories.school(), Job.SBM, starts_on=today)
+    client.get("/")
+    for_one = queries(client, "/")
+
+    for _ in range(4):
+        factories.post(cast.member, factories.school(), Job.SBM, starts_on=today)
+
+    assert queries(client, "/") == for_one
 
 
 def test_minutes_that_someone_was_to_write_go_to_those_who_run_the_group(cast, sign_in):
