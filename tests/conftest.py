@@ -49,8 +49,8 @@ def media_root(tmp_path_factory):
 def every_day_is_the_same(request):
     """Begin each test at the moment of tests/present.py, so that a day which it names is never suddenly past.
 
-    Browser tests and trials keep the real time, which they share with the programs that they start."""
-    if request.node.get_closest_marker("browser") or request.node.get_closest_marker("trial"):
+    Three folders keep the real time, which their tests share with the programs that they start."""
+    if request.path.parent.name in ("browser", "devtools", "trials"):
         yield
     else:
         with time_machine.travel(NOW):

@@ -8,6 +8,7 @@ import pytest
 from tests.browser.axe import assert_fits_with_large_text, assert_keyboard_reaches_everything, look
 from tests.matrix import home
 from tests.matrix.outcomes import YES
+from tests.present import NOW
 from tests.test_role_matrix import APPS, address
 
 pytestmark = [pytest.mark.trial, pytest.mark.django_db(transaction=True)]
@@ -29,7 +30,8 @@ def pages_of(app, cast, sign_in, client):
 @pytest.mark.parametrize(
     "app", APPS if os.environ.get("TRIALS") == "full" else [home], ids=lambda app: app.__name__.rpartition(".")[2]
 )
-def test_every_page_can_be_used(cast, sign_in, client, page, sign_in_page, app):
+def test_every_page_can_be_used(cast, sign_in, client, page, sign_in_page, app, time_machine):
+    time_machine.move_to(NOW)  # the matrix names its days
     pages, problems = list(pages_of(app, cast, sign_in, client)), []
 
     for who, url in pages:

@@ -61,6 +61,8 @@ def test_money_that_does_not_add_up_is_named(without_rules, sql, what):
 def test_files_without_rows_and_rows_without_files_are_named(cast):
     version = factories.document(cast.cluster, cast.organiser).versions.get()
     left_over = default_storage.save("documents/left-over.pdf", ContentFile(b"%PDF"))
+    a_minute_ago = timezone.now().timestamp() - 60
+    os.utime(default_storage.path(left_over), (a_minute_ago, a_minute_ago))
     assert not any(left_over in difference for difference in reconcile())  # it may be on its way
 
     default_storage.delete(version.file.name)

@@ -6,8 +6,9 @@ from outbox.models import Email
 from partnerships import years
 from tests import factories
 from tests.pages import confirm, queries, send, text
+from tests.present import NOW
 
-YEAR = years.year_of()
+YEAR = years.year_of(NOW)
 
 
 def test_the_lead_sets_what_members_pay(lead, page):

@@ -7,8 +7,9 @@ from partnerships import years
 from partnerships.models import Priority
 from partnerships.priorities import actions
 from tests.pages import send, text
+from tests.present import NOW
 
-YEAR = years.year_of()
+YEAR = years.year_of(NOW)
 
 
 @pytest.fixture
