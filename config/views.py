@@ -32,7 +32,7 @@ def csrf_failure(request, reason=""):
 
     Someone has usually signed in or out since the form was opened, so somebody else may be at the computer."""
     if request.user.is_anonymous and request.resolver_match.url_name == "account_logout":
-        # Signed out in another tab, or timed out there: then that tab's forms must still be refused from now on.
+        # The session has already ended. If it only timed out, other tabs' forms are still valid: refuse them too.
         if not is_from_another_site(request):
             rotate_token(request)
         return redirect("home")

@@ -46,7 +46,7 @@ def media_root(tmp_path_factory):
 
 
 @pytest.fixture(autouse=True)
-def every_day_is_the_same(request):
+def each_test_begins_on_the_same_day(request):
     """Begin each test at the moment of tests/present.py, so that a day which it names is never suddenly past.
 
     Three folders keep the real time, which their tests share with the programs that they start."""

@@ -96,7 +96,7 @@ def day_in(name, day):
 
 
 def today_in(name):
-    """Today, in the same way."""
+    """Today, in the three boxes of the date field `name`."""
     return day_in(name, timezone.localdate())
 
 

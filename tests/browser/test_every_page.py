@@ -31,7 +31,7 @@ def pages_of(app, cast, sign_in, client):
     "app", APPS if os.environ.get("TRIALS") == "full" else [home], ids=lambda app: app.__name__.rpartition(".")[2]
 )
 def test_every_page_can_be_used(cast, sign_in, client, page, sign_in_page, app, time_machine):
-    time_machine.move_to(NOW)  # the matrix names its days
+    time_machine.move_to(NOW)  # the role matrix has fixed dates, which mustn't be past
     pages, problems = list(pages_of(app, cast, sign_in, client)), []
 
     for who, url in pages:

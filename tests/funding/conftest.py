@@ -1,7 +1,7 @@
 """A cluster that has money to award, and requests of its schools."""
 
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -94,8 +94,3 @@ def written(money, request, *, reached="yes", text="They speak more.", **fields)
     request = money.award(request, by=money.cast.organiser)
     review = Review(request=request, reached=reached, text=text, spent_pence=request.awarded_pence, **fields)
     return results.review(review, by=money.cast.member)
-
-
-def in_boxes(name, day: date):
-    """`day` as the three boxes of the date field `name` send it."""
-    return {f"{name}_day": day.day, f"{name}_month": day.month, f"{name}_year": day.year}

@@ -9,8 +9,8 @@ from funding import actions
 from funding.formula import work_out
 from funding.models import Budget
 from tests import factories
-from tests.funding.conftest import give_money, in_boxes
-from tests.pages import queries, text
+from tests.funding.conftest import give_money
+from tests.pages import day_in, queries, text
 
 
 def test_the_money_lies_in_a_fund_of_the_group_and_follows_a_change(money, cast):
@@ -40,7 +40,7 @@ def test_an_officer_enters_it_by_formula_after_seeing_what_it_comes_to(cast, sig
     cast.cluster.save()
     officer, page = sign_in(cast.officer), f"/groups/{cast.cluster.slug}/funding/new/"
     typed = {"name": "SEND money", "per_school": "500", "reserve_pence": "100", "has_votes": "on"}
-    typed |= in_boxes("first_day", date(2026, 9, 1)) | in_boxes("last_day", date(2027, 8, 31))
+    typed |= day_in("first_day", date(2026, 9, 1)) | day_in("last_day", date(2027, 8, 31))
 
     seen = text(officer.post(page, typed))
     officer.post(page, typed | {"step": "save"})
@@ -69,9 +69,7 @@ def test_an_officer_gives_several_clusters_money_by_one_formula(cast, sign_in, n
     other = factories.cluster("South cluster", factories.school(pupils=100, fsm_percent=None), area=cast.ashworth)
     officer, page = sign_in(cast.officer), f"/area/{cast.ashworth.code}/funding/give/"
     typed = {"groups": [cast.cluster.pk, other.pk], "name": "SEND money", "per_school": "500", "per_pupil": "1"}
-    typed |= (
-        {"reserve_percent": "10"} | in_boxes("first_day", date(2026, 9, 1)) | in_boxes("last_day", date(2027, 8, 31))
-    )
+    typed |= {"reserve_percent": "10"} | day_in("first_day", date(2026, 9, 1)) | day_in("last_day", date(2027, 8, 31))
 
     seen = text(officer.post(page, typed))
     officer.post(page, typed | {"step": "save"})

@@ -3,19 +3,13 @@
 from datetime import UTC, datetime
 
 import pytest
-import time_machine
 
 from meetings import actions
 from meetings.models import Meeting
 from tests import factories
-from tests.present import NOW
+from tests.present import now
 
-
-@pytest.fixture(autouse=True)
-def now():
-    """The tests' present, which stands still while they don't move it."""
-    with time_machine.travel(NOW, tick=False) as present:
-        yield present
+__all__ = ["now"]
 
 
 @pytest.fixture

@@ -1,21 +1,15 @@
 """A fixed present, a third school, a minibus that is shared, and a booking of it."""
 
 import pytest
-import time_machine
 
 from resources import actions
 from resources.bookings import actions as bookings
 from resources.models import Booking, CoverRequest, Resource
 from tests import factories
-from tests.present import NOW
+from tests.present import now
 from tests.resources.helpers import at, certify
 
-
-@pytest.fixture(autouse=True)
-def now():
-    """The tests' present, a Monday in winter, which stands still while they don't move it."""
-    with time_machine.travel(NOW, tick=False) as present:
-        yield present
+__all__ = ["now"]
 
 
 @pytest.fixture

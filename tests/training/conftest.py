@@ -3,19 +3,13 @@
 from datetime import UTC, date, datetime
 
 import pytest
-import time_machine
 
-from tests.present import NOW
+from tests.present import now
 from training import actions
 from training.models import Course, Session
 from training.places import actions as places
 
-
-@pytest.fixture(autouse=True)
-def now():
-    """The tests' present, which stands still while they don't move it."""
-    with time_machine.travel(NOW, tick=False) as present:
-        yield present
+__all__ = ["now"]
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from partnerships.models import FeeScheme
 from resources import tasks
 from resources.models import Booking, Contract, ContractMember, Resource
 from tests import factories
-from tests.pages import words
+from tests.pages import day_in, words
 from tests.trust.costs import Costs
 from training.models import Course, Place, Session
 
@@ -106,7 +106,7 @@ def test_nobody_prolongs_a_contract_that_others_are_in(here, organiser, sign_in)
     typed |= {f"starts_on_{box}": number for box, number in (("day", 1), ("month", 9), ("year", 2026))}
     typed |= {f"last_day_{box}": number for box, number in (("day", 31), ("month", 8), ("year", 2041))}
     today = timezone.localdate()
-    leaving = {"last_day_day": today.day, "last_day_month": today.month, "last_day_year": today.year, "step": "check"}
+    leaving = day_in("last_day", today) | {"step": "check"}
     browser = sign_in(here.heads[1])
     before = words(browser.post(leave, leaving))
 

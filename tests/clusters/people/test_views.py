@@ -12,7 +12,7 @@ from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
 from tests.clusters.people.conftest import NEW
-from tests.pages import confirm, pages_in, queries, send, text, today_in
+from tests.pages import confirm, day_in, pages_in, queries, send, text, today_in
 
 at = pages_in("clusters")
 
@@ -218,7 +218,7 @@ def test_an_invitation_is_withdrawn_on_the_page_that_ends_posts(cast, sign_in, p
 @pytest.mark.parametrize("days", [-1, 3000])
 def test_a_day_that_cannot_be_meant_is_refused(cast, sign_in, days):
     day = timezone.localdate() + timedelta(days=days)
-    typed = {"last_on_day": day.day, "last_on_month": day.month, "last_on_year": day.year}
+    typed = day_in("last_on", day)
 
     page = send(sign_in(cast.member), at("end_post", cast.sbm.posts.get()), **typed)
 

@@ -8,8 +8,7 @@ from funding.models import Budget
 from funding.rounds.dates import suggested
 from funding.tasks import tell_panels
 from meetings.models import Term
-from tests.funding.conftest import in_boxes
-from tests.pages import confirm, send, text
+from tests.pages import confirm, day_in, send, text
 
 TERMS = [
     ("2026-09-02", "2026-10-23"),
@@ -59,7 +58,7 @@ def test_a_panel_on_a_day_on_which_a_school_is_closed_is_checked_first(money, ca
     cast.ferndale.closed_days.create(day="2027-02-17", reason="INSET")
     client, days = (
         sign_in(cast.organiser),
-        in_boxes("closes_on", date(2027, 2, 10)) | in_boxes("panel_on", date(2027, 2, 17)),
+        day_in("closes_on", date(2027, 2, 10)) | day_in("panel_on", date(2027, 2, 17)),
     )
 
     checked = send(client, f"/funding/{money.budget.pk}/panels/new/", **days)

@@ -12,7 +12,7 @@ from clusters.people.actions import accept
 from clusters.permissions.table import Job, Permission
 from outbox.models import Email
 from tests import factories
-from tests.pages import press, send, text, today_in
+from tests.pages import day_in, press, send, text, today_in
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def page_of(person, school):
 
 
 def last_day(day):
-    return {"last_on_day": day.day, "last_on_month": day.month, "last_on_year": day.year}
+    return day_in("last_on", day)
 
 
 def test_leaving_a_school_hands_on_roles_and_actions_and_ends_access_at_once(cast, sign_in, chairing, action):
@@ -111,7 +111,7 @@ def test_an_officer_who_leaves_is_led_to_a_page_that_they_may_open(cast, sign_in
 def test_who_leaves_later_keeps_the_role_until_then_whoever_accepts_before(cast, sign_in, chairing):
     day = timezone.localdate() + timedelta(days=40)
     last = day - timedelta(days=1)
-    typed = {"last_on_day": last.day, "last_on_month": last.month, "last_on_year": last.year}
+    typed = day_in("last_on", last)
     office = {f"office-{chairing.pk}": cast.organiser.pk}
 
     send(sign_in(cast.officer), page_of(cast.member, cast.moss_bank), **typed, **office)
@@ -178,7 +178,7 @@ def test_the_last_day_that_was_saved_stays_when_the_page_is_sent_again(cast, sig
 def test_nobody_else_is_asked_once_a_successor_has_accepted(cast, sign_in, chairing):
     client, page = sign_in(cast.member), page_of(cast.member, cast.moss_bank)
     last = timezone.localdate() + timedelta(days=30)
-    typed = {"last_on_day": last.day, "last_on_month": last.month, "last_on_year": last.year}
+    typed = day_in("last_on", last)
     send(client, page, **typed, **{f"office-{chairing.pk}": cast.organiser.pk})
     accept(chairing.successors.get(), by=cast.organiser)
 
