@@ -11,8 +11,8 @@ from imaplib import IMAP4
 
 from devtools.services import AS_OWNER, HOME, OWNER, make_private, stopping_with_us
 from tests.mail_server import free_port
+from tests.programs import installed
 
-PROGRAM = shutil.which("dovecot", path=f"{os.environ['PATH']}:/usr/sbin")
 PASSWORD = "pa:ss/word"
 CONFIGURATION = """
 base_dir = {folder}/run
@@ -60,12 +60,13 @@ username_attribute = user
 @contextmanager
 def running(*, tokens_at):
     """The port of a server with a mailbox for anyone who knows PASSWORD, or has a token that `tokens_at` knows."""
+    program = installed("dovecot", package="dovecot-imapd")
     folder, port = make_private(HOME / f"test-{os.getpid()}-imap", empty=True), free_port()
     names = {"user": OWNER.pw_name, "group": grp.getgrgid(OWNER.pw_gid).gr_name}
     (folder / "conf").write_text(CONFIGURATION.format(folder=folder, port=port, password=PASSWORD, **names))
     (folder / "oauth").write_text(OAUTH.format(tokens_at=tokens_at))
     (folder / "oauth").chmod(0o644)
-    command = [PROGRAM, "-F", "-c", str(folder / "conf")]
+    command = [program, "-F", "-c", str(folder / "conf")]
     server = subprocess.Popen(stopping_with_us(command, signal.SIGTERM), cwd=folder, **AS_OWNER)
     try:
         _wait_for(port)

@@ -9,7 +9,7 @@ from playwright.sync_api import sync_playwright
 
 from config.celery import app
 from devtools.install import find_chromium
-from tests import mail_server, notify_server
+from tests import mail_server, notify_server, programs
 from tests.browser import post_office
 from tests.browser.axe import DESKTOP, assert_scripts_ran, listen
 
@@ -23,12 +23,8 @@ def pytest_collection_modifyitems(items):
 
 @pytest.fixture(scope="session")
 def chrome():
-    """A running Chromium. Without one the browser tests skip, except where CI is set: there they fail."""
-    program = find_chromium()
-    if not program:
-        (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)(
-            "There is no Chromium here. Run: sudo apt-get install chromium"
-        )
+    """A running Chromium."""
+    program = find_chromium() or programs.missing("Chromium", package="chromium")
     with sync_playwright() as playwright:
         # No page stays open for long enough to gain from V8's optimising compilers.
         browser = playwright.chromium.launch(executable_path=program, args=["--js-flags=--max-opt=1"])

@@ -1,8 +1,6 @@
 """A real ClamAV, which knows the one virus that is made for tests, looks at uploads."""
 
 import hashlib
-import os
-import shutil
 import subprocess
 import time
 
@@ -11,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from documents import antivirus, uploads
+from tests.programs import installed
 
 # In two pieces, so that no scanner takes this file for it.
 EICAR = rb"X5O!P%@AP[4\PZX54(P^)7CC)7}$EICAR-STANDARD-" + rb"ANTIVIRUS-TEST-FILE!$H+H*"
@@ -26,11 +25,7 @@ TemporaryDirectory {folder}
 @pytest.fixture(scope="module")
 def scanner(tmp_path_factory):
     """The socket of a running clamd."""
-    program = shutil.which("clamd", path=f"{os.environ['PATH']}:/usr/sbin")
-    if not program:
-        (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)(
-            "There is no ClamAV here. Run: sudo apt-get install clamav-daemon"
-        )
+    program = installed("clamd", package="clamav-daemon")
     folder = tmp_path_factory.mktemp("clamav")
     (folder / "known").mkdir()
     (folder / "known" / "own.hdb").write_text(

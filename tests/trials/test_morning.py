@@ -1,7 +1,6 @@
 """8:30 on the first day of term: a hundred people sign in at once, and those who work already hardly notice."""
 
 import re
-import shutil
 import subprocess
 import threading
 import time
@@ -13,13 +12,10 @@ import requests
 
 from tests.factories import PASSWORD
 from tests.mail_server import free_port
+from tests.programs import installed
 from tests.trials.field import answers
 
-pytestmark = [
-    pytest.mark.trial,
-    pytest.mark.alone,
-    pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed"),
-]
+pytestmark = [pytest.mark.trial, pytest.mark.alone]
 AT_WORK, LATECOMERS = 8, 100
 NGINX = """
 daemon off;
@@ -43,6 +39,7 @@ http {{
 @pytest.fixture
 def portal(field, tmp_path):
     """The address of a portal that runs behind nginx as deploy/ says, with people who may sign in."""
+    program = installed("nginx", package="nginx-light")
     field.environment["DJANGO_SETTINGS_MODULE"] = "tests.trials.settings"
     field.run("-m", "tests.trials.heads", str(AT_WORK + LATECOMERS)).wait()
     _, behind = field.start_web()
@@ -52,7 +49,7 @@ def portal(field, tmp_path):
     waits = " ".join(re.findall("limit_req .*;", said))
     own = NGINX.format(folder=tmp_path, queue=queue, waits=waits, port=port, behind=behind)
     (tmp_path / "nginx.conf").write_text(own)
-    nginx = subprocess.Popen(["nginx", "-c", tmp_path / "nginx.conf"], stderr=subprocess.DEVNULL)
+    nginx = subprocess.Popen([program, "-c", tmp_path / "nginx.conf"], stderr=subprocess.DEVNULL)
     field.wait(lambda: answers(port), 10, "nginx")
     yield f"http://127.0.0.1:{port}"
     nginx.terminate()

@@ -1,7 +1,6 @@
 """The portal behind Debian's pgbouncer, set as deploy/README.md says, and what /readyz says of a wrong setting."""
 
 import re
-import shutil
 import subprocess
 from urllib.parse import unquote
 
@@ -11,12 +10,10 @@ from django.conf import settings
 from clusters.schools.search import CLOSE_ENOUGH
 from devtools.services import AS_OWNER, make_private
 from tests.mail_server import free_port
+from tests.programs import installed
 from tests.trials.field import Field, ask, sql
 
-pytestmark = [
-    pytest.mark.trial,
-    pytest.mark.skipif(not shutil.which("pgbouncer"), reason="pgbouncer is not installed"),
-]
+pytestmark = pytest.mark.trial
 CONNECT_QUERY = re.search("connect_query='.*'", (settings.BASE_DIR / "deploy/README.md").read_text())[0]
 # With server_lifetime = 0 each transaction gets a new connection, so nothing that the portal has set lasts by luck.
 SETTINGS = """
@@ -36,7 +33,7 @@ auth_type = any
 @pytest.fixture
 def pooled(trial_database, new_valkey, tmp_path):
     """An installation whose database is behind a pgbouncer: `pooled(mode)`."""
-    started = []
+    program, started = installed("pgbouncer", package="pgbouncer"), []
 
     def start(mode):
         host, name = unquote(trial_database).removeprefix("postgres://postgres@/").rsplit("/", 1)
@@ -44,7 +41,7 @@ def pooled(trial_database, new_valkey, tmp_path):
         ini = make_private(valkey.data.with_suffix(".pooler")) / "pgbouncer.ini"
         ini.write_text(SETTINGS.format(host=host, name=name, port=port, mode=mode, connect_query=CONNECT_QUERY))
         ini.chmod(0o644)
-        pooler = subprocess.Popen([shutil.which("pgbouncer"), "--quiet", ini], **AS_OWNER)
+        pooler = subprocess.Popen([program, "--quiet", ini], **AS_OWNER)
         field = Field(f"postgres://postgres@127.0.0.1:{port}/portal", valkey, tmp_path, free_port())
         started.extend([field.stop, pooler.kill, pooler.wait])
         return field

@@ -4,7 +4,6 @@ One of each is killed while people read pages and emails go out.
 """
 
 import os
-import shutil
 import signal
 import subprocess
 import sys
@@ -16,12 +15,10 @@ import pytest
 
 from tests.documents.files import PDF
 from tests.mail_server import free_port
+from tests.programs import installed
 from tests.trials.field import answers, ask
 
-pytestmark = [
-    pytest.mark.trial,
-    pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed"),
-]
+pytestmark = pytest.mark.trial
 NGINX = """
 daemon off;
 pid {folder}/nginx.pid;
@@ -48,12 +45,13 @@ http {{
 @pytest.fixture
 def balancer(own_field, tmp_path):
     """nginx before two web servers: `balancer(first, second)` returns its port."""
+    program = installed("nginx", package="nginx-light")
     started = []
 
     def start(first, second):
         port, settings = free_port(), tmp_path / "nginx.conf"
         settings.write_text(NGINX.format(folder=tmp_path, first=first, second=second, port=port))
-        started.append(subprocess.Popen(["nginx", "-c", settings], stderr=subprocess.DEVNULL))
+        started.append(subprocess.Popen([program, "-c", settings], stderr=subprocess.DEVNULL))
         own_field.wait(lambda: answers(port), 10, "nginx")
         return port
 

@@ -1,7 +1,6 @@
 """Answers that people give with the buttons of their own calendar."""
 
 import io
-import os
 import time
 from datetime import timedelta
 from imaplib import IMAP4
@@ -261,10 +260,6 @@ def test_a_mail_server_can_hand_over_one_email(cast, meeting, pressed, monkeypat
 @pytest.fixture(scope="module")
 def mail_server():
     """A mail server and where it gets its tokens: (port, address)."""
-    if not imap_server.PROGRAM:
-        (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)(
-            "There is no Dovecot here. Run: sudo apt-get install dovecot-imapd"
-        )
     with token_server.running() as address, imap_server.running(tokens_at=address) as port:
         yield port, address
 
