@@ -84,6 +84,8 @@ def _fit(request, lines):
 
 
 def _check(request, lines):
+    if request.kind == request.Kind.ADVICE and request.pk and request.instalments.exists():
+        raise ValidationError({"kind": "Money is already promised for this. To ask for advice, start a new request"})
     needed = NEEDED | ({} if request.kind == request.Kind.ADVICE else NEEDED_FOR_MONEY)
     if request.kind == request.Kind.PUPIL:
         needed = {"case_reference": "Enter the council’s case reference", **needed}

@@ -54,11 +54,13 @@ class Totals:
         ]
 
     def by_school(self):
-        """[(title, [(label, pence, text)])]: what schools get for each pupil on roll, by size and by phase."""
+        """[(title, [(label, pence, text)])]: what schools get for each pupil on roll, by size and by phase.
+        A school whose roll isn't known is left out, and so is its money."""
         rows = Instalment.objects.filter(request__budget__in=self.budgets).order_by().values_list("school")
         got = dict(rows.annotate(Sum("pence")))
-        sizes = [(next(size for size, end in SIZES.items() if (each.pupils or 0) < end), each) for each in self.schools]
-        phases = [(each.phase or "Other", each) for each in self.schools]
+        schools = [each for each in self.schools if each.pupils]
+        sizes = [(next(size for size, end in SIZES.items() if each.pupils < end), each) for each in schools]
+        phases = [(each.phase or "Other", each) for each in schools]
         return [
             ("For each pupil, by size of school", _per_pupil(sizes, got, SIZES)),
             ("For each pupil, by phase", _per_pupil(phases, got, sorted({phase for phase, _ in phases}))),
@@ -72,6 +74,6 @@ def _per_pupil(kinds, got, order):
     pence, pupils = Counter(), Counter()
     for kind, school in kinds:
         pence[kind] += got.get(school.pk, 0)
-        pupils[kind] += school.pupils or 0
+        pupils[kind] += school.pupils
     found = [(kind, round(pence[kind] / pupils[kind], -2)) for kind in order if pupils[kind]]
     return [(kind, amount, short_pounds(int(amount))) for kind, amount in found]

@@ -84,10 +84,10 @@ def what_worked(request, group):
 def _worked(request, authority, group=None):
     form = SearchForm(request.GET or None)
     wanted = form.cleaned_data if form.is_valid() else {}
-    reviews = reviews_in(authority, **wanted)
+    reviews = reviews_in(authority, group, **wanted)
     read = readable(reviews, group)
     # Whoever searches for words learns nothing about what they can't read.
-    return {"search": form, "kinds": kinds_of(read if wanted.get("q") else reviews), "reviews": read[:SHOWN]}
+    return {"search": form, "kinds": kinds_of(read if wanted.get("q") else reviews, group), "reviews": read[:SHOWN]}
 
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from django.db.models import Q
 
 from funding.models import FundingRequest, Review
-from funding.requests.models import Need, Support
 
 FEW = 5
 LATEST = 500
@@ -46,26 +45,34 @@ def is_small(reviews):
     return None not in pupils and sum(pupils) < FEW
 
 
-def reviews_in(authority, *, q="", need=""):
-    """The latest Reviews of all groups of `authority`. `readable` says which of them people may read. One query."""
+def reviews_in(authority, group=None, *, q="", need=""):
+    """The latest Reviews of all groups of `authority`. `readable` says which of them people may read. One query.
+
+    For people of a `group`, `q` isn't looked for in the plans of other groups, which they can't open."""
     reviews = Review.objects.filter(request__budget__group__authority=authority)
     if need:
         reviews = reviews.filter(request__need=need)
     if q:
-        texts = ("text", "request__title", "request__plan", "request__school__name")
-        reviews = reviews.filter(Q(*[(f"{name}__icontains", q) for name in texts], _connector=Q.OR))
+        shown = Q(text__icontains=q) | Q(request__title__icontains=q) | Q(request__school__name__icontains=q)
+        own = Q(request__budget__group=group) if group else Q()
+        reviews = reviews.filter(shown | own & Q(request__plan__icontains=q))
     reviews = reviews.select_related("request__school", "request__budget").order_by("-written_at")
     return list(reviews[:LATEST])
 
 
-def kinds_of(reviews):
-    """`reviews` as Kinds, those that most schools have tried first."""
+def kinds_of(reviews, group=None):
+    """`reviews` as Kinds for people of `group`, those that most schools have tried first."""
     found = {}
     for each in reviews:
-        asks = each.request
-        kind = found.setdefault((asks.support, asks.need), Kind(Support(asks.support).label, Need(asks.need).label, []))
-        kind.reviews.append(each)
-    return sorted(found.values(), key=lambda kind: (-len(kind.reviews), kind.support))
+        found.setdefault((each.request.get_support_display(), each.request.get_need_display()), []).append(each)
+    kinds = [Kind(support, need, _counted(those, group)) for (support, need), those in found.items()]
+    return sorted(kinds, key=lambda kind: (-len(kind.reviews), kind.support))
+
+
+def _counted(reviews, group):
+    """What people can't read is added to what they can only once it's about five pupils: they could subtract."""
+    read = readable(reviews, group)
+    return read if read and is_small(set(reviews) - set(read)) else reviews
 
 
 def readable(reviews, group):

@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from common.money import short_pounds
 from funding.models import Disagreement, FundingRequest
 from funding.panel import actions as panel
+from funding.requests import actions as requests
 from funding.requests import removing
 from funding.results import actions
 from funding.results.worked import kinds_of, readable, reviews_in
@@ -73,3 +74,13 @@ def test_what_worked_is_counted_and_a_few_pupils_are_no_figure_elsewhere(money, 
     assert autism.is_small
     assert (len(readable(reviews, cast.cluster)), len(readable(reviews, cast.foreign_cluster))) == (3, 2)
     assert len(reviews_in(cast.ashworth, q="coach")) == 0
+
+
+def test_a_request_with_promised_money_cannot_become_one_for_advice(money, cast):
+    request = money.award(money.request(pupils=9), outcome="part", pence=50_000, by=cast.organiser)
+    actions.disagree(request, text="Too little", by=cast.member)
+    request = actions.answer(Disagreement.objects.get(), text="Yes", is_decided_again=True, by=cast.officer)
+
+    request.kind = request.Kind.ADVICE
+    with pytest.raises(ValidationError, match="Money is already promised"):
+        requests.save(request, lines=[], by=cast.member)

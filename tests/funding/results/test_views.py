@@ -2,9 +2,12 @@
 
 import pytest
 
+from clusters.models import School
+from common.school_days import year_of
+from funding.results.area import Totals
 from tests import factories
 from tests.funding.conftest import written
-from tests.pages import queries, text
+from tests.pages import queries, text, words
 
 
 @pytest.mark.parametrize("requests", [1, 5])
@@ -39,3 +42,44 @@ def test_a_search_finds_no_words_that_one_may_not_read(money, cast, sign_in):
 
     assert "1 award" in text(sign_in(cast.member).get(page.format(cast.cluster.slug)))
     assert "1 award" not in text(sign_in(cast.third).get(page.format(other.slug)))
+
+
+@pytest.fixture
+def seen_from_outside(cast, sign_in):
+    """What the head of another cluster of the council reads about what worked."""
+    school = factories.school("Eastfield Primary School")
+    other, head = factories.cluster("East cluster", school, area=cast.ashworth), factories.person("head@east.example")
+    factories.post(head, school)
+    return lambda **search: words(sign_in(head).get(f"/groups/{other.slug}/funding/what-worked/", search))
+
+
+def test_another_group_cannot_guess_a_plan_by_searching(money, seen_from_outside):
+    written(money, money.request(pupils=6, plan="They come from the refuge by taxi."))
+
+    assert "They speak more." in seen_from_outside(q="speak")
+    assert "They speak more." not in seen_from_outside(q="refuge")
+
+
+def test_another_group_cannot_subtract_its_way_to_one_pupil(money, seen_from_outside):
+    def one_pupil():
+        written(money, money.request(80_000, kind="pupil", case_reference="2292"), reached="no")
+
+    one_pupil()
+    assert "Under 5" in seen_from_outside()
+
+    written(money, money.request(90_000, pupils=9))
+    assert "1 award, 9 pupils, about £100 a pupil 1 of 1" in seen_from_outside()
+
+    for _ in range(4):
+        one_pupil()
+    assert "6 awards, 14 pupils, about £350 a pupil 1 of 6" in seen_from_outside()
+
+
+def test_money_of_a_school_without_a_roll_is_not_spread_over_the_pupils_of_others(money, cast):
+    School.objects.update(pupils=100)
+    School.objects.filter(pk=cast.moss_bank.pk).update(pupils=None)
+    money.award(money.request(500_000), by=cast.organiser)
+
+    (_, by_size), (_, by_phase) = Totals.of_year(cast.ashworth, year_of()).by_school()
+
+    assert [said for *_, said in by_size + by_phase] == ["£0", "£0"]
