@@ -47,17 +47,15 @@ class Search:
         if not self.words and not group:
             return
         self.groups, self.may_open = _open_to(user)
-        self._find(only, show)
+        self._find(typed, only, show)
         if not self.numbers and (words := self._likely_words()) != self.words:
             self.words, self.meant = words, " ".join(words)
-            self._find(only, show)
+            self._find(self.meant, only, show)
 
-    def _find(self, only, show):
-        """Every word must be there, or a longer one that begins like it."""
+    def _find(self, typed, only, show):
         schools = School.objects.mentioned_in(" ".join(self.words)).values_list("pk", flat=True)
         self.may_open["schools"] = list(schools[:MOST_SCHOOLS])
-        asked = {"query": " & ".join(f"{word}:*" for word in self.words), "only": only, "show": show}
-        asked["group"] = self.group
+        asked = {"query": _query(typed), "only": only, "show": show, "group": self.group}
         for kind, number, is_shown, *about in _ask(FIND, self.may_open | asked | QUOTED):
             self.numbers[kind] = number
             if is_shown:
@@ -70,6 +68,16 @@ class Search:
         titles += School.objects.named_like(typed).values_list("name", flat=True)[:MOST_SCHOOLS]
         known = {word for title in titles for word in re.findall(r"\w+", title.lower())}
         return [next(iter(get_close_matches(word.lower(), known, n=1, cutoff=0.7)), word) for word in self.words]
+
+
+def _query(typed):
+    """Every word must be there, or a longer one that begins like it. PostgreSQL keeps "2026/27" and "1.5" whole, and
+    takes the dash of "INV-204" for a minus, so each is also asked for that way."""
+    wanted = []
+    for whole in re.findall(r"\w+(?:[-/.]\w+)*", typed):
+        words = [f"({word}:* | -{word}:*)" if word[0].isdigit() else f"{word}:*" for word in re.findall(r"\w+", whole)]
+        wanted.append(f"({' & '.join(words)} | {whole}:*)" if len(words) > 1 else words[0])
+    return " & ".join(wanted)
 
 
 def _ask(sql, params):

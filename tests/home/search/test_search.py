@@ -189,3 +189,19 @@ def test_a_mark_that_someone_typed_stops_no_search(cast, sign_in):
 
 def test_a_kind_that_cannot_be_is_ignored(cast, sign_in):
     assert sign_in(cast.member).get("/search/?q=moss&only=%00").status_code == 200
+
+
+@pytest.mark.parametrize(
+    ("title", "typed"),
+    [
+        *((title, title) for title in ["Budget 2026/27", "Budget 2026-27", "SEND/EAL review", "Policy 1.5", "Re-do"]),
+        ("Invoice INV-204", "inv 204"),
+        ("Invoice INV-204", "204"),
+        ("Years 5 and 6", "years 5/6"),
+    ],
+)
+def test_words_that_are_joined_by_a_sign_are_found(cast, title, typed):
+    for each in (title, "Budget 2025/26"):
+        factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, title=each)
+
+    assert names(cast.member, typed) == [("Meetings", title)]
