@@ -66,7 +66,8 @@ class SharedForm:
         self.data = self.data.copy()
         for name, theirs in stored.items():
             yours = {box: [_plain(text) for text in self.data.getlist(box)] for box in theirs}
-            before = opened.get(name, theirs)
+            # A field that wasn't on the page is empty because nobody could type into it.
+            before = opened.get(name, theirs if any(yours.values()) else yours)
             if self.data.get(f"keep_{name}") == "theirs" or (_is_same(yours, before) and not _is_same(theirs, before)):
                 for box, texts in theirs.items():
                     self.data.setlist(box, texts)

@@ -97,7 +97,7 @@ class Chart:
 
     def __init__(self, measure, values, span):
         every = [value for of_line in values.values() for value in of_line.values()]
-        self.scale = _scale(min(every), max(every))
+        self.scale = _scale(min(every), max(every), measure.decimals)
         self.step = (RIGHT - LEFT) / len(span)
         self.x = {year: round(LEFT + self.step * (number + 0.5), 1) for number, year in enumerate(span)}
         self.title, self.latest = measure.title, _latest(measure, values)
@@ -131,11 +131,12 @@ class Chart:
         )
 
 
-def _scale(low, high):
-    """Round numbers from below `low` to above `high`, with zero where it lies between."""
+def _scale(low, high, decimals):
+    """Round numbers from below `low` to above `high`, with zero where it lies between. None needs more `decimals`."""
     span = (high - low) or abs(high) or Decimal(1)
     power = Decimal(10) ** floor(log10(span / STEPS))
     step = next(power * factor for factor in (1, 2, 5, 10) if power * factor >= span / STEPS)
+    step = max(step, Decimal(10) ** -decimals)
     first, last = floor(low / step), ceil(high / step)
     if first == last:
         first, last = first - 1, last + 1

@@ -57,3 +57,10 @@ def test_there_is_a_chart_once_there_is_a_value(choose, enter):
 def test_terms_that_a_parent_may_not_know_are_explained(progress_8, choose):
     assert "0 is average" in Picture(progress_8).terms
     assert Picture(choose("Ours", title="Attendance")).terms == ""
+
+
+def test_the_scale_is_no_finer_than_the_figures_are_written(choose, enter):
+    measure = enter(choose("Ours"), {"Ours": {2023: "3", 2024: "5"}})
+    measure.decimals = 0
+
+    assert [tick.text for tick in Picture(measure).chart.up] == ["3", "4", "5"]

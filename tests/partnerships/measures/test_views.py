@@ -156,3 +156,14 @@ def test_a_figure_that_nobody_touches_keeps_decimals_that_are_not_shown(lead, pa
     press(lead, lead.get(page("figures", measure)), **{f"figure_{line.pk}_2024": "0.1"})
 
     assert dict(line.figures.values_list("year", "value")) == {2023: Decimal("-0.24"), 2024: Decimal("0.1")}
+
+
+def test_the_figures_of_a_line_that_was_added_while_the_page_was_open_stay(cast, lead, page, choose, enter):
+    measure = choose("Ours")
+    opened, ours = lead.get(page("figures", measure)), measure.comparators.get()
+    actions.change(measure, ours="Ours", others=["England"], seen=measure.version, by=cast.lead)
+    enter(Measure.objects.get(), {"England": {2024: "0.5", 2025: "0.6"}})
+
+    press(lead, opened, **{f"figure_{ours.pk}_2025": "0.1"})
+
+    assert lines() == {"Ours": 1, "England": 2}
