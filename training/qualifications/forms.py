@@ -1,5 +1,7 @@
 """What people achieved on a course, and what a school enters about the qualifications of its staff."""
 
+from itertools import dropwhile
+
 from django import forms
 from django.core.exceptions import ValidationError
 
@@ -96,7 +98,7 @@ class ResultsForm(forms.Form):
         for place in self.places:
             by_name.setdefault(place.name_alone.casefold(), []).append(place)
         for line in rows_of(self.cleaned_data["pasted"]):
-            name, *said = [str(cell).strip() for cell in line if str(cell).strip()] or [""]
+            name, *said = list(dropwhile(lambda cell: not cell, map(str.strip, line))) or [""]
             if name.casefold() in ("", "name"):
                 continue  # an empty line, or the heading
             if name.casefold() not in by_name:
@@ -108,13 +110,15 @@ class ResultsForm(forms.Form):
         return found
 
     def _read(self, name, said):
+        """The cell after the name is the result, even if it's empty: a certificate's number mustn't move up."""
         new = {}
-        if "result" in self.columns and said:
-            result = said.pop(0).removesuffix("%").strip()
+        if "result" in self.columns and said and (result := said.pop(0)):
+            result = result.removesuffix("%").strip()
             if not result.isdecimal() or len(result) > 3 or int(result) > 100:
                 raise ValidationError(f"The result of {name} must be a number from 0 to 100, such as 72")
             new["result"] = int(result)
-        return new | ({"number": said[0][:60]} if said else {})
+        number = next(filter(None, said), "")
+        return new | ({"number": number[:60]} if number else {})
 
     @property
     def entered(self):

@@ -156,3 +156,8 @@ def test_the_summary_leads_everyone_to_a_page_that_they_can_open(cast, course, a
     page = sign_in(cast.site_manager).get(News.objects.get(reader=cast.site_manager).url)
     assert page.status_code == 200
     assert ("IOSH Managing Safely" in text(page)) == (result == "60")
+
+
+def test_a_certificates_number_is_not_taken_for_a_missing_result(attended, enter):
+    assert "hasn’t passed, so there is no certificate yet" in text(enter(pasted="\tJo Hill\t\t087"))
+    assert not Qualification.objects.exists()
