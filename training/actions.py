@@ -96,6 +96,9 @@ def change(course, *, seen, by):
     editing.claim(course, seen=seen)
     changed = {"title": Change("Name", before.title, course.title)} if before.title != course.title else {}
     changed |= changes(before, course)
+    for name in ("decision", "priority"):
+        if getattr(before, name) != getattr(course, name):
+            changed[name] = Change(name.capitalize(), *(str(getattr(each, name) or "") for each in (before, course)))
     if not changed:
         return changed
     _refuse_fewer_than_taken(course)
@@ -105,8 +108,10 @@ def change(course, *, seen, by):
         course.save()
     qualifications.update_from_course(before, course, by=by)
     _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
-    if course.opened_at:
-        emails.changed(course, describe_changes(changed), by=by)
+    # Schools of other groups may have places, and can't read what this one decided.
+    news = {name: change for name, change in changed.items() if name not in ("decision", "priority")}
+    if course.opened_at and news:
+        emails.changed(course, describe_changes(news), by=by)
         places.fill_from_waiting_list(course, by=by)
     return changed
 
@@ -128,6 +133,7 @@ def confirm(course, *, by):
         raise ValidationError("No school has a place, so there is nobody to train. Cancel the course instead.")
     course.confirmed_at, course.version = timezone.now(), course.version + 1
     course.save()
+    places.put_into_only_session(course)
     _record(f"confirmed “{course}”", course, by=by)
     emails.confirmed(course, by=by)
     return course
@@ -296,7 +302,8 @@ def _refuse_unless_possible(session, before=None):
     if session.has_begun and not had_begun:
         raise ValidationError("The session must start in the future.")
     course = session.course
-    if session.host_school and session.host_school not in course.schools():
+    is_new_host = session.host_school and (before is None or session.host_school != before.host_school)
+    if is_new_host and session.host_school not in course.schools():
         problem = f"{session.host_school} isn’t in {course.for_whom}. Choose a school that is."
         raise ValidationError({"host_school": problem})
     if dates.in_london(session.starts_at).date() < course.decide_on:

@@ -49,7 +49,7 @@ class CourseQuerySet(ScopedQuerySet):
     def and_events(self):
         """The same with events, for pages that both share."""
         related = ("group", "commissioned_by", "decision__meeting__group")
-        return super().for_guard().select_related(*related).with_numbers()
+        return super().for_guard().select_related(*related).with_numbers().with_paid()
 
     def for_listing(self):
         """With what a line of a list says."""
@@ -65,6 +65,10 @@ class CourseQuerySet(ScopedQuerySet):
             begins_at=Subquery(sessions.values("starts_at")[:1]),
             ends_at=Subquery(sessions.order_by("-ends_at").values("ends_at")[:1]),
         )
+
+    def with_paid(self):
+        """With `paid`, the number of places that share the cost."""
+        return self.annotate(paid=_number_of(Place.objects.paid()))
 
     def locked(self, course):
         """`course` as it is now, locked until the transaction ends, so that its places can be counted. Raises
@@ -282,6 +286,15 @@ class Course(models.Model):
         """The schools that can reserve places, by name."""
         return members.schools_in(self.groups)
 
+    def school_of(self, user):
+        """The school for which `user` sits in one of its groups, and which pays for their own place."""
+        seats = roles_of(user).seats
+        return self.schools().filter(pk__in=[pk for group in self.groups for pk in seats.get(group.pk, ())]).first()
+
+    def queue(self):
+        """The places on its waiting list that can move up: not those of a school that has left."""
+        return self.places.waiting().filter(school__in=self.schools())
+
     def organisers(self):
         """Whoever commissioned it, and the organisers and business managers of its group. One query."""
         return people_with(MONEY_MANAGERS | {Role.SELF}, on=self)
@@ -371,9 +384,9 @@ class Course(models.Model):
 
     @property
     def pence_per_place(self):
-        """What a place would cost today, with VAT, rounded up to a penny; None while nobody has one. Needs
-        `with_numbers()`."""
-        return self._pence_for_each_of(self.held) if self.held else None
+        """What a place would cost today, with VAT, rounded up to a penny; None while nobody pays for one. Needs
+        `with_paid()`."""
+        return self._pence_for_each_of(self.paid) if self.paid else None
 
     @property
     def pence_per_place_at_most(self):

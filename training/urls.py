@@ -25,6 +25,7 @@ urlpatterns = [
     path("training/<int:pk>/names/", places.names, name="names"),
     path("training/<int:pk>/reserve/", places.reserve, name="reserve"),
     path("training/<int:pk>/take/", places.take, name="take"),
+    path("training/<int:pk>/stop-waiting/", places.stop_waiting, name="stop_waiting"),
     path("training/<int:pk>/cost/", costs.share_cost, name="share_cost"),
     path("training/sessions/<int:pk>/change/", views.change_session, name="change_session"),
     path("training/sessions/<int:pk>/cancel/", views.cancel_session, name="cancel_session"),

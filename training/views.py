@@ -70,7 +70,7 @@ def _list(request, courses, **context):
 
 @requires(
     Permission.COURSE_VIEW,
-    on=Course.objects.select_related("group", "commissioned_by", "event").prefetch_related("other_groups"),
+    on=Course.objects.select_related("group", "commissioned_by", "event").prefetch_related("other_groups").with_paid(),
 )
 def detail(request, course):
     """One course: who goes from the person's school (of several, ?school= says which), its sessions, and what a place
@@ -97,6 +97,7 @@ def detail(request, course):
     if not own and user.has_perm(Permission.PLACE_TAKE, course):
         context["may_take_place"] = not course.is_over
         context["own_place"] = next((place for place in places if place.person_id == user.pk), None)
+        context["is_waiting"] = any(place.is_waiting and place.asked_by_id == user.pk for place in places)
     if user.has_perm(Permission.COURSE_RUN, course):
         context["delivery"] = Email.objects.about(course).delivery()
         context["may_invite"] = roles_of(user).may_in_several_groups(Permission.COURSE_COMMISSION)

@@ -44,6 +44,7 @@ training:certificate        in   -   yes  -   yes -   yes  -    yes -     -    y
 training:reserve            in   -   -    -   yes no  yes  yes  yes no    no   no   no    -    -     -   no
 training:correct_name       in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:results            in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
+training:stop_waiting       in   -   -    -   no  no  yes  no   yes no    no   no   no    -    -     -   no
 training:take               in   -   -    -   no  no  yes  no   yes no    no   no   no    -    -     -   no
 training:share_cost         in   -   -    -   yes no  yes  yes  yes no    no   yes  no    -    -     -   no
 training:change_event       in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes

@@ -12,7 +12,7 @@ from clusters.models import Qualification
 from common.facts import simple_fields
 from meetings.terms.models import ClosedDay
 from tests import factories
-from tests.pages import confirm, hidden, pages_in, send, text
+from tests.pages import confirm, hidden, pages_in, press, send, text
 from tests.training.changing import change, fresh, name
 from training import actions
 from training.models import Course, Session
@@ -358,3 +358,39 @@ def test_a_session_is_moved_and_cancelled(cast, course, session, reserve, when, 
 
     assert "Thursday 14 January 2027, 10am to 4pm" in moved
     assert "No session yet." in cancelled
+
+
+def test_the_decision_of_a_course_is_changed_alone_and_nobody_is_told(cast, course, reserve, sign_in, told):
+    reserve(cast.moss_bank)
+    decision, client = factories.decision(cast.cluster, cast.organiser), sign_in(cast.organiser)
+    told()
+
+    done = press(client, client.get(page("change", course)), decision=str(decision.pk))
+
+    assert "The change is saved" in text(done)
+    assert (fresh(course).decision, told()) == (decision, {})
+
+
+def test_people_named_before_the_only_session_was_added_are_invited_to_it(cast, opened, on, emails_to):
+    course, other, session = opened(), opened(on(), title="Another"), on()
+    free, busy = places.reserve(course, cast.moss_bank, number=2, by=cast.sbm)
+    name(free, person=cast.site_manager, by=cast.sbm)
+    for place in (busy, *places.reserve(other, cast.moss_bank, by=cast.sbm)):
+        name(place, person=cast.deputy, by=cast.sbm)
+    session.course = course
+    actions.add_session(session, by=cast.organiser)
+
+    actions.confirm(course, by=cast.organiser)
+
+    assert (fresh(free).session, fresh(busy).session) == (session, None)
+    assert len(emails_to(cast.site_manager)) == 1
+
+
+def test_a_change_keeps_a_host_that_has_left_the_group(cast, opened, on, sign_in):
+    session = opened(on(host_school=cast.ferndale)).sessions.get()
+    cast.ferndale.memberships.update(ends_on="2026-11-20")
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(page("change_session", session)), capacity="25")
+
+    assert (fresh(session).capacity, fresh(session).host_school) == (25, cast.ferndale)

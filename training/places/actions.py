@@ -9,12 +9,12 @@ import copy
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import F
 from django.utils import timezone
 
 from accounts.models import User
 from clusters import history
 from clusters.models import Post
-from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing
 from common.wording import count
 from training.models import Course, Session
@@ -62,11 +62,24 @@ def take(course, *, by):
     course = Course.objects.locked(course)
     place = course.places.not_cancelled().asked_for_themselves(by).first()
     if place is None:
-        place = reserve(course, course.schools().filter(pk__in=roles_of(by).jobs).first(), by=by)[0]
+        place = reserve(course, course.school_of(by), by=by)[0]
     if place.is_waiting or place.person == by:
         return place
     place.person = by
     return name(place, by=by)[0]
+
+
+@transaction.atomic
+def stop_waiting(course, *, by):
+    """Take the place that `by` asked for themselves off the waiting list of `course`.
+
+    Raises ValidationError if none waits: it may have moved up.
+    """
+    course = Course.objects.locked(course)
+    place = course.places.waiting().of_school(course.school_of(by)).asked_for_themselves(by).first()
+    if place is None:
+        raise ValidationError("You’re no longer on the waiting list. Your school may have the place now.")
+    cancel(place, by=by)
 
 
 @transaction.atomic
@@ -126,6 +139,16 @@ def save(*places, by):
             emails.named(was, place, by=by)
 
 
+def put_into_only_session(course):
+    """Put the places that were reserved before `course` had a session into the only one that it has ever had, if they
+    fit. Whoever is in another session then is left for their school. The caller's transaction has locked the course."""
+    places = course.places.held().without_session()
+    if course.sessions.count() == 1 and (session := _only_session(course, places.count())):
+        busy = [place.person_id for place in Place.objects.clashing_with(session, places.values("person"))]
+        with constraints.checked(Place):
+            places.exclude(person__in=busy).update(session=session, version=F("version") + 1)
+
+
 def hand_over(place, school, *, by):
     """Let `school` have `place` from now on: it says who goes, and pays. Whoever was to come is told not to. The
     caller's transaction has locked the course. Raises ValidationError if `school` has all the places it may have."""
@@ -173,7 +196,7 @@ def fill_from_waiting_list(course, *, given_back=None, by):
     A school that only gets the place that it has just `given_back` has no more time to cancel than it had."""
     if not _takes_people(course):
         return []
-    moved_up = list(course.places.waiting().select_related("school")[: _left(course)])
+    moved_up = list(course.queue().select_related("school")[: _left(course)])
     for place in moved_up:
         place.course, place.session = course, _only_session(course, 1)
         place.reserved_at, place.version = timezone.now(), place.version + 1

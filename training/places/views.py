@@ -107,7 +107,7 @@ def _who_goes(places, sessions):
 @requires(Permission.PLACE_TAKE, on=Course)
 def take(request, course):
     """Book one's own place, as governors do for their training."""
-    is_open = course.opened_at and not course.is_over
+    is_open, school = course.opened_at and not course.is_over, course.school_of(request.user)
     return form_page(
         request,
         None,
@@ -115,7 +115,7 @@ def take(request, course):
         title=f"Book your place on {course}",
         about="training/_numbers.html",
         happens=[
-            "Your school’s head teacher and business manager will see this in their daily summary",
+            f"It’s a place of {school}. Its head teacher and business manager will see this in their daily summary",
             course.terms_of_cancelling,
         ],
         button="Book my place" if course.left else "Join the waiting list",
@@ -123,6 +123,24 @@ def take(request, course):
         done=lambda place: "You have a place." if place.is_held else "Your school is on the waiting list.",
         back=course,
         course=course,
+    )
+
+
+@requires(Permission.PLACE_TAKE, on=Course)
+def stop_waiting(request, course):
+    """Leave the waiting list that one joined for oneself."""
+    return form_page(
+        request,
+        None,
+        lambda _: actions.stop_waiting(course, by=request.user),
+        title="Leave the waiting list",
+        lead=str(course),
+        happens=["You’ll lose your place in the queue"],
+        button="Leave the waiting list",
+        stops=True,
+        refusal=course.why_closed,
+        done="You’re no longer on the waiting list.",
+        back=course,
     )
 
 
@@ -135,7 +153,7 @@ def cancel(request, place):
         follows = "You’ll lose your place in the queue"
     elif invoice_of(place.course):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
-    elif place.course.places.waiting().exists():
+    elif place.course.queue().exists():
         follows = "The first school on the waiting list gets it and pays for it"
     elif place.is_free_to_cancel:
         follows = f"It costs nothing until {dates.day(place.free_until)}"

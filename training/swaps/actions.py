@@ -42,7 +42,7 @@ def offer(place, to_school, *, session=None, by):
         raise ValidationError(f"Choose another school of {course.for_whom}.")
     if session and not (place.session and course.places.of_school(to_school).filter(session=session).exists()):
         raise ValidationError(f"{to_school} has no place on {dates.day(session.starts_at)} any more. Choose another.")
-    if not session and course.places.waiting().exists():
+    if not session and course.queue().exists():
         raise ValidationError(SCHOOLS_WAIT)
     if not session and to_school not in could_take(place):
         raise ValidationError(f"{to_school} has all the places it can have. Choose another school.")
@@ -73,7 +73,7 @@ def accept(swap, *, own=None, by):
         raise ValidationError(swap.why_closed)
     if swap.to_school not in course.schools():
         raise ValidationError(f"{swap.to_school} is no longer in {course.for_whom}.")
-    if not swap.session and course.places.waiting().exists():
+    if not swap.session and course.queue().exists():
         raise ValidationError("Schools are waiting for a place, so you can no longer give this one to another school.")
     swap.place.course, day = course, swap.place.session
     if swap.session:

@@ -40,7 +40,7 @@ def give_place(request, place):
         label="Which school could use it?",
         happens=["If they accept, they say who goes", _who_pays(place, place.school, "They")],
         button="Offer it",
-        refusal=actions.SCHOOLS_WAIT if place.course.places.waiting().exists() else refusal,
+        refusal=actions.SCHOOLS_WAIT if place.course.queue().exists() else refusal,
     )
 
 

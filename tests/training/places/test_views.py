@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import hidden, pages_in, press, send, text
+from tests.pages import hidden, pages_in, press, send, text, words
 from tests.together import at_once
 from tests.training.changing import fresh, name, numbers
 from training import actions as courses
@@ -215,3 +215,70 @@ def test_whoever_waits_joins_the_list_once_and_takes_the_place_that_comes_free(c
     assert course.places.waiting().count() == 1
     actions.cancel(taken, by=cast.officer)
     assert actions.take(course, by=cast.governor).person == cast.governor
+
+
+def test_a_governors_place_is_one_of_the_school_they_govern(cast, opened, on, sign_in):
+    factories.post(cast.governor, cast.brook_lane, Job.TEACHER)
+    course, client = opened(on(), group=cast.governors, by=cast.officer), sign_in(cast.governor)
+
+    shown = client.get(page("take", course))
+    press(client, shown)
+
+    assert "It’s a place of Moss Bank" in text(shown)
+    assert Place.objects.get().school == cast.moss_bank
+
+
+def test_a_governor_sees_that_they_wait_and_leaves_the_list(cast, opened, on, sign_in):
+    course = opened(on(), group=cast.governors, by=cast.officer, minimum=1, maximum=1, places_per_school=1)
+    actions.reserve(course, cast.brook_lane, by=cast.organiser)
+    courses.confirm(course, by=cast.officer)
+    actions.reserve(course, cast.moss_bank, by=cast.sbm)
+    client = sign_in(cast.governor)
+
+    assert page("stop_waiting", course) in text(send(client, page("take", course)))
+    assert "Book my place" in text(send(client, page("stop_waiting", course)))
+    assert "Your school may have the place now" in text(send(client, page("stop_waiting", course)))
+    assert [place.asked_by for place in Place.objects.waiting()] == [cast.sbm]
+
+
+def test_the_price_of_a_place_counts_those_cancelled_too_late(cast, course, reserve, now, sign_in):
+    reserve(cast.brook_lane, 2)
+    (place,) = reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, 20, 9, tzinfo=UTC))
+    actions.cancel(place, by=cast.sbm)
+
+    for address in (course.get_absolute_url(), page("confirm", course)):
+        assert "as things stand today £500.00" in words(sign_in(cast.organiser).get(address))
+
+
+def test_a_day_that_filled_up_meanwhile_is_not_replaced_by_the_other(cast, opened, on, sign_in):
+    course, client = opened(on(14), on(21, capacity=1)), sign_in(cast.sbm)
+    second, shown = course.sessions.get(capacity=1), client.get(page("names", course))
+    actions.reserve(course, cast.brook_lane, session=second, by=cast.organiser)
+
+    refused = press(client, shown, person_new0=str(cast.member.pk), session_new0=str(second.pk))
+
+    assert "This session was cancelled or is full" in text(refused)
+    assert not cast.moss_bank.places.exists()
+
+
+def test_a_day_that_was_cancelled_meanwhile_is_not_replaced_by_the_other(cast, opened, on, sign_in):
+    course, client = opened(on(14), on(21, capacity=1)), sign_in(cast.sbm)
+    second, shown = course.sessions.get(capacity=1), client.get(page("reserve", course))
+    courses.cancel_session(second, reason="Ill", by=cast.organiser)
+
+    refused = press(client, shown, number="1", session=str(second.pk))
+
+    assert "This session was cancelled or has begun" in text(refused)
+    assert not cast.moss_bank.places.exists()
+
+
+def test_a_school_that_left_the_group_does_not_move_up(cast, course, reserve):
+    reserve(cast.brook_lane, 2)
+    (place,) = reserve(cast.moss_bank)
+    (waits,) = actions.reserve(course, cast.ferndale, by=cast.third)
+    cast.ferndale.memberships.update(ends_on="2026-11-23")
+
+    actions.cancel(place, by=cast.sbm)
+
+    assert fresh(waits).is_waiting
