@@ -140,7 +140,10 @@ def change(request, resource):
             by=request.user,
         ),
         title=f"Change {resource}",
-        happens=["Earlier bookings keep their time and price", "Nobody gets an email"],
+        happens=[
+            "Earlier bookings keep their time and price",
+            "Nobody gets an email, unless a required document now expires before their booking",
+        ],
         refusal=resource.why_closed,
         back=resource,
     )

@@ -59,9 +59,10 @@ def join(member, *, by):
     check(member)
     before = contract.members.filter(school=member.school)  # one that comes back isn't invoiced twice for any day
     member.invoiced_until = before.aggregate(until=Max("invoiced_until"))["until"]
+    is_back = before.exists()
     constraints.save(member)
     _record(f"joined the contract “{contract}”", contract, school=member.school, by=by)
-    emails.joined(member, by=by)
+    emails.joined(member, is_back=is_back, by=by)
     return member
 
 

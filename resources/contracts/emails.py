@@ -20,12 +20,14 @@ def who_is_told(member):
     return [*people_with(MONEY_MANAGERS, on=member.contract), *people_with({Role.HEAD, Role.SBM}, on=member)]
 
 
-def joined(member, *, by):
+def joined(member, *, is_back, by):
     """A price of its own is pointed out, also to the school that pays the supplier and would bear the difference."""
     contract, line, to = member.contract, f"{member.school} joined", who_is_told(member)
     if member.together_pence != contract.together_pence:
         line += f" at {pounds(member.together_pence)} a year. The usual price is {pounds(contract.together_pence)}"
         to = {*to, *(members.budget_holders([contract.payer]) if contract.payer else [])}
+    if is_back:
+        line += f". It had left: if it has an invoice for that, take off the days from {dates.day(member.starts_on)}"
     outbox.tell(line, to=to, about=contract, by=by)
 
 

@@ -6,7 +6,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Sum
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Subquery, Sum
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -213,7 +213,11 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.for_guard().select_for_update(no_key=True, of=["self"]).get(pk=member.pk)
 
     def for_listing(self):
-        return self.select_related("school").order_by("school__name", "school__urn", "starts_on")
+        """With `comes_back_on`, the day on which a school that left joins again."""
+        later = ContractMember.objects.filter(contract=OuterRef("contract"), school=OuterRef("school"))
+        later = later.filter(starts_on__gt=OuterRef("starts_on")).order_by("starts_on").values("starts_on")
+        members = self.select_related("school").annotate(comes_back_on=Subquery(later[:1]))
+        return members.order_by("school__name", "school__urn", "starts_on")
 
     def of_closed_schools(self):
         """Those of contracts that haven't ended whose school is gone, and that would go on after its last day."""
@@ -266,16 +270,18 @@ class ContractMember(Dated, models.Model):
         """What the school saves in a year; below nothing, what it pays more."""
         return self.alone_pence - self.together_pence
 
-    def owed_after(self, last_day):
+    def owed_after(self, last_day, *, comes_back_on=None):
         """Pence that the school still owes if it leaves after `last_day`, because the group has signed until the end:
         its price for the days that are left and not invoiced yet, of 365. Needs the contract."""
         first = max(last_day + DAY, self.invoiced_until or last_day)
-        return self.price_of(max((self.contract.ends_on - first).days, 0), 365)
+        return self.price_of(max(((comes_back_on or self.contract.ends_on) - first).days, 0), 365)
 
     @property
     def owed_for_leaving(self):
-        """Pence of `owed_after` for a school that has left or is leaving, other than by closing. Needs the contract."""
-        return self.owed_after(self.last_day) if self.ends_on and self.last_day != self.school.closes_on else 0
+        """Pence of `owed_after` for a school that has left or is leaving, other than by closing. Needs the contract
+        and `for_listing()`."""
+        has_left = self.ends_on and self.last_day != self.school.closes_on
+        return self.owed_after(self.last_day, comes_back_on=self.comes_back_on) if has_left else 0
 
     def price_of(self, days, of):
         """Its price for `days` of a year that has `of` days, in pence."""

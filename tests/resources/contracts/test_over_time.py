@@ -6,7 +6,7 @@ from ledger.models import Share
 from resources import tasks
 from resources.contracts import actions
 from resources.models import Contract
-from tests.pages import confirm, press
+from tests.pages import confirm, press, words
 from tests.resources.helpers import page
 
 
@@ -33,3 +33,31 @@ def test_a_change_keeps_a_payer_that_has_left_the_group(cast, draft, sign_in):
     press(organiser, organiser.get(page("change_contract", contract)), note="Ring the help desk")
 
     assert Contract.objects.values_list("payer", "note").get() == (cast.ferndale.pk, "Ring the help desk")
+
+
+def test_a_school_that_comes_back_owes_nothing_for_the_days_it_is_in_again(cast, join, now, sign_in, news_to):
+    contract = Contract(
+        group=cast.cluster,
+        title="Phonics",
+        supplier="Reading Company",
+        signed_by="Head",
+        payer=cast.brook_lane,
+        starts_on=date(2026, 9, 1),
+        ends_on=date(2028, 9, 1),
+        alone_pence=90_000,
+        together_pence=60_000,
+    )
+    actions.record(contract, schools=[], by=cast.organiser)
+    member = join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
+    tasks.invoice_contracts()
+    actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
+    now.move_to(datetime(2027, 1, 4, 9, tzinfo=UTC))
+    join(contract, cast.moss_bank, cast.sbm, starts_on=date(2027, 1, 4), together_pence=60_000)
+    now.move_to(datetime(2027, 9, 1, 9, tzinfo=UTC))
+    tasks.invoice_contracts()
+
+    said = words(sign_in(cast.organiser).get(contract.get_absolute_url()))
+
+    assert [share.net_pence for share in Share.objects.filter(school=cast.moss_bank)] == [60_000, 60_000]
+    assert "Leaving early cost it" not in said
+    assert any("take off the days from Monday 4 January 2027" in line for line in news_to(cast.organiser))

@@ -8,7 +8,8 @@ from django.core.exceptions import ValidationError
 from resources.models import Absence
 from resources.staff import actions
 from resources.staff.timetable import is_at_work
-from tests.resources.helpers import at
+from tests.pages import text
+from tests.resources.helpers import at, page
 
 
 @pytest.fixture
@@ -73,3 +74,13 @@ def test_they_are_at_work_during_cover_that_begins_before_they_are_shared(cast, 
     agree()
 
     assert is_at_work(therapist.person, datetime(2026, 12, 14, 8, tzinfo=UTC), at(29, 15))
+
+
+def test_a_missed_last_visit_can_be_entered_until_it_is_charged(cast, therapist, add, agree, now, sign_in):
+    add(cast.moss_bank, weekday=2)
+    agree()
+    now.move_to(datetime(2027, 3, 25, 9, tzinfo=UTC))
+    client = sign_in(cast.sbm)
+
+    assert "already been charged" not in text(client.get(page("be_away", therapist)))
+    assert page("be_away", therapist) in text(client.get(therapist.get_absolute_url()))
