@@ -109,6 +109,7 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     _record(f"changed the shared invoice “{invoice}” of {invoice.total}", invoice, by=by)
     if before.is_asked:
         promise(invoice)
+        emails.left_out(invoice, [share for school, share in stored.items() if school not in parts], by=by)
         _keep_answers(invoice, stored, recharges, by=by)
     return invoice
 
@@ -280,7 +281,8 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     _refuse(_why_not_alone(shares, recharges, by=by))
     outbox.withdraw(about=invoice)
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
-    _record(f"issued the recharges for “{invoice}”", invoice, by=None if is_automatic else by)
+    by = None if is_automatic else by
+    _record(f"issued the recharges for “{invoice}”", invoice, by=by)
     emails.issued(invoice, shares, recharges, by=by)
     return invoice
 

@@ -22,6 +22,13 @@ def withdrawn(invoice, *, by):
     outbox.tell("Withdrawn: there is nothing to agree or pay", to=to, about=invoice, by=by)
 
 
+def left_out(invoice, shares, *, by):
+    """So do the schools of `shares` that it no longer has. They may not open it now, so the line leads to the group."""
+    for school, leaders in members.budget_holders_by_school([each.school for each in shares if each.needs_agreement]):
+        line = f"{school} no longer shares “{invoice}”: there is nothing to agree or pay"
+        outbox.tell(line, to=leaders, about=invoice.group, by=by)
+
+
 def issued(invoice, shares, recharges, *, by):
     """Each school that shares the invoice, or is paid for it, learns what it does next."""
     _send("issued", invoice, _by_school(shares, recharges), by=by)

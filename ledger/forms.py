@@ -40,6 +40,7 @@ class Row:
     school: School
     takes_part: forms.BoundField
     figure: forms.BoundField
+    pupils: int | None
     paid_net: forms.BoundField | None = None
     paid_vat: forms.BoundField | None = None
     now: Any = None
@@ -59,7 +60,8 @@ class SharesForm:
         """Add the boxes of `school`, and its Row."""
         self.fields[f"takes_{key_of(school)}"] = forms.BooleanField(label=str(school), required=False)
         self.fields[f"figure_{key_of(school)}"] = self._figure_field(school)
-        self.rows.append(Row(school, *(self[f"{name}_{key_of(school)}"] for name in ("takes", "figure")), **more))
+        boxes = (self[f"{name}_{key_of(school)}"] for name in ("takes", "figure"))
+        self.rows.append(Row(school, *boxes, **{"pupils": school.pupils} | more))
 
     def _figure_field(self, school):
         rule, split = self.rule, self.chosen_split
@@ -88,10 +90,11 @@ class SharesForm:
         rows = [row for row in self.rows if row.takes_part.value()]
         got = {
             "schools": len(rows) * 100,
-            "pupils": sum(row.school.pupils or 0 for row in rows) * 100,
+            "pupils": sum(row.pupils or 0 for row in rows) * 100,
             "figures": sum(totals.hundredths(row.figure.value()) for row in rows),
         }[self.rule.counts]
-        wanted = {"%": 10000, "£": totals.hundredths(self.typed_net)}.get(self.rule.unit)
+        to_share = max(totals.hundredths(self.typed_net) - self.instance.subsidy_net_pence, 0)
+        wanted = {"%": 10000, "£": to_share}.get(self.rule.unit)
         return totals.sentence(self.rule, got, wanted)
 
     @property
@@ -109,6 +112,8 @@ class SharesForm:
     def chosen_parts(self):
         """{school: weight} of those that take part. What doesn't add up becomes an error."""
         rows = [row for row in self.rows if self.cleaned_data.get(row.takes_part.name)]
+        if any(name.startswith("takes_") and name not in self.fields for name in self.data):
+            self.add_error(None, "A school that you ticked has left the group. Check what the others pay now")
         if not rows:
             self.add_error(None, "Tick the schools that share the cost")
         parts = {row.school: self._weight(row) for row in rows}
@@ -120,21 +125,22 @@ class SharesForm:
         if self.rule.counts == "schools":
             return 1
         if self.rule.counts == "pupils":
-            if not row.school.pupils:
+            if not row.pupils:
                 says = f"The register has no pupil numbers for {row.school}. Untick it, or split the cost another way"
                 self.add_error(row.takes_part.name, says)
-            return row.school.pupils
+            return row.pupils
         figure = self.cleaned_data.get(row.figure.name)
         if figure is None and row.figure.name not in self.errors:
             self.add_error(row.figure.name, f"Enter a figure for {row.school}, or untick it")
         return figure
 
     def _check_total(self, total):
-        net = self.cleaned_data.get("net")
+        net, subsidy = self.cleaned_data.get("net"), self.instance.subsidy_net_pence
         if self.rule.unit == "%" and total != 100:
             self.add_error(None, f"The percentages must add up to 100%. {self.split_so_far}")
-        elif self.rule.unit == "£" and net is not None and total != abs(net):
-            self.add_error(None, f"The amounts must add up to the cost without VAT. {self.split_so_far}")
+        elif self.rule.unit == "£" and net is not None and total != abs(net) - subsidy:
+            less = ", less what the fund pays" if subsidy else ""
+            self.add_error(None, f"The amounts must add up to the cost without VAT{less}. {self.split_so_far}")
         elif not total:
             self.add_error(None, "Enter a figure above 0 for at least one school")
 
@@ -190,6 +196,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.fields["from_fund"].queryset = self.instance.group.funds.for_listing()
         invoice, self.parts, self.payers, self.rows = self.instance, {}, {}, []
         saved = like or (invoice if invoice.pk else None)
+        self.was_by_pupils = invoice.pk and invoice.split == Split.PUPILS
         self.shares = {share.school: share for share in saved.shares.by_member()} if saved else {}
         self.paid = list(saved.paid_lines.by_member()) if saved else []
         schools = members_and([*self.shares, *(line.school for line in self.paid)], invoice.group)
@@ -218,7 +225,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
                 widget=forms.TextInput(dict(BOX)),
             )
             boxes[name] = self[f"{name}_{key}"]
-        self.add_row(school, **boxes)
+        # A new register doesn't change what schools have agreed.
+        self.add_row(school, pupils=int(share.weight) if share and self.was_by_pupils else school.pupils, **boxes)
 
     def _stored(self):
         """What the boxes show of an invoice that is saved, beside the fields of the model and those of each share."""
@@ -277,20 +285,19 @@ class InvoiceForm(SharesForm, forms.ModelForm):
             self.add_error("subsidy", "Enter how much the fund pays")
         if split := cleaned.get("split"):
             self.parts = self.chosen_parts()
-            invoice.weights_on = self._date_of_figures(split)
-            cleaned["weights_source"] = cleaned.get("weights_source") or SOURCES[split]
+            stored = {school: share.weight for school, share in self.shares.items()}
+            if self.initial.get("split") == split and self.parts == stored:
+                cleaned["weights_source"] = invoice.weights_source
+            else:
+                cleaned["weights_source"], invoice.weights_on = SOURCES[split], self._date_of_figures(split)
         if not invoice.is_fee:
             self.payers = self._payers(cleaned.get("payer"))
         return cleaned
 
     def _date_of_figures(self, split):
-        """The oldest date in the register for pupils; for what is typed today, unless it was typed earlier."""
-        dates = [school.census_on for school in self.parts if school.census_on]
-        if split == Split.PUPILS and dates:
-            return min(dates)
-        stored = {school: share.weight for school, share in self.shares.items()}
-        is_kept = self.initial.get("split") == split and self.parts == stored
-        return self.instance.weights_on if is_kept else timezone.localdate()
+        """The oldest date in the register for pupils; today for what is typed."""
+        days = [school.census_on for school in self.parts] + [self.was_by_pupils and self.instance.weights_on]
+        return min(filter(None, days if split == Split.PUPILS else []), default=timezone.localdate())
 
     def _payers(self, payer):
         net, vat = self.cleaned_data.get("net"), self.cleaned_data.get("vat")

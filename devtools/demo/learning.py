@@ -194,5 +194,5 @@ def _agree(fee, urns):
 
 
 def _collect(partnership, year, lead):
-    total = fees.bill_of(partnership).total_pence
+    total = fees.bill_of(partnership, year).total_pence
     return fees.collect(partnership, year=year, seen_pence=total, by=lead)

@@ -28,6 +28,7 @@ def enter(request, fund):
         EntryForm(request.POST or None),
         lambda form: actions.enter(fund, pence=form.pence, text=form.cleaned_data["text"], by=request.user).fund,
         title=f"Enter money in {fund}",
+        adds="an entry",
         lead="For example, the opening balance or a grant. Fees and subsidies are added automatically.",
         happens=["You can’t change it afterwards. To correct a mistake, add a reversing entry"],
         done="The entry has been added.",

@@ -189,7 +189,8 @@ def asked_to_confirm(user):
     schools, groups = roles.places_with("school", BUDGET_HOLDERS), roles.places_with("group", MONEY_MANAGERS)
     payments = Payment.objects.to_confirm().exclude(recorded_by=user).between(schools, groups=groups)
     payments = list(payments.for_listing())
-    holders = dict(members.budget_holders_by_school({each.payee for each in payments if is_member(each.payee)}))
+    schools = {side for each in payments for side in (each.payer, each.payee) if is_member(side)}
+    holders = dict(members.budget_holders_by_school(schools))
     return [payment for payment in payments if _is_asked(user, payment, holders)]
 
 
@@ -202,9 +203,8 @@ def side_to_confirm(payment, holders):
 
 def _is_asked(user, payment, holders):
     side = side_to_confirm(payment, holders)
-    if is_member(side) and (side == payment.payer or holders[side]):
-        return speaks_for(side, user)
-    return manages_for_others(payment.recharge, user)
+    people = set(holders.get(side, ())) - ({payment.recorded_by} if side == payment.payer else set())
+    return speaks_for(side, user) if people else manages_for_others(payment.recharge, user)
 
 
 def speaks_for_payee(recharge, user):

@@ -60,12 +60,14 @@ class Bill:
         return f"{pounds(rates.school_pence)} and {pupils}" if rates.school_pence else pupils
 
 
-def bill_of(partnership):
-    """The Bill of today's members. Raises ValidationError where it can't be worked out or nobody pays anything."""
+def bill_of(partnership, year):
+    """The Bill of today's members, without those that leave before the school year `year` begins. Raises
+    ValidationError where it can't be worked out or nobody pays anything."""
     scheme = FeeScheme.objects.of_partnership(partnership)
     if scheme is None:
         raise ValidationError("Set what members pay first.")
-    joined = [membership.school for membership in partnership.memberships.current().with_members()]
+    staying = partnership.memberships.current().exclude(ends_on__lte=date(year, 9, 1))
+    joined = [membership.school for membership in staying.with_members()]
     schools = [member for member in joined if not member.is_partner]
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
@@ -100,7 +102,7 @@ def collect(partnership, *, year, seen_pence, by, decision=None):
     fee = partnership.fees.of_year(year) or Fee(group=partnership, year=year)
     if fee.pk and not fee.is_cancelled:
         raise ValidationError(f"The {fee.school_year} fee has already been collected. If it’s wrong, cancel it first.")
-    bill = bill_of(partnership)
+    bill = bill_of(partnership, year)
     if bill.total_pence != seen_pence:
         raise ValidationError("The members, their pupils or the rates have changed. Check the amounts again.")
     for name in ("school_pence", "pupil_pence", "partner_pence"):

@@ -2,13 +2,15 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, OuterRef, Q, Subquery, Sum
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common.money import short_pounds
 from common.wording import listed
+from ledger.models import SharedInvoice
 from partnerships.years import OfSchoolYear
 
 MOST_PENCE = 10_000_000
@@ -82,6 +84,12 @@ class FeeQuerySet(ScopedQuerySet):
         """The newest year first, each with its invoice."""
         joined = ("invoice__credit_note", "invoice__into_fund", "invoice__decision", "collected_by")
         return self.select_related(*joined).order_by("-year")
+
+    def with_totals(self):
+        """With `total_pence`: that of the invoice and of its corrections that count."""
+        counted = SharedInvoice.objects.issued().not_cancelled().filter(corrects=OuterRef("invoice")).order_by()
+        more = counted.values("corrects").annotate(pence=Sum("net_pence")).values("pence")
+        return self.annotate(total_pence=F("invoice__net_pence") + Coalesce(Subquery(more), 0))
 
     def of_year(self, year):
         """The fee of one partnership for `year`; None if it was never collected."""

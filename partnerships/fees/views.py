@@ -20,7 +20,7 @@ from partnerships.models import Partnership
 @requires(Permission.PARTNERSHIP_SET_FEE, on=Partnership)
 def fee(request, partnership):
     """What members pay, and the years for which it was collected."""
-    scheme, fees = FeeScheme.objects.of_partnership(partnership), list(partnership.fees.for_listing())
+    scheme, fees = FeeScheme.objects.of_partnership(partnership), list(partnership.fees.for_listing().with_totals())
     with_status(fee.invoice for fee in fees)
     context = {"partnership": partnership, "scheme": scheme, "fees": fees}
     return render(request, "partnerships/fees/detail.html", context)
@@ -72,7 +72,7 @@ def collect_fee(request, partnership):
 
 def _check(partnership, form):
     """What each member pays and who is told. Raises ValidationError where that can't be worked out."""
-    bill = actions.bill_of(partnership)
+    bill = actions.bill_of(partnership, form.cleaned_data["year"])
     told = dict(members.budget_holders_by_school([school for school, pence in bill.amounts.items() if pence]))
     happens = [
         "The people above are asked to agree their own share, and can see what the others pay",

@@ -223,3 +223,12 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
     assert email.subject == "Corrected: IOSH Managing Safely"
     assert "Pay £89.29 to School 101, £89.29 less than before." in email.text
     assert "School 102 pays you £89.29, £89.29 less than before." in emails_to(seven.heads[0])[-1].text
+
+
+def test_answers_to_automatic_recharges_do_not_go_to_someone_who_may_have_left(seven, emails_to):
+    a, b = seven.schools[:2]
+    gone = factories.person("gone@101.example")
+    factories.post(gone, a, Job.SBM, ends_on="2026-11-01")
+    invoice = seven.invoice(split="exact", net_pence=1000, vat_pence=0)
+    actions.issue_agreed(invoice, parts={b: (1000, 0)}, payers={a: (1000, 0)}, agreed_by={b: seven.heads[1]}, by=gone)
+    assert emails_to(seven.heads[1])[-1].reply_to == ""

@@ -7,11 +7,12 @@ from clusters.models import HistoryLine
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
-from ledger.models import Fund
+from ledger.models import Fund, SharedInvoice
 from ledger.shares.actions import agree
 from outbox.models import label_of
-from tests.pages import queries, words
+from tests.pages import pages_in, press, queries, words
 
+page = pages_in("ledger")
 TAKEN_OUT = {"vat_pence": 0, "split": "exact"}
 
 
@@ -102,3 +103,25 @@ def test_queries_of_a_fund(seven, sign_in, fees):
         seven.issued(into_fund=fund)
 
     assert queries(sign_in(seven.heads[1]), fund.get_absolute_url()) == 7
+
+
+def test_exact_amounts_add_up_to_what_the_fund_does_not_pay(seven, sign_in):
+    fund, client = seven.fund(), sign_in(seven.organiser)
+    enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
+
+    def add(each):
+        typed = {f"figure_school_{school.urn}": each for school in seven.schools}
+        typed |= {"title": "Course", "net": "700", "split": "exact", "from_fund": fund.pk, "subsidy": "70"}
+        return words(press(client, client.get(page("draft", seven.cluster)), "save", **typed))
+
+    assert "less what the fund pays. £700.00 of £630.00: £70.00 too much" in add("100")
+    add("90")
+    assert SharedInvoice.objects.get().shared_net_pence == 63_000
+
+
+def test_going_back_to_correct_an_entry_adds_no_second_one(seven, sign_in):
+    fund, client = seven.fund(), sign_in(seven.organiser)
+    form = client.get(page("enter_fund", fund))
+    press(client, form, amount="5000", text="Opening balance")
+    press(client, form, amount="500", text="Opening balance")
+    assert fund.lines.count() == 1

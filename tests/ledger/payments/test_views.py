@@ -3,8 +3,11 @@
 import pytest
 from django.urls import reverse
 
+from clusters.permissions.table import Job
 from ledger import actions
+from ledger.payments import actions as payments
 from ledger.payments.actions import record
+from tests import factories
 from tests.ledger.pages import page
 from tests.pages import day_in, press, queries, text, words
 from tests.present import NOW
@@ -115,3 +118,17 @@ def test_whoever_goes_back_to_correct_a_payment_is_stopped_once(seven, sign_in):
     assert recharge.payments.count() == 1
     press(client, stopped)
     assert [each.reference for each in recharge.payments.order_by("pk")] == ["J5", "J55"]
+
+
+@pytest.mark.parametrize("case", ["left", "both"])
+def test_a_manager_who_is_asked_to_confirm_finds_the_payment(seven, steward, sign_in, news_to, case):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    seven.heads[0].posts.update(ends_on="2026-01-01")
+    seven.heads[1].posts.update(ends_on="2026-01-01")
+    if case == "both":
+        factories.post(seven.organiser, seven.schools[1], Job.SBM)
+    by = type(steward).objects.get(pk=seven.organiser.pk)
+    payment = payments.record(recharge, reference="J1", by=by)
+    assert "Please confirm" in news_to(steward)[-1]
+    assert payments.why_not_confirmed_by(steward, payment) == ""
+    assert list(sign_in(steward).get("/costs/payments/").context["payments"]) == [payment]

@@ -21,7 +21,7 @@ from tests.together import at_once
 
 
 def test_the_bill_says_how_each_amount_comes_about(partnership, scheme):
-    bill = actions.bill_of(partnership)
+    bill = actions.bill_of(partnership, 2026)
 
     assert {str(school): (pence, reason) for school, pence, reason in bill.rows} == {
         "Brook Lane Primary School": (20000, "£150.00 and 100 pupils at £0.50"),
@@ -48,19 +48,19 @@ def test_pupils_must_be_known_only_where_they_count(cast, partnership, scheme):
     cast.moss_bank.pupils = None
     cast.moss_bank.save()
     with pytest.raises(ValidationError, match="no pupil numbers for Moss Bank Primary School"):
-        actions.bill_of(partnership)
+        actions.bill_of(partnership, 2026)
 
     FeeScheme.objects.update(pupil_pence=0)
 
-    assert actions.bill_of(partnership).total_pence == 30000
+    assert actions.bill_of(partnership, 2026).total_pence == 30000
 
 
 def test_without_rates_for_schools_there_is_nothing_to_collect(partnership):
     with pytest.raises(ValidationError, match="Set what members pay first"):
-        actions.bill_of(partnership)
+        actions.bill_of(partnership, 2026)
     FeeScheme.objects.create(group=partnership, partner_pence=100)
     with pytest.raises(ValidationError, match="nobody pays anything"):
-        actions.bill_of(partnership)
+        actions.bill_of(partnership, 2026)
 
 
 def test_collecting_makes_one_invoice_into_the_fund_and_asks_each_school(cast, partnership, collect):
@@ -160,3 +160,9 @@ def test_next_years_fee_is_delivered_next_year(cast, partnership, scheme):
     )
 
     assert (this.invoice.delivered_on, following.invoice.delivered_on) == (None, date(following.year, 9, 1))
+
+
+def test_next_years_fee_leaves_out_a_school_that_will_have_left(cast, partnership, scheme):
+    partnership.memberships.filter(school=cast.brook_lane).update(ends_on=date(2027, 4, 1))
+    fee = actions.collect(partnership, year=2027, seen_pence=25500, by=cast.lead)
+    assert [s.school for s in fee.invoice.shares.all()] == [cast.moss_bank]

@@ -1,11 +1,16 @@
 """The pages of the yearly fee."""
 
 import pytest
+from django.urls import reverse
+from django.utils import timezone
 
+from ledger import actions as ledger
+from ledger.corrections.actions import correct
+from ledger.models import Agreement
 from outbox.models import Email
 from partnerships import years
 from tests import factories
-from tests.pages import confirm, queries, send, text
+from tests.pages import confirm, press, queries, send, text
 from tests.present import NOW
 
 YEAR = years.year_of(NOW)
@@ -67,3 +72,26 @@ def test_checking_the_fee_takes_few_queries(partnership, lead, page, scheme, dja
 
     with django_assert_num_queries(12):
         lead.post(page("collect_fee"), {"year": YEAR})
+
+
+def test_a_new_title_keeps_the_rates_on_the_invoice(cast, collect, sign_in):
+    invoice = collect().invoice
+    before, client = invoice.weights_source, sign_in(cast.lead)
+    press(client, client.get(reverse("ledger:change", args=[invoice.pk])), "save", title="New title")
+    invoice.refresh_from_db()
+    assert invoice.title == "New title"
+    assert invoice.weights_source == before
+
+
+def test_the_total_of_a_fee_follows_its_corrections(cast, collect, sign_in, partnership):
+    def issued(invoice):
+        said = {"agreed_at": timezone.now(), "given_by": cast.lead}
+        Agreement.objects.bulk_create(
+            Agreement(share=s, **said) for s in invoice.shares.needing_agreement().unanswered()
+        )
+        return ledger.issue(invoice, by=cast.lead)
+
+    invoice = issued(collect().invoice)
+    issued(correct(invoice, parts={cast.moss_bank: 25500}, totals=(25500, 0), reason="Brook Lane left", by=cast.lead))
+    said = text(sign_in(cast.lead).get(reverse("partnerships:fee", args=[partnership.slug])))
+    assert "£255.00" in said

@@ -1,0 +1,46 @@
+"""What stays as it is when a shared invoice is changed, and who learns what doesn't."""
+
+from django.utils import timezone
+
+from clusters.models import School
+from ledger import actions
+from ledger.models import Agreement, SharedInvoice
+from tests.ledger.pages import page
+from tests.pages import press, words
+
+
+def test_a_new_title_keeps_the_shares_although_the_register_has_changed(seven, sign_in):
+    invoice = seven.agreed(split="pupils", parts=dict.fromkeys(seven.schools, 100), weights_on="2025-10-02")
+    before, client = [share.net_pence for share in invoice.shares.by_member()], sign_in(seven.organiser)
+    School.objects.update(pupils=100, census_on="2026-10-01")
+    School.objects.filter(pk=seven.schools[6].pk).update(pupils=90)
+
+    press(client, client.get(page("change", invoice)), "save", title="New title")
+
+    invoice.refresh_from_db()
+    assert (invoice.title, str(invoice.weights_on)) == ("New title", "2025-10-02")
+    assert ([share.net_pence for share in invoice.shares.by_member()], Agreement.objects.count()) == (before, 6)
+
+
+def test_a_ticked_school_that_leaves_while_the_form_is_open_is_not_dropped_unseen(seven, sign_in):
+    client = sign_in(seven.organiser)
+    looked = press(client, client.get(page("draft", seven.cluster)), "look", title="Course", net="700")
+    seven.cluster.memberships.filter(school=seven.schools[6]).update(ends_on=timezone.localdate())
+
+    refused = press(client, looked, "save")
+
+    assert "A school that you ticked has left the group" in words(refused)
+    assert not SharedInvoice.objects.exists()
+    press(client, refused, "save")
+    assert SharedInvoice.objects.get().shares.count() == 6
+
+
+def test_a_school_that_is_taken_off_is_told(seven, told):
+    stays, goes = seven.schools[1:3]
+    invoice = seven.agreed(split="exact", net_pence=20000, vat_pence=0, parts={stays: 10000, goes: 10000})
+    told()
+
+    invoice.net_pence = 10000
+    actions.redraft(invoice, parts={stays: 10000}, payers={seven.schools[0]: (10000, 0)}, by=seven.organiser)
+
+    assert told() == {seven.heads[2].email: [f"{goes} no longer shares “{invoice}”: there is nothing to agree or pay"]}
