@@ -34,8 +34,8 @@ def result(audit, *, by):
     """Tell every member what is needed most, and stop the emails that still ask."""
     outbox.withdraw(about=audit)
     first = "; ".join(f"{place}. {theme}" for place, theme in enumerate(audit.themes.ranked()[:3], start=1))
-    to = who_is_asked(audit.group)
-    outbox.tell(f"What is needed most: {first}", to=to, about=audit, by=by)
+    line = f"What is needed most: {first}" if audit.answers.exists() else "The audit has closed. No school answered"
+    outbox.tell(line, to=who_is_asked(audit.group), about=audit, by=by)
 
 
 def withdrawn(audit, *, by):

@@ -6,6 +6,7 @@ from clusters import history, members
 from clusters.models import Group
 from clusters.permissions.table import Job
 from common import constraints
+from common.wording import count
 from outbox import actions as outbox
 from partnerships.moving_up.models import STEPS, Tick
 
@@ -26,12 +27,12 @@ def add(move, *, by):
 
 @transaction.atomic
 def tick(move, steps, *, sides, by):
-    """Say that `steps` are done, and no others, on one of the `sides` "school" and "next", or on both."""
+    """Keep `steps`, {a step's id: whether it's done}, on one of the `sides` "school" and "next", or on both. Other
+    steps stay as they are."""
     Group.objects.lock_open(move.group)
-    chosen = [step.pk for step in steps]
-    move.ticks.filter(pk__in=chosen).update(**{f"{side}_ticked": True for side in sides})
-    move.ticks.exclude(pk__in=chosen).update(**{f"{side}_ticked": False for side in sides})
-    history.record(f"ticked {len(chosen)} steps: {move}", by=by, group=move.group, about=move)
+    for step, is_done in steps.items():
+        move.ticks.filter(pk=step).update(**{f"{side}_ticked": is_done for side in sides})
+    history.record(f"changed {count(len(steps), 'step')}: {move}", by=by, group=move.group, about=move)
 
 
 @transaction.atomic

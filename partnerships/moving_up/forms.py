@@ -38,8 +38,9 @@ class TickForm(forms.Form):
         self.fields["steps"].queryset = move.ticks.all()
         self.initial["seen"] = " ".join(str(step.pk) for step in self.initial["steps"])
 
-    def steps_with(self, ticked):
-        """The steps that were chosen, with what a colleague changed in those `ticked` since the page was opened."""
-        seen = {step for step in self.fields["steps"].queryset if str(step.pk) in self.cleaned_data["seen"].split()}
-        chosen = set(self.cleaned_data["steps"])
-        return (set(ticked) | (chosen - seen)) - (seen - chosen)
+    @property
+    def changed(self):
+        """{a step's id: whether it's ticked} of those that were changed on this page, whatever colleagues did since."""
+        seen, chosen = self.cleaned_data["seen"].split(), self.cleaned_data["steps"]
+        steps = {step.pk: step in chosen for step in self.fields["steps"].queryset}
+        return {step: is_ticked for step, is_ticked in steps.items() if is_ticked != (str(step) in seen)}

@@ -60,7 +60,7 @@ def move(request, move):
     return form_page(
         request,
         TickForm(request.POST or None, move=move, initial={"steps": ticked}),
-        lambda form: actions.tick(move, form.steps_with(ticked), sides=own, by=request.user),
+        lambda form: actions.tick(move, form.changed, sides=own, by=request.user),
         title=str(move),
         about="partnerships/moving_up/_other.html",
         others=[

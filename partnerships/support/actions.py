@@ -152,7 +152,7 @@ def _locked_to_answer(offer):
     offer = HelpOffer.objects.locked(offer)
     if offer.accepted_at:
         raise ValidationError("Your offer has already been accepted.")
-    if not offer.request.is_open:
+    if not offer.can_be_answered:
         raise ValidationError(f"{offer.request.school} no longer needs help with this.")
     return offer
 

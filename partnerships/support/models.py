@@ -168,6 +168,11 @@ class HelpOffer(models.Model):
         return reverse("partnerships:help_offer", args=[self.pk])
 
     @property
+    def can_be_answered(self):
+        """Whether its school can still offer help, or take back what could still be accepted."""
+        return self.request.is_open or self.is_to_accept
+
+    @property
     def is_to_accept(self):
         """Whether it waits for the school that asked."""
         return bool(self.offered_at) and not (self.declined_at or self.accepted_at or self.request.closed_at)

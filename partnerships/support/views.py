@@ -122,9 +122,9 @@ def help_offer(request, offer):
         happens=[
             f"{asked.asked_by}, who asked, gets an email with your offer",
             f"Nothing is agreed until {asked.school.short_name} accepts",
-            f"You can answer until {dates.day(asked.last_day)}",
+            *([f"You can answer until {dates.day(asked.last_day)}"] if asked.is_open else []),
         ],
-        refusal="" if asked.is_open else f"{asked.school} no longer needs help with this.",
+        refusal="" if offer.can_be_answered else f"{asked.school} no longer needs help with this.",
         button="Change the offer" if offer.offered_at else "Offer help",
         instead=(
             "We can’t this time",

@@ -201,3 +201,8 @@ def test_an_open_audit_waits_for_a_school_until_anyone_there_answers(cast, audit
 
     run_out(audit)
     assert waiting(cast.organiser) == []
+
+
+def test_an_audit_that_nobody_answered_has_no_result(cast, audit, run_out, news_to):
+    actions.close(run_out(audit))
+    assert news_to(cast.member)[-1].endswith("No school answered")

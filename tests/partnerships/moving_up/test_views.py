@@ -63,3 +63,12 @@ def test_a_page_that_was_open_does_not_remove_a_colleagues_tick(cast, move, sign
     press(sbm, opened, steps=move.ticks.last().pk)
 
     assert set(move.ticks.filter(school_ticked=True)) == {step, move.ticks.last()}
+
+
+def test_who_leads_both_schools_keeps_what_one_has_ticked(cast, move, sign_in):
+    factories.post(cast.member, cast.brook_lane, Job.HEAD)
+    first, second, *_ = move.ticks.all()
+    send(sign_in(cast.sbm), at("move", move), steps=first.pk)
+    assert move.ticks.get(pk=first.pk).school_ticked
+    send(sign_in(cast.member), at("move", move), steps=second.pk)
+    assert move.ticks.get(pk=first.pk).school_ticked

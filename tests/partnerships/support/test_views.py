@@ -1,6 +1,7 @@
 """A school asks two others for help; one gives it, and both write what changed."""
 
 import pytest
+import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
@@ -249,3 +250,11 @@ def test_a_school_that_offers_after_all_is_not_said_to_have_declined(cast, offer
     actions.offer(offer, text="We can after all.", by=cast.organiser)
 
     assert news_to(cast.member) == []
+
+
+def test_an_offer_can_be_taken_back_while_it_can_be_accepted(cast, offer, sign_in):
+    actions.offer(offer, text="Come and see.", by=cast.organiser)
+    with time_machine.travel(timezone.now() + OPEN_FOR):
+        assert HelpOffer.objects.get().is_to_accept
+        send(sign_in(cast.organiser), at("help_offer", offer), instead="1")
+        assert not HelpOffer.objects.get().is_to_accept
