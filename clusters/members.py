@@ -75,10 +75,11 @@ def schools_led_by(user, group):
 
 def one_of(schools, chosen):
     """The one of a person's own `schools` that the address names as `chosen`, by default the first. Raises
-    PermissionDenied if there is none."""
-    if not schools:
-        raise PermissionDenied
-    return next((school for school in schools if str(school.pk) == chosen), schools[0])
+    PermissionDenied if there is none: what was meant for one school is never done for another."""
+    for school in schools:
+        if not chosen or chosen == str(school.pk):
+            return school
+    raise PermissionDenied
 
 
 def seated_posts(group, day=None, *, schools=None):

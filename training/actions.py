@@ -271,7 +271,7 @@ def hold_room(session, room, *, by):
     session = Session.objects.for_guard().get(pk=session.pk)
     if session.why_closed:
         raise ValidationError(session.why_closed)
-    booking = rooms.hold(room, session, by=by)
+    booking = rooms.hold(room, session, schools=session.course.schools(), by=by)
     if (room.owner, room.name) != (session.host_school, session.room):
         session.host_school, session.room = room.owner, room.name
         change_session(session, seen=session.version, by=by)

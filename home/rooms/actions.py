@@ -5,6 +5,7 @@ import copy
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
+from clusters import members
 from meetings import actions as meetings
 from meetings.models import Meeting
 from resources.bookings import rooms
@@ -19,7 +20,7 @@ def hold(meeting, room, *, by):
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
     former = [each.resource for each in Booking.objects.held_for(meeting) if each.resource != room]
-    booking = rooms.hold(room, meeting, by=by)
+    booking = rooms.hold(room, meeting, schools=members.member_schools(meeting.group), by=by)
     if room.owner != meeting.host_school:
         moved = copy.copy(meeting)
         moved.host_school, moved.place = room.owner, "" if booking.is_asked else room.name

@@ -87,6 +87,7 @@ def put_off(item, *, by):
     else:
         item.position, item.put_off_at = None, timezone.now()
         item.save()
+    _number(meeting.agenda.accepted())
     _record(f"moved “{item}” from the agenda of “{meeting}” to the next meeting", meeting, by=by)
     _tell_who_brought(item, f"“{item}” has been moved to the next meeting", by=by)
     return following
@@ -127,9 +128,7 @@ def change(item, *, place=None, paper=None, seen, by):
     item.save()
     if place and item.is_accepted:
         others = list(meeting.agenda.accepted().exclude(pk=item.pk))
-        for position, each in enumerate([*others[: place - 1], item, *others[place - 1 :]], start=1):
-            each.position = position
-            each.save(update_fields=["position"])
+        _number([*others[: place - 1], item, *others[place - 1 :]])
     _record(f"changed “{before}” on the agenda of “{meeting}”", meeting, by=by)
     if paper:
         _store(item, paper, by=by)
@@ -144,6 +143,7 @@ def remove(item, *, by):
         raise ValidationError(why_kept)
     _forget_files(item.papers.all())
     AgendaItem.objects.filter(pk=item.pk).delete()
+    _number(meeting.agenda.accepted())
     _record(f"removed “{item}” from the agenda of “{meeting}”", meeting, by=by)
 
 
@@ -204,6 +204,14 @@ def _has_changed(meeting):
     Meeting.objects.filter(pk=meeting.pk).update(changed_at=timezone.now())
 
 
+def _number(items):
+    """Let `items` be numbers 1, 2, 3 of their agenda."""
+    for position, item in enumerate(items, start=1):
+        if item.position != position:
+            item.position = position
+            item.save(update_fields=["position"])
+
+
 def _store(item, upload, *, by):
     return Paper.store(upload, by=by, item=item, title=upload.name.rpartition(".")[0])
 
@@ -214,7 +222,7 @@ def _forget_files(papers):
 
 
 def _tell_who_brought(item, text, *, by):
-    if item.brought_by:
+    if item.brought_by and item.brought_by.has_perm(Permission.MEETING_VIEW, item.meeting):
         outbox.tell(text, to=[item.brought_by], about=item.meeting, by=by)
 
 

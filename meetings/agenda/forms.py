@@ -29,16 +29,16 @@ class ItemForm(forms.ModelForm):
 
 
 class ChangeItemForm(SharedForm, ItemForm):
-    """With `places`, how many items there are, also where the item stands on the agenda."""
+    """With `agenda`, the items in their order, also where the item stands among them."""
 
     field_order = ["text", "detail", "minutes", "place", "paper"]
     place = forms.TypedChoiceField(label="Number on the agenda", coerce=int)
 
-    def __init__(self, *args, places=0, **kwargs):
+    def __init__(self, *args, agenda=(), **kwargs):
         super().__init__(*args, **kwargs)
-        if places:
-            self.fields["place"].choices = [(number, number) for number in range(1, places + 1)]
-            self.initial["place"] = self.instance.position
+        if self.instance in agenda:
+            self.fields["place"].choices = [(number, number) for number in range(1, len(agenda) + 1)]
+            self.initial["place"] = agenda.index(self.instance) + 1
         else:
             del self.fields["place"]
 
@@ -63,6 +63,9 @@ class ViewsForm(forms.Form):
             )
 
     def clean(self):
+        gone = [text for name, text in self.data.items() if name.isdecimal() and name not in self.fields]
+        if lost := " ".join(f"“{text}”" for text in gone if text.strip()):
+            raise forms.ValidationError(f"An item has left the agenda, so nothing was sent. You wrote about it: {lost}")
         if not self.changed_data:
             raise forms.ValidationError("Enter your view on at least one item")
 

@@ -62,7 +62,7 @@ def _put_off(item, following):
 def change_item(request, item):
     """Change what an item says and its papers; for those who run the meeting also its place on the agenda."""
     may_arrange = item.is_accepted and request.user.has_perm(Permission.MEETING_MOVE, item.meeting)
-    places = item.meeting.agenda.accepted().count() if may_arrange else 0
+    agenda = list(item.meeting.agenda.accepted()) if may_arrange else []
 
     def act(form):
         more = {"place": form.cleaned_data.get("place"), "paper": form.cleaned_data["paper"]}
@@ -70,7 +70,7 @@ def change_item(request, item):
 
     return form_page(
         request,
-        ChangeItemForm(request.POST or None, request.FILES or None, instance=item, places=places),
+        ChangeItemForm(request.POST or None, request.FILES or None, instance=item, agenda=agenda),
         act,
         title="Change the item",
         about="meetings/agenda/_papers.html",

@@ -62,7 +62,7 @@ def away(request):
         if not (missed := asked(form)):
             return {"refusal": "You’re not expected at any meetings on these days."}
         return {
-            "title": f"You’ll miss {count(len(missed), 'meeting')}",
+            "title": f"You’ll miss {count(len({each.meeting for each in missed}), 'meeting')}",
             "lead": "",
             "rows": [(str(each.meeting), f"{each.meeting.when}, for {each.school.short_name}") for each in missed],
             "happens": [

@@ -1,7 +1,7 @@
 """Tell schools what they missed, and whoever runs a meeting that a school objects."""
 
 from common.wording import listed
-from meetings.invited import invited_to, who_runs
+from meetings.invited import invited_to, who_booked, who_runs
 from meetings.links import reply_link
 from outbox import actions as outbox
 
@@ -37,7 +37,7 @@ def what_you_missed(meeting, decisions, schools, *, by):
         about=meeting,
         by=by,
         include_by=True,
-        reply_to=meeting.booked_by.email,
+        reply_to=next((person.email for person in who_booked(meeting)), None),
         each=each,
         once=f"up to decision {getattr(meeting.decisions.last(), 'pk', 0)}{only}",
         meeting=meeting,

@@ -21,7 +21,7 @@ def reply(request, decision):
     """Agree or object for one's school: the one that ?school= names, if there are several."""
     seats = roles_of(request.user).seats.get(decision.meeting.group_id, ())
     own = [school for school in schools_away(decision.meeting) if school.pk in seats]
-    school = next((each for each in own if str(each.pk) == request.GET.get("school")), own[0] if own else None)
+    school = next((each for each in own if request.GET.get("school") in (None, str(each.pk))), None)
     return _reply(request, decision, school, request.user, back=decision)
 
 

@@ -45,7 +45,8 @@ def change(followup, *, text, owner=None, due_on=None, by):
     _save(followup, text=text, owner=owner, due_on=due_on, by=by)
     if meeting.minutes.sent_at:
         _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)
-        outbox.tell(f"{by} corrected the minutes: {followup.in_minutes}", to=concerned, about=followup, by=by)
+        told = [person for person in concerned if person.has_perm(Permission.MEETING_VIEW, meeting)]
+        outbox.tell(f"{by} corrected the minutes: {followup.in_minutes}", to=told, about=followup, by=by)
     return followup
 
 

@@ -11,6 +11,8 @@ class OwnerForm(forms.Form):
     def __init__(self, *args, people, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["owner"].queryset = people
+        if self.initial.get("owner") not in [person.pk for person in people]:  # they have left
+            self.fields["owner"].empty_label = "Choose someone"
 
 
 class DropForm(forms.Form):

@@ -85,10 +85,12 @@ def answer(date, school, *, choice, by):
 
 
 @transaction.atomic
-def say_all_suit(poll, school, *, by):
-    """Say yes to every date for `school`. Raises ValidationError if it has said anything else of one, and once the
-    poll has closed."""
+def say_all_suit(poll, school, *, seen, by):
+    """Say yes to every date for `school`. Raises ValidationError unless the number of dates is the one `seen`, if it
+    has said anything else of one, and once the poll has closed."""
     poll = _locked_open(poll)
+    if seen != str(poll.dates.offered().count()):
+        raise ValidationError("The dates have just changed, so nothing was saved. Please look at them again.")
     if other := _answers_of(school, poll).exclude(choice=PollAnswer.Choice.YES).first():
         raise ValidationError(f"{other.given_by} has just answered for {school.short_name}, so nothing was changed.")
     for date in poll.dates.offered():
@@ -200,6 +202,8 @@ def choose(date, *, reason="", by):
         ends_at=date.ends_at,
         **poll.facts,
     )
+    if has_lost_host(poll):
+        meeting.place, meeting.host_school = meeting.where[: Meeting._meta.get_field("place").max_length], None
     poll.chosen_by, poll.reason = by, reason
     meeting.poll = poll
     outbox.withdraw(about=poll)
@@ -208,6 +212,11 @@ def choose(date, *, reason="", by):
     poll.meeting = meeting
     poll.save()
     return meeting
+
+
+def has_lost_host(poll):
+    """Whether its host school has left the group since. It's then only the meeting's place."""
+    return bool(poll.host_school) and poll.host_school not in members.member_schools(poll.group)
 
 
 def _locked_open(poll):

@@ -1,5 +1,7 @@
 """Answer a poll, on the portal or from an email without signing in, and choose its date."""
 
+from functools import partial
+
 from django.forms import Form
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -17,6 +19,7 @@ from common.pages import form_page, press
 from common.wording import listed
 from meetings import clashes
 from meetings.calendars import busy
+from meetings.emails import ONE_A_DAY
 from meetings.invited import invited_to
 from meetings.links import read_link
 from meetings.models import Meeting, Poll, PollDate
@@ -60,7 +63,7 @@ def answer_poll(request, poll):
     school = members.one_of(schools, request.GET.get("school"))
     url = f"{reverse('meetings:answer_poll', args=[poll.pk])}?school={school.pk}"
     if pressed := request.POST.get("home"):  # on the home page's card
-        act = actions.undo if pressed == "undo" else actions.say_all_suit
+        act = actions.undo if pressed == "undo" else partial(actions.say_all_suit, seen=request.POST.get("dates"))
         if not press(request, lambda: act(poll, school, by=request.user)) and request.htmx:
             return HttpResponseClientRefresh()  # the whole page says why
         return redirect("home")
@@ -120,6 +123,11 @@ def choose_date(request, date):
     meeting = Meeting(group=poll.group, starts_at=date.starts_at, ends_at=date.ends_at, booked_by=request.user)
     invited = invited_to(meeting)
     warnings = [] if poll.meeting else clashes.warnings(meeting, invited, by=request.user)
+    if not poll.meeting and actions.has_lost_host(poll):
+        warnings = [
+            *warnings,
+            f"{poll.host_school} has left the group. Check that it still hosts, or move the meeting.",
+        ]
     # The button on the poll's page chooses at once, unless there is something to read first.
     typed = request.POST if "form_key" in request.POST else None
     form_class = ReasonForm if no else Form
@@ -168,6 +176,6 @@ def offer_date(request, date):
 def remind_poll(request, poll):
     """Ask the schools that haven't answered once more."""
     if request.method == "POST":
-        said = f"We’re reminding {in_number([school for school, _ in Grid(poll).waiting])} now."
+        said = f"We’re reminding {in_number([school for school, _ in Grid(poll).waiting])} now. {ONE_A_DAY}"
         press(request, lambda: actions.remind_schools(poll, by=request.user), said)
     return redirect(poll)

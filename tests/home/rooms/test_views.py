@@ -259,3 +259,19 @@ def test_a_meeting_that_ends_earlier_keeps_its_room_without_notice_or_approval(c
         booking = changed(meeting, ends_at=earlier, by=cast.organiser)
 
     assert (booking.state, booking.ends_at) == ("booked", earlier)
+
+
+def test_a_room_is_booked_for_the_school_that_is_in_the_meetings_group(cast, sign_in):
+    abbey = factories.school("Abbey Primary School")
+    factories.post(cast.member, abbey)
+    south = factories.cluster("South cluster", abbey, cast.brook_lane, phase="secondary")
+    hall = Resource(
+        owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False, rate_pence=2000, rate_unit="hour"
+    )
+    resources.offer(hall, groups=[cast.cluster, south], by=cast.lender)
+    meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-01-14")
+
+    send(sign_in(cast.member), reverse("hold_room", args=[meeting.pk]), room=hall.pk)
+
+    booking = Booking.objects.get()
+    assert (booking.school, booking.group) == (cast.moss_bank, cast.cluster)

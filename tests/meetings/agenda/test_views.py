@@ -2,6 +2,7 @@ import io
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 from pypdf import PdfReader
 
 from common import pdf
@@ -189,3 +190,38 @@ def test_a_paper_with_more_pages_than_anyone_reads_is_only_named_in_the_pack(cas
 
     assert len(pack.pages) == 1
     assert "Long PDF file" in pack.pages[0].extract_text()
+
+
+@pytest.mark.parametrize(("items", "changed"), [("ABCD", "B"), ("ABCDEFGHI", "I")])
+def test_changing_an_item_after_another_was_removed_leaves_the_order(cast, draft, sign_in, items, changed):
+    meeting = meetings_actions.schedule(draft(), agenda=list(items), by=cast.organiser)
+    actions.remove(meeting.agenda.get(text="A"), by=cast.organiser)
+    client, item = sign_in(cast.organiser), meeting.agenda.get(text=changed)
+
+    press(client, client.get(page("change_item", item)), minutes="10", paper=[])
+
+    item.refresh_from_db()
+    assert [each.position for each in meeting.agenda.accepted()] == list(range(1, len(items)))
+    assert ("".join(lines(meeting)), item.minutes) == (items[1:], 10)
+
+
+def test_a_view_on_an_item_that_was_put_off_meanwhile_is_not_lost_unseen(cast, meeting, sign_in):
+    client, (first, second) = sign_in(cast.member), meeting.agenda.accepted()
+    form = client.get(page("views", meeting))
+    actions.put_off(second, by=cast.organiser)
+
+    response = press(client, form, **{str(first.pk): "Fine", str(second.pk): "We object strongly"})
+
+    assert "You wrote about it: “We object strongly”" in text(response)
+    assert "Everyone can read your view" in text(press(client, response))
+
+
+def test_who_brought_an_item_and_left_is_told_nothing(cast, meeting, news_to):
+    item = actions.add(AgendaItem(meeting=meeting, text="Swimming"), by=cast.member)
+    cast.member.posts.update(ends_on=timezone.localdate())
+    item.text = "Swimming: the complaint about Mr Jones"
+    actions.change(item, seen=item.version, by=cast.organiser)
+
+    actions.accept(item, by=cast.organiser)
+
+    assert news_to(cast.member) == []

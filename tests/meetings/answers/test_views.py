@@ -1,7 +1,7 @@
 """Answering on the portal, and from an email without signing in."""
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from html import unescape
 
 import pytest
@@ -16,7 +16,7 @@ from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
 from tests.meetings.changing import move
-from tests.pages import confirm, hidden, send, text
+from tests.pages import confirm, day_in, hidden, send, text, words
 
 
 def addresses(response):
@@ -301,3 +301,12 @@ def test_the_link_of_an_earlier_email_answers_for_the_present_date(cast, client,
 
     press(client, refused, "coming")
     assert Answer.objects.up_to_date().filter(school=cast.moss_bank).exists()
+
+
+def test_being_away_counts_meetings_not_schools(cast, meeting, sign_in):
+    factories.post(cast.member, cast.ferndale)
+    day = date(2027, 1, 14)
+
+    response = send(sign_in(cast.member), reverse("meetings:away"), **day_in("first", day), **day_in("last", day))
+
+    assert "miss 1 meeting" in words(response)

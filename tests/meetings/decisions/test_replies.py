@@ -8,14 +8,17 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from meetings import actions as meetings
 from meetings.actions import schedule
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions
 from meetings.minutes import actions as minutes
-from meetings.models import Minutes
+from meetings.models import Decision, Minutes
 from outbox.models import Email, News
-from tests.pages import press, queries, send, text
+from tests import factories
+from tests.pages import hidden, pages_in, press, queries, send, text
 
+page = pages_in("meetings")
 THERAPIST = "We share a therapist."
 
 
@@ -215,3 +218,32 @@ def test_a_school_withdraws_its_objection(cast, decision, sign_in, news_to):
 
     assert "afford" not in text(agreed)
     assert news_to(cast.organiser)[-1] == f"{THERAPIST}: Moss Bank no longer objects"
+
+
+def test_a_reply_is_not_saved_for_the_heads_other_school(cast, begun, sign_in):
+    factories.post(cast.member, cast.ferndale)
+    decision = actions.record(begun, text="We share a therapist.", by=cast.organiser)
+    minutes.send(begun, by=cast.organiser)
+    client, url = sign_in(cast.member), f"{page('reply', decision)}?school={cast.moss_bank.pk}"
+    actions.reply(Decision.objects.get(), cast.ferndale, choice="object", reason="Too dear", by=cast.member)
+    form = client.get(url)
+    assert "Does Moss Bank agree?" in text(form)
+    attendance.record(begun, cast.moss_bank, is_here=True, by=cast.organiser)
+
+    client.post(url, {**hidden(form), "choice": "agree"})
+
+    assert [str(each) for each in decision.replies.all()] == ["Ferndale objects"]
+
+
+def test_replies_do_not_go_to_a_booker_who_has_left(cast, draft, now, emails_to):
+    assert cast.third
+    meeting = meetings.schedule(draft(), by=cast.member)
+    cast.member.posts.update(ends_on=timezone.localdate())
+    now.move_to(datetime(2027, 1, 14, 14, tzinfo=UTC))
+    actions.record(meeting, text="We share a therapist.", by=cast.organiser)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    email = emails_to(cast.third)[-1]
+    assert email.template.endswith("missed")
+    assert email.reply_to == cast.organiser.email

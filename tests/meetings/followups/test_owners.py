@@ -10,8 +10,9 @@ from django.utils import timezone
 from meetings.followups import actions
 from meetings.models import Minutes
 from outbox.models import News
-from tests.pages import send, text
+from tests.pages import pages_in, press, send, text
 
+page = pages_in("meetings")
 QUOTES = "Ask for three quotes"
 
 
@@ -128,3 +129,30 @@ def test_an_organiser_drops_an_action_and_undoes_that(cast, followup, sign_in, n
         f"{QUOTES}: {cast.organiser} dropped this action: We have one",
         f"{QUOTES}: {cast.organiser} reopened this action",
     ]
+
+
+def test_the_action_of_someone_who_has_left_is_not_passed_to_the_first_name(cast, begun, more_schools, sign_in):
+    more_schools(8)
+    Minutes.objects.create(meeting=begun, started_by=cast.organiser, sent_at=timezone.now())
+    followup = begun.followups.create(
+        text="Quotes", owner=cast.member, due_on=date(2027, 1, 28), recorded_by=cast.organiser
+    )
+    cast.member.posts.update(ends_on=timezone.localdate())
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(page("followup", followup)))
+
+    followup.refresh_from_db()
+    assert followup.owner == cast.member
+
+
+def test_who_has_left_is_not_told_of_a_corrected_action(cast, begun, news_to):
+    Minutes.objects.create(meeting=begun, started_by=cast.organiser, sent_at=timezone.now())
+    due = date(2027, 1, 28)
+    followup = begun.followups.create(text="Quotes", owner=cast.member, due_on=due, recorded_by=cast.organiser)
+    actions.pass_on(followup, owner=cast.third, by=cast.member)
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    actions.change(followup, text="Quotes under £9,000", owner=cast.third, due_on=due, by=cast.organiser)
+
+    assert news_to(cast.member) == []

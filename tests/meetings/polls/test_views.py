@@ -1,19 +1,22 @@
 """The pages of a poll."""
 
 import re
-from datetime import timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from meetings.actions import schedule
 from meetings.answers.links import answer_link
 from meetings.models import ClosedDay, Meeting, Poll, PollAnswer
-from meetings.polls import home
+from meetings.polls import actions, home
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
-from tests.pages import confirm, press, queries, send, text
+from tests.pages import confirm, hidden, pages_in, press, queries, send, text
+
+page = pages_in("meetings")
 
 
 @pytest.fixture
@@ -27,8 +30,8 @@ def test_every_press_from_the_email_is_saved_and_says_so(cast, client, poll, lin
     assert "3 dates left" in text(page)
     assert not PollAnswer.objects.filter(school=cast.moss_bank).exists()
 
-    for date in poll.dates.all():
-        page = client.post(link, {"date": date.pk, "answer": "maybe"}, follow=True)
+    for offered in poll.dates.all():
+        page = client.post(link, {"date": offered.pk, "answer": "maybe"}, follow=True)
         assert "Saved" in text(page)
 
     assert "Moss Bank has answered every date" in text(page)
@@ -45,7 +48,7 @@ def test_an_answer_that_names_no_date_saves_nothing(cast, client, link):
 def test_the_home_page_takes_the_answer_and_can_undo_it(cast, poll, sign_in):
     client, (card,) = sign_in(cast.member), home.waiting_for(cast.member)
 
-    answered = client.post(card.url, {"home": "all"}, follow=True)
+    answered = client.post(card.url, {"home": "all", "dates": 3}, follow=True)
     assert answered.redirect_chain == [("/", 302)]
     assert "Every date suits Moss Bank" in text(answered)
 
@@ -57,7 +60,7 @@ def test_a_home_page_that_was_open_does_not_replace_a_colleagues_answers(cast, p
     (card,) = home.waiting_for(cast.member)
     answer(cast.moss_bank, "no", "no", "maybe", by=cast.sbm)
 
-    refused = sign_in(cast.member).post(card.url, {"home": "all"}, follow=True)
+    refused = sign_in(cast.member).post(card.url, {"home": "all", "dates": 3}, follow=True)
 
     assert "has just answered for Moss Bank" in text(refused)
     assert not PollAnswer.objects.filter(school=cast.moss_bank, choice="yes").exists()
@@ -176,7 +179,7 @@ def test_a_poll_that_waits_stands_above_one_just_answered(cast, poll, sign_in):
     factories.poll(cast.cluster, cast.organiser, "2027-03-01", "2027-03-02", title="Reading week")
     Poll.objects.exclude(pk=poll.pk).update(closes_at=poll.closes_at + timedelta(days=1))
 
-    page = text(client.post(card.url, {"home": "all"}, follow=True))
+    page = text(client.post(card.url, {"home": "all", "dates": 3}, follow=True))
 
     assert page.index("Reading week") < page.index("Undo your answer")
 
@@ -209,3 +212,50 @@ def test_a_date_that_is_taken_is_not_chosen_at_one_press(cast, sign_in, poll, me
 
     assert "another meeting at that time on Thursday 14 January: Spring meeting" in text(warned)
     assert "The meeting is booked, and the invitations" in text(press(client, warned))
+
+
+def test_an_answer_for_a_school_that_has_left_is_not_saved_for_another(cast, poll, answer, sign_in):
+    factories.post(cast.member, cast.ferndale)
+    answer(cast.moss_bank, "yes", by=cast.member)
+    client, url = sign_in(cast.member), f"{page('answer_poll', poll)}?school={cast.ferndale.pk}"
+    assert "Which dates suit Ferndale?" in text(client.get(url))
+    cast.ferndale.memberships.update(ends_on=timezone.localdate())
+
+    client.post(url, {"date": poll.dates.offered().first().pk, "answer": "no"})
+
+    assert PollAnswer.objects.get(school=cast.moss_bank).choice == "yes"
+
+
+def test_a_date_can_be_chosen_after_the_host_has_left(cast, draft, times, sign_in):
+    poll = actions.ask(draft(host_school=cast.ferndale), times=times, answer_by=date(2027, 1, 6), by=cast.organiser)
+    cast.ferndale.memberships.update(ends_on=timezone.localdate())
+
+    client = sign_in(cast.organiser)
+    shown = client.get(page("choose_date", poll.dates.offered().first()))
+    press(client, shown)
+
+    assert "Ferndale Primary School has left the group" in text(shown)
+    assert Meeting.objects.get().place.endswith("Ferndale Primary School")
+
+
+def test_all_suit_says_nothing_of_a_date_that_was_added_since(cast, poll, sign_in):
+    client = sign_in(cast.member)
+    shown = client.get("/")
+    assert "All 3 suit" in text(shown)
+    assert hidden(shown)["dates"] == "3"
+    added = actions.suggest(poll, cast.ferndale, starts_at=datetime(2027, 1, 22, 13, 30, tzinfo=UTC), by=cast.third)
+    actions.offer(added, by=cast.organiser)
+
+    client.post(f"{page('answer_poll', poll)}?school={cast.moss_bank.pk}", {**hidden(shown), "home": "all"})
+
+    assert not added.answers.filter(school=cast.moss_bank).exists()
+
+
+def test_replies_do_not_go_to_someone_who_asked_and_left(cast, draft, times, emails_to):
+    assert cast.third
+    poll = actions.ask(draft(), times=times, answer_by=date(2027, 1, 6), by=cast.member)
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    actions.remind_schools(poll, by=cast.organiser)
+
+    assert emails_to(cast.third)[-1].reply_to == cast.organiser.email
