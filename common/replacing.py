@@ -15,11 +15,17 @@ def text_fields(model):
     return [field for field in fields if not (field.choices or field.unique)]
 
 
-def replaced(field, text, new):
-    """The expression `field` with `new` wherever `text` stands by itself: "head@moss.example" is no part of
+def by_itself(text):
+    """The pattern of `text` in any capitals where it stands by itself: "head@moss.example" is no part of
     "deputy.head@moss.example", nor "Ann Lee" of "Ann Lee-Jones"."""
-    alone = Value(rf"(?<![\w.+-]){re.escape(text)}(?!\.?[\w-])")
-    said = Func(Cast(field.name, models.TextField()), alone, Value(new), Value("gi"), function="REGEXP_REPLACE")
+    if " " in text:  # no part of an address, so a dash or a full stop may touch it
+        return rf"(?i)(?<!\w)(?<!\w-){re.escape(text)}(?!-?\w)"
+    return rf"(?i)(?<![\w.+-]){re.escape(text)}(?!\.?[\w-])"
+
+
+def replaced(field, pattern, new):
+    """The expression `field` with `new` wherever `pattern` matches."""
+    said = Func(Cast(field.name, models.TextField()), Value(pattern), Value(new), Value("g"), function="REGEXP_REPLACE")
     if isinstance(field, models.JSONField):
         return Cast(said, models.JSONField())
     return Left(said, field.max_length) if field.max_length else said

@@ -2,7 +2,7 @@
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import Role
+from clusters.permissions.table import Permission, Role
 from outbox import actions as outbox
 
 
@@ -12,8 +12,9 @@ def who_runs(budget):
 
 
 def who_asks(request, schools=None):
-    """Whoever wrote `request`, and the budget holders of `schools`: by default the one that asks."""
-    return {request.drafted_by, *members.budget_holders(schools or [request.school])}
+    """The budget holders of `schools`, by default the one that asks, and whoever wrote `request` unless they left."""
+    people, author = set(members.budget_holders(schools or [request.school])), request.drafted_by
+    return people | {author} if author.has_perm(Permission.FUNDING_WRITE, request) else people
 
 
 def people_of(panel):

@@ -6,7 +6,9 @@ from common.wording import count, listed
 
 def work_out(schools, *, per_school=0, per_pupil=0, per_disadvantaged=0):
     """(pence, how) for `schools`, from the pence for each of them, for each pupil on roll and for each pupil eligible
-    for free school meals: "7 schools at £500.00 and 1,940 pupils at £12.50"."""
+    for free school meals: "7 schools at £500.00 and 1,940 pupils at £12.50". A partner, such as a college, isn't
+    counted."""
+    schools = [school for school in schools if not school.is_partner]
     pupils = sum(school.pupils or 0 for school in schools)
     eligible = sum(round((school.pupils or 0) * (school.fsm_percent or 0) / 100) for school in schools)
     parts = [

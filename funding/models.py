@@ -54,6 +54,11 @@ class Purse:
         return self.amount - self.awarded - self.reserve_left
 
     @property
+    def of_reserve(self):
+        """The reserve as a purse of its own, for awarding from it."""
+        return Purse(amount=self.reserve, reserve=0, awarded=self.from_reserve, from_reserve=0, paid=0)
+
+    @property
     def promised(self):
         """What is awarded and not paid yet."""
         return self.awarded - self.paid

@@ -123,12 +123,12 @@ def withdraw(*, about):
     News.objects.filter(about=label_of(about)).delete()
 
 
-def replace(text, new, *, about):
-    """Write `new` wherever `text` stands in the emails about the rows `about`, those that were sent already too. What
-    has reached someone's mailbox stays there. The caller opens the transaction."""
+def replace(text, new, *, pattern_of, about):
+    """Write `new` wherever `pattern_of(text)` matches in the emails about the rows `about`, those that were sent
+    already too. What has reached someone's mailbox stays there. The caller opens the transaction."""
     body, subject = (Email._meta.get_field(name) for name in ("body", "subject"))
-    marked = str(rendering.as_typed(text))
-    Email.objects.about(*about).update(subject=replaced(subject, text, new), body=replaced(body, marked, new))
+    plain, marked = pattern_of(text), pattern_of(str(rendering.as_typed(text)))
+    Email.objects.about(*about).update(subject=replaced(subject, plain, new), body=replaced(body, marked, new))
 
 
 @transaction.atomic

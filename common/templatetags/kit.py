@@ -340,10 +340,10 @@ def pot(of=0, **pence):
 
 
 @register.inclusion_tag("kit/purse.html")
-def purse(money, asked=0):
+def purse(money, asked=0, is_reserve=False):
     """The money that is left while people decide about it: `money` has `awarded`, `left` and `reserve_left`; `asked` is
     what they are deciding about. All in pence."""
-    return {"money": money, "asked": asked, "after": money.left - asked}
+    return {"money": money, "asked": asked, "after": money.left - asked, "is_reserve": is_reserve}
 
 
 @register.simple_tag

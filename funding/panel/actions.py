@@ -14,6 +14,7 @@ from funding.models import Budget, FundingRequest, PanelMember, Remark, Vote
 from funding.panel import emails
 from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
 from funding.payments.actions import promise
+from funding.requests.names import refuse_identifiers
 from ledger.funds.actions import left_in
 from outbox import actions as outbox
 
@@ -84,6 +85,7 @@ def declare(request, *, person, interest, by):
     """Say why `person`, of the panel, takes no part in deciding about `request`."""
     request = _locked_undecided(request)
     _seat_of(person, request, by=by)
+    refuse_identifiers(interest)
     said = {"is_for": None, "score": None, "interest": interest, "recorded_by": by}
     Vote.objects.update_or_create(request=request, person=person, defaults=said)
 
@@ -139,6 +141,9 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     if pence:
         _refuse_without_votes(request)
         _refuse_too_much(budget, request, pence)
+    # The votes that remain are the count of this decision, whoever leaves the panel later.
+    voters = [seat.member.person_id for seat in seats_of(request) if not seat.interest]
+    request.votes.filter(interest="").exclude(person__in=voters).delete()
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
     promise(request, pence)

@@ -65,6 +65,11 @@ def count_votes(seats):
     return Counter(seat.shape for seat in seats)
 
 
+def count_of_decision(request):
+    """The same of a `request` that is decided, as it was then."""
+    return Counter({True: "yes", False: "maybe"}.get(vote.is_for, "no") for vote in request.votes.all())
+
+
 def average_score(seats):
     """Of those who gave one; None if nobody has."""
     scores = [seat.vote.score for seat in seats if seat.vote and seat.vote.score and not seat.interest]

@@ -12,7 +12,7 @@ from common.pages import form_page, press
 from funding.models import Budget, FundingRequest, PanelMember
 from funding.panel import actions
 from funding.panel.forms import BACK, DecideForm, InterestForm, PanelForm, RemarkForm, VoteForm
-from funding.panel.seats import average_score, count_votes, seats_of, why_no_part, why_not_decided_by
+from funding.panel.seats import average_score, count_of_decision, count_votes, seats_of, why_no_part, why_not_decided_by
 from funding.requests.actions import send_back
 from funding.requests.names import question_about
 
@@ -37,8 +37,8 @@ def request(request, asks):
         "runs": runs,
         "records": runs and sees_votes,
         "votes": [(seat.member.school, seat.shape) for seat in seats],
-        "tally": dict(count_votes(seats)),
-        "purse": asks.budget.purse(),
+        "tally": dict(count_votes(seats) if is_open else count_of_decision(asks)),
+        "purse": asks.budget.purse().of_reserve if asks.is_urgent else asks.budget.purse(),
         "more_pence": asks.asked_pence - asks.awarded_pence,
         "form": DecideForm(request=asks) if is_open and not why_not_decided_by(user, asks) else None,
         "others": _beside(asks) if is_open else [],

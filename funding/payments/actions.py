@@ -45,14 +45,24 @@ def school_paid_for(request):
     return last.school if last else request.school
 
 
+def why_not_paid_by(user, due):
+    """Why `user` can't pay the instalments that are `due`; empty if they can."""
+    if own := [each.school for each in due if each.school_id in roles_of(user).jobs]:
+        return (
+            f"You work at {own[0]}, which gets some of this money. Someone else who manages the group’s money, or the "
+            "council’s officer, must pay it."
+        )
+    return "" if due else "Nothing is due now."
+
+
 @transaction.atomic
 def pay(budget, *, by):
     """Let the fund pay all that is due now: issue one recharge to each school. Whoever manages the group's money then
     records the payments, and the schools confirm them. Returns the SharedInvoice."""
     budget = Budget.objects.locked(budget)
     due = list(Instalment.objects.of_budget(budget).due().select_related("school"))
-    if not due:
-        raise ValidationError("Nothing is due now.")
+    if refusal := why_not_paid_by(by, due):
+        raise ValidationError(refusal)
     owed = Counter()
     for each in due:
         owed[each.school] -= each.pence

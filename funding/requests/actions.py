@@ -50,7 +50,7 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     partners = partners if request.kind == request.Kind.PROJECT else ()
     members.refuse_outsiders(request.budget.group, [request.school, *partners], field="partners")
     _fit(request, lines)
-    is_new = request.sent_at is None
+    is_new, was_urgent = request.sent_at is None, request.is_urgent
     if sends and is_new and not request.panel_asks and request.budget.why_closed:
         raise ValidationError(request.budget.why_closed)
     if sends or request.sent_at:
@@ -66,6 +66,8 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     request.votes.filter(interest="").delete()  # they were about what it said before
     if sends and is_new:
         _tell(request, by=by)
+    if request.is_urgent and not was_urgent:
+        emails.urgent(request, by=by)
     if request.sent_at and named:
         emails.named(request, named, by=by)
     return request

@@ -6,11 +6,14 @@ from outbox import actions as outbox
 
 
 def asked(request, *, by):
-    """Whoever runs the budget reads of it tomorrow. If it's urgent, those who award the reserve are told now."""
+    """Whoever runs the budget reads of it tomorrow."""
     outbox.tell(request.asks, to=who_runs(request.budget), about=request.budget, by=by)
-    if request.is_urgent:
-        to = people_of(request.budget.panel.accepted().filter(awards_reserve=True))
-        outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
+
+
+def urgent(request, *, by):
+    """Those who award the reserve, now."""
+    to = people_of(request.budget.panel.accepted().filter(awards_reserve=True))
+    outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
 
 
 def named(request, schools, *, by):

@@ -106,7 +106,9 @@ class RequestForm(forms.ModelForm):
         for name, word in self.names:
             self.add_error(name if name in self.fields else None, f"Is “{word}” a child? Answer below")
         pairs = [(question.text, cleaned.get(f"{QUESTION}{question.pk}")) for question in self.questions]
-        self.instance.answers = [(text, str(answer)) for text, answer in pairs if answer not in (None, "")]
+        earlier = dict(self.instance.answers) if self.instance.pk else {}  # also to questions that are no longer asked
+        answers = earlier | dict(pairs)
+        self.instance.answers = [(text, str(answer)) for text, answer in answers.items() if answer not in (None, "")]
         return cleaned
 
 

@@ -79,7 +79,8 @@ class FundingRequestQuerySet(ScopedQuerySet):
 
     def about_pupils_before(self, moment):
         """Those of budgets that ended before `moment` which still say what pupils need."""
-        return self.filter(budget__last_day__lt=moment).exclude(difficulty="", tried="", case_reference="")
+        old = self.filter(budget__last_day__lt=moment)
+        return old.exclude(difficulty="", tried="", plan="", worked_if="", case_reference="")
 
     def to_review(self):
         """Those of which the school should say by now what came of them, and hasn't."""

@@ -12,7 +12,9 @@ from clusters.models import Post
 from common import dates
 
 UPN = re.compile(r"\b[A-HJ-NP-RT-Z]\d{11}[\dA-HJ-NP-RT-Z]\b", re.IGNORECASE)
-DAY = re.compile(r"\b\d{1,2}(?:[/.-]| (?:of )?)(?:\d{1,2}|[A-Z][a-z]{2,8})[/.\- ](?:19|20)?\d{2}\b")
+DAY_FIRST = r"\d{1,2}(?:st|nd|rd|th)?(?:[/.-]| (?:of )?)(?:\d{1,2}|[a-z]{3,9},?)[/.\- ](?:19|20)?\d{2}"
+# It only looks ahead, so that "2 03/04" doesn't hide the day in "Year 2 03/04/2019".
+DAY = re.compile(rf"\b(?=({DAY_FIRST}|20\d\d-\d\d-\d\d)\b)", re.IGNORECASE)
 WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")
@@ -41,6 +43,7 @@ Ryan Saffron Sam Samuel Sara Sarah Scarlett Sean Sebastian Shannon Sienna Skye S
 Stanley Stephen Taylor Teddy Thea Theo Theodore Thomas Tobias Toby Tom Tommy Tyler Victoria Violet Willow Yasmin Yusuf
 Zachary Zain Zara Zoe
 """
+ALSO_WORDS = {"april", "bill", "chase", "faith", "grace", "hope", "joy", "mark", "max", "may", "rose", "summer", "will"}
 FIRST_NAMES = set(COMMON.split())
 # Capitals that stand in the names of approaches, services and times.
 OF_THE_FIELD = """
@@ -69,7 +72,7 @@ def refuse_identifiers(text):
 def _is_birthday(text):
     """Whether someone who was born on the day that `text` says would be at school, or about to be."""
     with suppress(ValueError):
-        age = timezone.localdate() - dates.day_typed(text.replace(" of ", " "))
+        age = timezone.localdate() - dates.day_typed(re.sub(r"(?<=\d)(st|nd|rd|th)| of\b|,", "", text.lower()))
         return timedelta(days=2 * 365) < age < timedelta(days=20 * 365)
     return False
 
@@ -99,6 +102,13 @@ def known_in(group):
     posts = Post.objects.current().filter(school__in=schools)
     places = [name for school in schools for name in (school.name, school.short_name, school.town)]
     return {str(group), group.short_name, *places, *posts.order_by().values_list("user__name", flat=True)}
+
+
+def pattern_of(name):
+    """What finds a child's `name` between any signs and in any capitals, but "Will" not in "we will"."""
+    if name.lower() in ALSO_WORDS:
+        return rf"(?<!\w)({name.capitalize()}|{name.upper()})(?!\w)"
+    return rf"(?i)(?<!\w){re.escape(name)}(?!\w)"
 
 
 def without_name(text, name):

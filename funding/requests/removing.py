@@ -6,7 +6,7 @@ from django.db.models import Q
 from clusters import history
 from common.replacing import replaced, text_fields
 from funding.models import CostLine, Disagreement, FundingRequest, Remark, Review, Vote
-from funding.requests.names import INSTEAD
+from funding.requests.names import INSTEAD, pattern_of
 from outbox import actions as outbox
 
 
@@ -20,10 +20,10 @@ def remove(text, *, group, by):
     number = 0
     for rows in places:
         for field in text_fields(rows.model):
-            found = rows.filter(**{f"{field.name}__icontains": text})
-            number += found.update(**{field.name: replaced(field, text, INSTEAD)})
+            found = rows.filter(**{f"{field.name}__regex": pattern_of(text)})
+            number += found.update(**{field.name: replaced(field, pattern_of(text), INSTEAD)})
     requests.filter(~Q(not_names=[])).update(not_names=[])
-    outbox.replace(text, INSTEAD, about=requests)
+    outbox.replace(text, INSTEAD, pattern_of=pattern_of, about=requests)
     history.record("removed a name from what schools asked for", by=by, group=group)
     return number
 
@@ -31,7 +31,8 @@ def remove(text, *, group, by):
 @transaction.atomic
 def forget(request):
     """Keep of an old request what it was for and what it came to, and nothing of what was written about pupils."""
-    request.difficulty = request.tried = request.case_reference = request.panel_asks = request.reason = ""
+    request.difficulty = request.tried = request.plan = request.worked_if = ""
+    request.case_reference = request.panel_asks = request.reason = ""
     request.answers = []
     request.save()
     request.remarks.all().delete()

@@ -2,12 +2,13 @@
 
 from django import forms
 
+from common.editing import SharedForm
 from common.forms import PoundsField, ReasonField
 from funding.models import Review
 from funding.requests.models import Need
 
 
-class ReviewForm(forms.ModelForm):
+class ReviewForm(SharedForm, forms.ModelForm):
     spent_pence = PoundsField(label="What did you spend?", called="what you spent")
     reached = forms.ChoiceField(label="Did it work?", choices=Review.Reached, widget=forms.RadioSelect)
 

@@ -13,4 +13,5 @@ def planned(budget, days, *, by):
 def to_read(round):
     """The panel, with what the schools have sent."""
     requests, to = round.requests.undecided().for_listing(), people_of(round.budget.panel.accepted())
-    outbox.send("funding/rounds/emails/to_read", to=to, about=round, round=round, requests=requests)
+    if requests:
+        outbox.send("funding/rounds/emails/to_read", to=to, about=round, round=round, requests=requests)

@@ -10,7 +10,7 @@ from django.db.models import F, Q
 from accounts.models import User
 from clusters.models import Group, HistoryLine, LocalAuthority, Post, School
 from clusters.permissions.table import Job
-from common.replacing import replaced, text_fields
+from common.replacing import by_itself, replaced, text_fields
 from home.personal_data.export import relations
 from outbox.models import label_of
 from training.qualifications import actions as qualifications
@@ -43,7 +43,7 @@ def erase(user):
     number = _delete_what_is_theirs(user)
     for post, name in typed.items():  # as whoever invited them typed it, which elsewhere may mean anyone
         number += HistoryLine.objects.filter(about=post, text__icontains=name).update(
-            text=replaced(HistoryLine._meta.get_field("text"), name, instead[user.name])
+            text=replaced(HistoryLine._meta.get_field("text"), by_itself(name), instead[user.name])
         )
     user.posts.update(name="")
     for model in apps.get_models():
@@ -104,5 +104,5 @@ def _replace(model, user, instead, *, means_others):
         for text, found in [(user.name, named), (user.email, rows)]:
             if text:
                 found = found.filter(**{f"{field.name}__icontains": text})
-                number += found.update(**{field.name: replaced(field, text, instead[text])})
+                number += found.update(**{field.name: replaced(field, by_itself(text), instead[text])})
     return number

@@ -89,3 +89,10 @@ def test_whoever_is_said_to_hold_the_money_hears_of_it(cast, told):
     actions.set_up(Budget(group=cast.cluster, name="More", holder=cast.moss_bank, **fields), by=cast.organiser)
 
     assert "Moss Bank Primary School holds £1.00" in told()[cast.sbm.email][-1]
+
+
+def test_a_college_is_no_school_in_the_formula(cast):
+    assert work_out([cast.moss_bank, cast.brook_lane, cast.college], per_school=50_000) == (
+        100_000,
+        "2 schools at £500.00",
+    )

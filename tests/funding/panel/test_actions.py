@@ -6,12 +6,14 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Post
+from clusters.permissions.table import Job
 from funding.models import CostLine, FundingRequest
 from funding.panel import actions
 from funding.requests import actions as requests
 from funding.requests.actions import send_back
 from ledger.funds.actions import enter
+from tests import factories
 from tests.pages import hidden, text
 
 
@@ -129,3 +131,14 @@ def test_nothing_is_awarded_that_was_taken_out_of_the_fund(money, cast):
 
     with pytest.raises(ValidationError, match=r"it has £500\.00 that isn’t promised"):
         money.award(money.request(60_000), by=cast.organiser)
+
+
+def test_whoever_left_the_school_gets_no_email_about_its_pupil(money, cast, emails_to):
+    senco = factories.person("senco@elsewhere.example")
+    post = factories.post(senco, cast.moss_bank, Job.HEAD)
+    request = money.request(kind="pupil", case_reference="EH-4471", by=senco)
+    Post.objects.filter(pk=post.pk).update(ends_on="2027-01-10")
+    factories.post(senco, cast.far_away, Job.HEAD)
+    money.award(request, by=cast.organiser, reason="His self-harm needs a specialist")
+    assert emails_to(senco) == []
+    assert "EH-4471" in emails_to(cast.sbm)[-1].subject

@@ -3,14 +3,18 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from clusters.models import School
-from funding.models import Budget, Disagreement, FundingRequest
+from clusters.models import Membership, School
+from clusters.permissions.table import Job
+from funding.models import Budget, Disagreement, FundingRequest, Vote
+from funding.panel import actions as panel
 from funding.panel.actions import vote
 from funding.panel.forms import PanelForm
 from funding.payments.actions import move, pay
 from funding.results import actions as results
 from tests import factories
-from tests.pages import confirm, hidden, press, queries, send, text
+from tests.pages import confirm, hidden, pages_in, press, queries, send, text, words
+
+at = pages_in("funding")
 
 
 @pytest.mark.parametrize("requests", [1, 5])
@@ -183,3 +187,36 @@ def test_someone_who_is_now_at_another_school_is_not_ticked_for_the_panel(money,
     cast.member.posts.update(school=cast.ferndale)
 
     assert PanelForm(budget=money.budget).initial["posts"] == []
+
+
+def test_an_interest_refuses_a_date_of_birth(money, cast, sign_in):
+    money.sits(cast.organiser, cast.brook_lane)
+    request, client = money.request(), sign_in(cast.organiser)
+    refused = send(
+        client, at("declare", request), person=cast.organiser.pk, interest="my nephew, born 03/04/2019, A801200001015"
+    )
+    assert "Remove the pupil number" in text(refused)
+    assert not Vote.objects.exists()
+
+
+def test_an_urgent_request_is_set_against_the_reserve(money, cast, sign_in):
+    money.sits(cast.organiser, cast.brook_lane, awards_reserve=True)
+    page = words(sign_in(cast.organiser).get(at("request", money.request(80_000, is_urgent=True))))
+    assert "£200 after that" in page
+
+
+def test_the_count_of_a_decision_stays(money, cast, sign_in):
+    fourth = factories.person("deputy@ferndale.example")
+    factories.post(fourth, cast.ferndale, Job.DEPUTY)
+    request = money.request()
+    for person, school, is_for in (
+        (cast.third, cast.ferndale, True),
+        (fourth, cast.ferndale, True),
+        (cast.organiser, cast.brook_lane, False),
+    ):
+        money.sits(person, school)
+        panel.vote(request, person=person, is_for=is_for, by=person)
+    panel.decide(request, outcome="all", reason="Clear", by=cast.organiser)
+    Membership.objects.filter(school=cast.ferndale).update(ends_on="2027-01-11")
+    page = words(sign_in(cast.member).get(at("request", request)))
+    assert "2 for and 1 against" in page

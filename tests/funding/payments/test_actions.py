@@ -14,7 +14,9 @@ from ledger import actions as ledger
 from ledger.models import Recharge
 from ledger.payments import actions as payments
 from ledger.recharges.document import draw
-from tests.pages import press, send, text
+from tests.pages import pages_in, press, send, text
+
+at = pages_in("funding")
 
 
 def test_half_is_paid_now_and_counts_once_the_school_confirms_it(money, cast, emails_to, sign_in):
@@ -148,3 +150,13 @@ def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast):
 
     assert "Cancelled remittance advice" in paper
     assert "how to pay" not in paper
+
+
+def test_someone_whose_school_is_paid_learns_before_the_button_that_they_cannot_pay(money, cast, sign_in):
+    for school in (cast.moss_bank, cast.brook_lane):
+        money.award(money.request(school=school), by=cast.of_cluster.chair)
+
+    shown = text(sign_in(cast.organiser).get(at("pay", money.budget)))
+
+    assert "You work at Brook Lane Primary School, which gets some of this money" in shown
+    assert "Pay it" not in shown

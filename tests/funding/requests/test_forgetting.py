@@ -15,3 +15,19 @@ def test_what_it_was_for_stays_and_what_pupils_need_goes(money, cast):
     request.refresh_from_db()
     assert (request.difficulty, request.tried) == ("", "")
     assert (request.title, request.awarded_pence) == ("Talking groups for reception", 100_000)
+
+
+def test_retention_forgets_the_plan_for_one_pupil(money, cast):
+    request = money.award(
+        money.request(
+            kind="pupil",
+            case_reference="EH-1",
+            plan="An adult stays with him since his mother died.",
+            worked_if="He stops hurting himself.",
+        ),
+        by=cast.organiser,
+    )
+    with time_machine.travel("2030-09-01T03:00Z"):
+        call_command("retention", "--apply", stdout=StringIO())
+    request.refresh_from_db()
+    assert (request.plan, request.worked_if) == ("", "")

@@ -36,3 +36,11 @@ def test_pupil_numbers_and_dates_of_birth_are_refused(said):
 
 def test_other_numbers_and_days_are_fine():
     refuse_identifiers("Since 12/10/2026 we have paid £1,250 for case 2291 and ring 01632 960144.")
+
+
+@pytest.mark.parametrize(
+    "day", ["3rd March 2019", "3rd of March 2019", "3 march 2019", "2019-03-03", "3 March, 2019", "Year 2 03/04/2019"]
+)
+def test_a_date_of_birth_is_refused_however_it_is_written(day):
+    with pytest.raises(ValidationError, match="date of birth"):
+        refuse_identifiers(f"She was born on {day}.")

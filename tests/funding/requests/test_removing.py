@@ -1,7 +1,10 @@
 """A child's name that someone wrote in spite of all goes everywhere at once."""
 
+import pytest
+
 from clusters.models import HistoryLine
 from funding.models import Remark
+from funding.requests import removing
 from outbox.models import Email, News
 from tests.pages import press, text
 
@@ -20,3 +23,19 @@ def test_the_chair_removes_a_name_from_requests_questions_and_emails(money, cast
     emails = Email.objects.values_list("subject", "body")
     everything = [*emails, *HistoryLine.objects.values_list("text"), *News.objects.values_list("title", "line")]
     assert "Tadeusz" not in str(everything)
+
+
+@pytest.mark.parametrize("plan", ["-Tadeusz gets a coach", "He hits out.Tadeusz gets a coach", "Tadeusz-led play"])
+def test_a_name_that_is_said_to_be_removed_is_gone(money, cast, plan):
+    request = money.request(plan=plan)
+    assert removing.remove("Tadeusz", group=cast.cluster, by=cast.organiser) == 1
+    request.refresh_from_db()
+    assert "Tadeusz" not in request.plan
+
+
+def test_removing_will_leaves_the_verb_in_other_requests(money, cast):
+    money.request(plan="Will gets a coach.")
+    other = money.request(school=cast.ferndale, plan="We will train two assistants.")
+    assert removing.remove("Will", group=cast.cluster, by=cast.organiser) == 1
+    other.refresh_from_db()
+    assert other.plan == "We will train two assistants."

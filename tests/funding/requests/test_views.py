@@ -3,10 +3,12 @@
 import pytest
 from django.urls import reverse
 
-from funding.models import FundingRequest
+from funding.models import FundingRequest, Question
+from funding.questions import actions as questions
 from tests.funding.conftest import WORDS
-from tests.pages import hidden, press, text
+from tests.pages import hidden, pages_in, press, text
 
+at = pages_in("funding")
 COSTS = {"line-TOTAL_FORMS": "2", "line-INITIAL_FORMS": "0", "line-0-what": "Teaching assistant, hours"}
 COSTS |= {"line-0-number": "72", "line-0-each_pence": "15.50"}
 TYPED = WORDS | COSTS | {"kind": "several", "pupils": "9", "terms": "2", "own_share_pence": "232", "step": "save"}
@@ -88,3 +90,21 @@ def test_what_a_colleague_changed_meanwhile_is_not_replaced_without_a_warning(mo
         asks.partners.add(cast.brook_lane)
 
     assert "This request has changed since you opened it" in text(press(client, opened, "save"))
+
+
+def test_a_request_that_becomes_urgent_is_sent_to_who_awards_the_reserve(money, cast, sign_in, emails_to):
+    money.sits(cast.organiser, cast.brook_lane, awards_reserve=True)
+    request, head = money.request(), sign_in(cast.member)
+    press(head, head.get(at("write", request)), "save", is_urgent="on")
+    assert FundingRequest.objects.get().is_urgent
+    assert [e.subject for e in emails_to(cast.organiser)] == ["Moss Bank asks for £1,000.00, which can’t wait"]
+
+
+def test_the_answer_to_a_removed_question_stays(money, cast, sign_in):
+    question = Question.objects.create(authority=cast.ashworth, text="Who else helps?")
+    request, head = money.request(answers=[["Who else helps?", "The outreach team"]]), sign_in(cast.member)
+    questions.remove(question, by=cast.officer)
+    press(head, head.get(at("write", request)), "save", title="Talking groups")
+    request.refresh_from_db()
+    assert request.title == "Talking groups"
+    assert request.answers == [["Who else helps?", "The outreach team"]]

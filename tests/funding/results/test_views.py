@@ -4,10 +4,13 @@ import pytest
 
 from clusters.models import School
 from common.school_days import year_of
+from funding.models import Review
 from funding.results.area import Totals
 from tests import factories
 from tests.funding.conftest import written
-from tests.pages import queries, text, words
+from tests.pages import pages_in, press, queries, text, words
+
+at = pages_in("funding")
 
 
 @pytest.mark.parametrize("requests", [1, 5])
@@ -83,3 +86,14 @@ def test_money_of_a_school_without_a_roll_is_not_spread_over_the_pupils_of_other
     (_, by_size), (_, by_phase) = Totals.of_year(cast.ashworth, year_of()).by_school()
 
     assert [said for *_, said in by_size + by_phase] == ["£0", "£0"]
+
+
+def test_a_colleagues_review_is_not_replaced_unseen(money, cast, sign_in):
+    request = money.award(money.request(), by=cast.organiser)
+    head, sbm = sign_in(cast.member), sign_in(cast.sbm)
+    opened = sbm.get(at("review", request))
+    press(head, head.get(at("review", request)), reached="yes", text="Seven of nine now speak in sentences.")
+    assert Review.objects.exists()
+    asked = press(sbm, opened, reached="partly", text="All spent.")
+    assert "Someone else changed this" in text(asked)
+    assert Review.objects.get().text == "Seven of nine now speak in sentences."

@@ -65,3 +65,11 @@ def test_a_panel_on_a_day_on_which_a_school_is_closed_is_checked_first(money, ca
 
     assert "Ferndale Primary School is closed on Wednesday 17 February" in text(checked)
     assert "The panel is planned" in text(confirm(client, checked))
+
+
+def test_a_panel_with_nothing_left_to_read_gets_no_email(money, cast, emails_to):
+    money.sits(cast.organiser, cast.brook_lane)
+    money.award(money.request(), by=cast.organiser)
+    with time_machine.travel(f"{money.round.closes_on + timedelta(days=1)}T10:00Z"):
+        tell_panels()
+    assert [e.subject for e in emails_to(cast.organiser)] == []

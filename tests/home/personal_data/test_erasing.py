@@ -238,3 +238,13 @@ def test_the_name_of_someone_who_never_answered_goes_from_the_history(cast):
     erase(invited.user)
 
     assert not HistoryLine.objects.filter(text__contains="Quibble").exists()
+
+
+def test_a_name_goes_although_a_dash_or_a_full_stop_touches_it(cast):
+    leaver = factories.person("ann@schools.example", "Ann Lee")
+    meeting = factories.meeting(cast.cluster, leaver, cast.moss_bank, title="-Ann Lee leaves.Ann Lee.Goodbye")
+
+    erase(leaver)
+
+    meeting.refresh_from_db()
+    assert "Ann" not in meeting.title
