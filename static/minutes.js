@@ -46,11 +46,15 @@ const line = new Map([...form.querySelectorAll("[data-is-draft] [name^=line-]")]
 let isPressed = false;
 form.addEventListener("submit", () => (isPressed = true));
 
-addEventListener("pagehide", () => {
+function leave() {
   const isLeft = !isPressed && [...line].some(([field, shown]) => field.value !== shown); // Without "Save".
   if (!isLeft && notes.every(isSaved)) return;
   const typed = new FormData(form);
   if (isLeft) typed.set("do", "save");
   navigator.sendBeacon(form.action, typed);
   if (isLeft) line.forEach((shown, field) => (field.value = shown)); // Whoever comes back doesn't save it twice.
-});
+}
+
+// When its tab is closed, Firefox drops what is sent at "pagehide". Phones have no "beforeunload".
+addEventListener("beforeunload", () => isPressed || leave());
+addEventListener("pagehide", leave);

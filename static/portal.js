@@ -39,13 +39,32 @@ if (noted.hasFailed) {
 const redrawn = () => document.querySelector("[data-redraw]");
 const visitKey = () => document.querySelector("[name=visit_key]");
 
+// Firefox forgets what was entered on a page that mustn't be stored, so Back fills the other forms in from the note.
+const isTick = (box) => ["checkbox", "radio"].includes(box.type);
+const changedBoxes = () =>
+  [...document.querySelectorAll("main form:not([data-redraw]):has([name=form_key]) [id][name]")].filter((box) => {
+    if (box.options) return box.value !== (box.querySelector("[selected]") ?? box.options[0])?.value;
+    if (isTick(box)) return box.checked !== box.defaultChecked;
+    return "defaultValue" in box && !["file", "password"].includes(box.type) && box.value !== box.defaultValue;
+  });
+
+function fillIn(entered) {
+  if (changedBoxes().length) return; // The browser has done it.
+  for (const [id, value] of entered) {
+    const box = document.getElementById(id);
+    if (box) box[isTick(box) ? "checked" : "value"] = value;
+  }
+}
+
 function note() {
   const form = redrawn();
   form?.setAttribute("autocomplete", "off");
   form?.classList.remove("booking--lost");
   const isChosen = ([, value]) => value.name !== ""; // all but an empty box for a file
   const asText = ([name, value]) => (value instanceof File ? [`had_${name}`, value.name] : [name, value]);
-  remember({ visit: visitKey()?.value, typed: form && [...new FormData(form)].filter(isChosen).map(asText) });
+  const typed = form && [...new FormData(form)].filter(isChosen).map(asText);
+  const entered = changedBoxes().map((box) => [box.id, isTick(box) ? box.checked : box.value]);
+  remember({ visit: visitKey()?.value, typed, entered });
 }
 
 function redraw(typed) {
@@ -61,14 +80,16 @@ addEventListener("DOMContentLoaded", () => {
   // Noting anything turns a page that answered a POST into one that is fetched empty, unless it can be redrawn.
   const isPosted = "posted" in document.body.dataset;
   if (!document.querySelector("main form[method=post]") || (isPosted && !redrawn())) return;
-  const isBack = ["back_forward", "reload"].includes(performance.getEntriesByType("navigation")[0]?.type);
+  const cameBy = performance.getEntriesByType("navigation")[0]?.type;
+  const isBack = ["back_forward", "reload"].includes(cameBy);
   if (isBack && noted.visit && visitKey()) visitKey().value = noted.visit;
   if (isBack && noted.typed && redrawn()) redraw(noted.typed);
   else if (isPosted) note();
-  else remember({ visit: visitKey()?.value });
+  else remember({ visit: visitKey()?.value, entered: cameBy === "back_forward" && noted.entered });
+  if (history.state.entered) addEventListener("pageshow", () => fillIn(history.state.entered), { once: true });
   addEventListener("hashchange", note);
+  addEventListener("input", ({ target }) => (redrawn() || target.form?.elements.form_key) && note());
   if (!redrawn()) return;
-  addEventListener("input", note);
   addEventListener("htmx:afterSettle", ({ detail }) => detail.requestConfig.elt.matches("[hx-trigger=load]") || note());
 });
 

@@ -182,3 +182,22 @@ def test_a_refused_form_that_is_sent_again_shows_what_was_typed_only_to_its_writ
 
     sign_in_page(page, cast.member).reload()
     expect(page.get_by_text("Only for Moss Bank")).to_be_visible()
+
+
+def test_back_fills_in_a_form_that_the_browser_has_forgotten(page, sign_in_page, cast):
+    """Firefox forgets every form on a page that mustn't be stored; Chromium does with autocomplete="off"."""
+    sign_in_page(page, cast.organiser).goto(reverse("documents:add", args=[cast.cluster.slug]))
+    title, everyone = page.locator("#id_title"), page.get_by_role("radio", name="Everyone")
+    title.fill("Terms of reference")
+    everyone.check()
+
+    for _ in range(2):
+        title.evaluate("box => box.form.setAttribute('autocomplete', 'off')")
+        follow(page, "Privacy", exact=True)
+        page.go_back()
+
+        expect(title).to_have_value("Terms of reference")
+        expect(everyone).to_be_checked()
+
+    page.reload()
+    expect(title).to_have_value("")

@@ -5,8 +5,7 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from ledger import actions
-from ledger.payments import actions as payments
-from ledger.payments.actions import record
+from ledger.payments.actions import record, why_not_confirmed_by
 from tests import factories
 from tests.ledger.pages import page
 from tests.pages import day_in, press, queries, text, words
@@ -128,7 +127,7 @@ def test_a_manager_who_is_asked_to_confirm_finds_the_payment(seven, steward, sig
     if case == "both":
         factories.post(seven.organiser, seven.schools[1], Job.SBM)
     by = type(steward).objects.get(pk=seven.organiser.pk)
-    payment = payments.record(recharge, reference="J1", by=by)
+    payment = record(recharge, reference="J1", by=by)
     assert "Please confirm" in news_to(steward)[-1]
-    assert payments.why_not_confirmed_by(steward, payment) == ""
+    assert why_not_confirmed_by(steward, payment) == ""
     assert list(sign_in(steward).get("/costs/payments/").context["payments"]) == [payment]
