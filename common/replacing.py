@@ -7,6 +7,8 @@ from django.db.models import Func, Value
 from django.db.models.functions import Cast, Left
 
 TEXTS = (models.CharField, models.TextField, models.JSONField)
+WORD_BEGINS = r"(?:(?<!\w)|(?<=\\[nrt]))"
+"""Also after a line break or a tab as JSON writes them."""
 
 
 def text_fields(model):
@@ -19,7 +21,7 @@ def by_itself(text):
     """The pattern of `text` in any capitals where it stands by itself: "head@moss.example" is no part of
     "deputy.head@moss.example", nor "Ann Lee" of "Ann Lee-Jones"."""
     if " " in text:  # no part of an address, so a dash or a full stop may touch it
-        return rf"(?i)(?<!\w)(?<!\w-){re.escape(text)}(?!-?\w)"
+        return rf"(?i){WORD_BEGINS}(?<!\w-){re.escape(text)}(?!-?\w)"
     return rf"(?i)(?<![\w.+-]){re.escape(text)}(?!\.?[\w-])"
 
 

@@ -16,7 +16,7 @@ def left_panel(budget, *, by):
 def remarked(request, *, by):
     """Both sides."""
     line = f"{by} asks or answers something about a request of {request.school}"
-    outbox.tell(line, to={request.drafted_by, *who_runs(request.budget)}, about=request.budget, by=by)
+    outbox.tell(line, to={*who_asks(request), *who_runs(request.budget)}, about=request.budget, by=by)
 
 
 def decided(request, *, by):

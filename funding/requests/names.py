@@ -10,11 +10,13 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Post
 from common import dates
+from common.replacing import WORD_BEGINS
 
 UPN = re.compile(r"\b[A-HJ-NP-RT-Z]\d{11}[\dA-HJ-NP-RT-Z]\b", re.IGNORECASE)
-DAY_FIRST = r"\d{1,2}(?:st|nd|rd|th)?(?:[/.-]| (?:of )?)(?:\d{1,2}|[a-z]{3,9},?)[/.\- ](?:19|20)?\d{2}"
-# It only looks ahead, so that "2 03/04" doesn't hide the day in "Year 2 03/04/2019".
-DAY = re.compile(rf"\b(?=({DAY_FIRST}|20\d\d-\d\d-\d\d)\b)", re.IGNORECASE)
+IN_FIGURES = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)(?:19|20)?\d\d|20\d\d-\d\d-\d\d"
+IN_WORDS = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -][a-z]{3,9}[.,]?[/. -](?:19|20)\d\d"
+# It only looks ahead, so that what is no day doesn't hide one that begins within it.
+DAY = re.compile(rf"\b(?=(?P<day>{IN_FIGURES}|{IN_WORDS})\b)", re.IGNORECASE)
 WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")
@@ -43,7 +45,10 @@ Ryan Saffron Sam Samuel Sara Sarah Scarlett Sean Sebastian Shannon Sienna Skye S
 Stanley Stephen Taylor Teddy Thea Theo Theodore Thomas Tobias Toby Tom Tommy Tyler Victoria Violet Willow Yasmin Yusuf
 Zachary Zain Zara Zoe
 """
-ALSO_WORDS = {"april", "bill", "chase", "faith", "grace", "hope", "joy", "mark", "max", "may", "rose", "summer", "will"}
+ALSO_WORDS = """
+amber april autumn bill chase daisy faith grace hope iris ivy jade joy lily mark max may poppy river rose ruby sky
+summer violet will willow
+"""
 FIRST_NAMES = set(COMMON.split())
 # Capitals that stand in the names of approaches, services and times.
 OF_THE_FIELD = """
@@ -64,7 +69,7 @@ def refuse_identifiers(text):
     """Raise ValidationError for a pupil number or a date of birth."""
     if found := UPN.search(text):
         raise ValidationError(f"Remove the pupil number {found[0]}. The council’s case reference is enough.")
-    for day in DAY.findall(text):
+    for day in (found["day"] for found in DAY.finditer(text)):
         if _is_birthday(day):
             raise ValidationError(f"Remove {day}. It looks like a date of birth: say the school year instead.")
 
@@ -72,7 +77,9 @@ def refuse_identifiers(text):
 def _is_birthday(text):
     """Whether someone who was born on the day that `text` says would be at school, or about to be."""
     with suppress(ValueError):
-        age = timezone.localdate() - dates.day_typed(re.sub(r"(?<=\d)(st|nd|rd|th)| of\b|,", "", text.lower()))
+        age = timezone.localdate() - dates.day_typed(
+            re.sub(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", "", text.lower())
+        )
         return timedelta(days=2 * 365) < age < timedelta(days=20 * 365)
     return False
 
@@ -105,10 +112,11 @@ def known_in(group):
 
 
 def pattern_of(name):
-    """What finds a child's `name` between any signs and in any capitals, but "Will" not in "we will"."""
-    if name.lower() in ALSO_WORDS:
-        return rf"(?<!\w)({name.capitalize()}|{name.upper()})(?!\w)"
-    return rf"(?i)(?<!\w){re.escape(name)}(?!\w)"
+    """What finds a child's `name` between any signs, but not "Will" in "we will", nor "Ann" in "Ann-Marie" or in an
+    email address."""
+    forms = {name, name.title(), name.upper()} | ({name.lower()} - set(ALSO_WORDS.split()))
+    any_form = "|".join(map(re.escape, sorted(forms)))
+    return rf"{WORD_BEGINS}(?<![A-Z][a-z]+-)(?:{any_form})(?!\w|-[A-Z]|[\w.]*@)"
 
 
 def without_name(text, name):

@@ -133,12 +133,15 @@ def test_nothing_is_awarded_that_was_taken_out_of_the_fund(money, cast):
         money.award(money.request(60_000), by=cast.organiser)
 
 
-def test_whoever_left_the_school_gets_no_email_about_its_pupil(money, cast, emails_to):
+def test_whoever_left_the_school_gets_no_email_about_its_pupil(money, cast, emails_to, news_to):
     senco = factories.person("senco@elsewhere.example")
     post = factories.post(senco, cast.moss_bank, Job.HEAD)
     request = money.request(kind="pupil", case_reference="EH-4471", by=senco)
     Post.objects.filter(pk=post.pk).update(ends_on="2027-01-10")
     factories.post(senco, cast.far_away, Job.HEAD)
-    money.award(request, by=cast.organiser, reason="His self-harm needs a specialist")
+    actions.remark(request, text="Since when?", by=cast.organiser)
+    money.award(request, by=cast.organiser, reason="He needs a specialist")
+    assert news_to(senco) == []
+    assert "asks or answers something" in news_to(cast.sbm)[0]
     assert emails_to(senco) == []
     assert "EH-4471" in emails_to(cast.sbm)[-1].subject

@@ -39,8 +39,23 @@ def test_other_numbers_and_days_are_fine():
 
 
 @pytest.mark.parametrize(
-    "day", ["3rd March 2019", "3rd of March 2019", "3 march 2019", "2019-03-03", "3 March, 2019", "Year 2 03/04/2019"]
+    "day",
+    [
+        "3rd March 2019",
+        "3rd of March 2019",
+        "3 march 2019",
+        "2019-03-03",
+        "3 March, 2019",
+        "3 Sept 2019",
+        "3rd Mar. 2019",
+        "Year 2 03/04/2019",
+    ],
 )
 def test_a_date_of_birth_is_refused_however_it_is_written(day):
     with pytest.raises(ValidationError, match="date of birth"):
         refuse_identifiers(f"She was born on {day}.")
+
+
+@pytest.mark.parametrize("text", ["Sessions run 9.15-10.15", "10.15-11.15", "1.15-2.15", "ages 7-11 15 pupils"])
+def test_times_and_ages_are_no_date_of_birth(text):
+    refuse_identifiers(text)

@@ -39,3 +39,33 @@ def test_removing_will_leaves_the_verb_in_other_requests(money, cast):
     assert removing.remove("Will", group=cast.cluster, by=cast.organiser) == 1
     other.refresh_from_db()
     assert other.plan == "We will train two assistants."
+
+
+def test_a_name_goes_from_the_start_of_a_line_in_an_answer(money, cast):
+    request = money.request(answers=[["Who?", "Two children:\r\nTadeusz and one more"]])
+
+    removing.remove("Tadeusz", group=cast.cluster, by=cast.organiser)
+
+    request.refresh_from_db()
+    assert request.answers == [["Who?", "Two children:\r\none child and one more"]]
+
+
+@pytest.mark.parametrize(
+    ("name", "plan", "after"),
+    [
+        (
+            "Ann",
+            "Ann-Marie, Mary-Ann, ann.lee@moss.example, ann",
+            "Ann-Marie, Mary-Ann, ann.lee@moss.example, one child",
+        ),
+        ("grace", "grace needs a coach", "one child needs a coach"),
+        ("mia o’neil", "Mia O’Neil and MIA O’NEIL", "one child and one child"),
+    ],
+)
+def test_a_name_goes_in_any_capitals_but_not_from_within_another(money, cast, name, plan, after):
+    request = money.request(plan=plan)
+
+    removing.remove(name, group=cast.cluster, by=cast.organiser)
+
+    request.refresh_from_db()
+    assert request.plan == after
