@@ -1,6 +1,7 @@
 """Who is told what about groups and their schools."""
 
 from clusters import members
+from clusters.permissions.table import Permission
 from common import dates
 from outbox import actions as outbox
 
@@ -36,12 +37,18 @@ def school_invited(invitation, to, *, by):
 
 def school_accepted(invitation, *, by):
     """Whoever invited the school hears that it joins."""
-    outbox.tell(f"{invitation.school} is joining", to=[invitation.invited_by], about=invitation.group, by=by)
+    outbox.tell(f"{invitation.school} is joining", to=_who_invited(invitation), about=invitation.group, by=by)
 
 
 def school_declined(invitation, *, by):
     """Whoever invited the school hears that it won't join."""
-    outbox.tell(f"{invitation.school} won’t join", to=[invitation.invited_by], about=invitation.group, by=by)
+    outbox.tell(f"{invitation.school} won’t join", to=_who_invited(invitation), about=invitation.group, by=by)
+
+
+def _who_invited(invitation):
+    """The group's organisers, if whoever it was has left."""
+    person, group = invitation.invited_by, invitation.group
+    return [person] if person.has_perm(Permission.GROUP_INVITE_SCHOOLS, group) else members.organisers(group)
 
 
 def school_left(membership, *, successors=(), by):

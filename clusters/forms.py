@@ -51,10 +51,11 @@ class GroupForm(SharedForm, forms.ModelForm):
 
     def __init__(self, *args, for_officer=True, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["seats"].choices = [(job, job_name(job)) for job in self.instance.authority.school_jobs]
+        # What is saved stays a choice, even if the council has dropped that job or closed that group.
         group = self.instance
-        own = Q(authority=group.authority_id) | Q(pk__in=[group.managed_by_id, group.matched_cluster_id])
-        others = Group.objects.active().filter(own).exclude(pk=group.pk)
+        self.fields["seats"].choices = {job: job_name(job) for job in [*group.authority.school_jobs, *group.seats]}
+        saved = Group.objects.filter(pk__in=[group.managed_by_id, group.matched_cluster_id])
+        others = (Group.objects.active().filter(authority=group.authority_id) | saved).exclude(pk=group.pk)
         if "managed_by" in self.fields:
             self.fields["managed_by"].queryset = others
             self.fields["managed_by"].empty_label = "No other group"
@@ -113,7 +114,7 @@ class GroupsForm(forms.Form):
         self.fields["groups"].queryset = groups
 
 
-class FeaturesForm(forms.Form):
+class FeaturesForm(SharedForm, forms.Form):
     """What a group uses."""
 
     features = forms.MultipleChoiceField(

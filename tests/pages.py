@@ -105,3 +105,8 @@ def queries(client, url):
     with CaptureQueriesContext(connection) as captured:
         assert client.get(url).status_code == 200
     return len(captured)
+
+
+def submit(client, name, key, **typed):
+    """Open the page `name` of the row `key`, change only what is `typed`, and press its button."""
+    return press(client, client.get(reverse(name, args=[key])), **typed)

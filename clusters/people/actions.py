@@ -22,6 +22,7 @@ from common.wording import lower_first
 from outbox import actions as outbox
 from outbox.models import label_of
 
+IN_CHARGE = (Job.HEAD, Job.ORGANISER, Job.OFFICER)
 RESEND_AFTER = timedelta(minutes=1)
 NOT_YOURSELF = "You can’t appoint yourself. Ask a colleague who can, or the governance officer."
 
@@ -227,7 +228,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         day = min(gone, office.ends_on or gone)
         if office.ends_on == day and office not in successors:
             continue
-        _stop(office, max(day, office.starts_on), by=by)
+        only_the_day_changes = bool(office.ends_on) and office not in successors
+        _stop(office, max(day, office.starts_on), keeps_successor=only_the_day_changes, by=by)
         if to := successors.get(office):
             _refuse_outsider(office.group, to)
             if taken := office.successors.accepted().first():
@@ -236,7 +238,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
             _offer(Post(user=to, group=office.group, job=office.job, **follows), by=by)
 
 
-def _stop(post, ends_on, *, by):
+def _stop(post, ends_on, *, keeps_successor=False, by):
     post.ends_on = post.term_told_on = ends_on  # whoever resigns needs no email that a term of office ends
     post.full_clean()
     post.save(update_fields=["ends_on", "term_told_on"])
@@ -244,10 +246,17 @@ def _stop(post, ends_on, *, by):
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
     # What the person offered others at the same place rested on their word. It stands if it expires before they leave.
     place = {"school": post.school, "group": post.group, "authority": post.authority}
-    is_soon = ends_on <= timezone.localdate() + TIME_TO_ACCEPT
-    offers = Post.objects.offered().filter(offered_by=post.user, **place) if is_soon else Post.objects.none()
+    expiry = timezone.localdate() + TIME_TO_ACCEPT
+    still_leads = Post.objects.on(expiry).accepted().filter(user=post.user, job__in=IN_CHARGE, **place)
+    stands = ends_on > expiry or still_leads.exists()
+    offers = Post.objects.none() if stands else Post.objects.offered().filter(offered_by=post.user, **place)
     for each in offers | post.successors.offered():
-        withdraw(each, by=by)
+        if not (keeps_successor and each.replaces_id == post.pk):
+            withdraw(each, by=by)
+    for successor in post.successors.not_ended().filter(starts_on__gt=ends_on) if keeps_successor else ():
+        successor.starts_on = ends_on
+        successor.save(update_fields=["starts_on"])
+        emails.begins_earlier(successor, by=by)
 
 
 def is_last_organiser(post):

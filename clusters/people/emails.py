@@ -23,6 +23,7 @@ def invitation(post, *, token, by, is_reminder=False):
         to=post.user.email,
         about=post,
         by=by,
+        reply_to="" if is_reminder and not by.posts.current().exists() else None,  # they have left since
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         is_reminder=is_reminder,
         post=post,
@@ -36,6 +37,12 @@ def handed_over_for_you(post, *, by):
     """Someone else offers what a person does to another, who can object."""
     former = post.replaces
     outbox.send("clusters/people/emails/handed_over", to=[former.user], about=post, by=by, post=post, former=former)
+
+
+def begins_earlier(post, *, by):
+    """Whoever takes `post` over reads in their daily summary that the one before them leaves sooner."""
+    line = f"{post.replaces.user} is leaving sooner, so you’d take over as {post.title} on {dates.day(post.starts_on)}"
+    outbox.tell(line, to=[post.user], about=post.group, by=by)
 
 
 def handed_over(post, line, *, by):

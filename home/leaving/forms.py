@@ -54,7 +54,8 @@ class LeavingForm(forms.Form):
 
     def __init__(self, *args, post, by, **kwargs):
         super().__init__(*args, **kwargs)
-        if post.ends_on and not post.has_term:  # saved before: today would end it at once
+        # Saved before, or a term that is about to end: today would end it at once.
+        if post.ends_on and (not post.has_term or post.term_told_on == post.ends_on):
             self.initial["last_on"] = post.last_day
         self.initial["note"] = post.note
         if post.user == by:
@@ -121,6 +122,12 @@ class LeavingForm(forms.Form):
         if not timezone.localdate() <= day <= timezone.localdate() + FURTHEST_AHEAD:
             raise ValidationError("The last day must be today or later, within the next two years")
         return day
+
+    def clean(self):
+        cleaned = super().clean()
+        if cleaned.get("next_name") and cleaned.get("next_email") == "":
+            self.add_error("next_email", "Enter their email address, or leave their name out for now")
+        return cleaned
 
     @property
     def settled(self):

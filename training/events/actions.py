@@ -156,6 +156,10 @@ def _set_programme(event, items):
     event.items.filter(pk__in=[item.pk for item in old]).delete()
     for item in items:
         item.save()
+    for item in event.items.with_taken():
+        if item.capacity is not None and item.capacity < item.taken:
+            problem = f"{item.taken} people already have a place in “{item.title}”. Enter {item.taken} places or more."
+            raise ValidationError({"programme": problem})
     return lost
 
 

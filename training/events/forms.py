@@ -118,7 +118,7 @@ class EventForm(forms.ModelForm):
         super().__init__(*args, instance=event.course, **kwargs)
         ask_which_priority(self)
         authority = event.course.group.authority
-        self.fields["jobs"].choices = [(job, job_name(job)) for job in authority.school_jobs]
+        self.fields["jobs"].choices = {job: job_name(job) for job in [*authority.school_jobs, *event.jobs]}
         if event.pk:
             session, start, end = event.session, *map(dates.in_london, (event.session.starts_at, event.session.ends_at))
             self.initial |= {name: getattr(event, name) for name in ("kind", "jobs", "is_public", "price", "speakers")}

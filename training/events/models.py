@@ -17,7 +17,7 @@ from clusters import members
 from clusters.models import Group, Membership, Post
 from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import Scope, ScopedQuerySet
-from clusters.permissions.table import Permission, job_name
+from clusters.permissions.table import GOVERNORS, Permission, job_name
 from clusters.schools.models import school_names
 from common import dates
 from common.wording import listed, lower_first
@@ -175,10 +175,12 @@ class Event(models.Model):
         return "" if self.is_public or self.school_of(user) else f"This event is for: {self.for_whom}."
 
     def school_of(self, user):
-        """The school at which a job invites `user`; None if none does."""
-        jobs = roles_of(user).jobs.items() if user.is_authenticated else ()
-        schools = [school for school, held in jobs if not self.jobs or held & set(self.jobs)]
-        return members.schools_in(self.course.groups).filter(pk__in=schools).first() if schools else None
+        """The school at which a job invites `user`; None if none does. Where they work comes before where they only
+        govern, because it pays for the place."""
+        jobs = roles_of(user).jobs if user.is_authenticated else {}
+        ids = [school for school, held in jobs.items() if not self.jobs or held & set(self.jobs)]
+        schools = members.schools_in(self.course.groups).filter(pk__in=ids) if ids else []
+        return min(schools, key=lambda school: jobs[school.pk] <= set(GOVERNORS), default=None)
 
     def programme(self):
         """[(time, its parts)]: several parts at one time are a choice."""

@@ -25,7 +25,7 @@ class TicketForm(forms.Form):
         super().__init__(*args, **kwargs)
         chosen = dict(ticket.choices.values_list("item", "is_waiting")) if ticket else {}
         self.initial["needs"] = ticket.needs if ticket else ""
-        self.day, self.options = [], {}
+        self.day, self.options, self.kept = [], {}, []
         for at, items in event.programme():
             name = f"at_{at:%H%M}" if len(items) > 1 else ""
             if name:
@@ -37,13 +37,19 @@ class TicketForm(forms.Form):
                     widget=forms.RadioSelect,
                     error_messages={"required": f"Choose what you want to do at {dates.clock(at)}"},
                 )
+            elif items[0].pk in chosen:  # it was one of several
+                self.kept += items
             self.day.append((at, items, self[name] if name else None))
         self.order_fields([name for name in self.fields if name.startswith("at_")])
+
+    def clean(self):
+        if any(name.startswith("at_") and name not in self.fields for name in self.data):
+            raise forms.ValidationError("The programme has just changed. Check it, then press the button again")
 
     @property
     def items(self):
         """What was chosen."""
-        return [self.options[value] for name, value in self.cleaned_data.items() if name.startswith("at_")]
+        return self.kept + [self.options[value] for name, value in self.cleaned_data.items() if name.startswith("at_")]
 
 
 class GuestForm(TicketForm):

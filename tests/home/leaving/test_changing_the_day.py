@@ -1,0 +1,97 @@
+"""What stays when a last day is changed, or only one of someone's roles ends."""
+
+from datetime import timedelta
+
+from django.utils import timezone
+
+from clusters import actions as groups
+from clusters.joining import actions as joining
+from clusters.models import Post
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from outbox.models import Email
+from tests import factories
+from tests.pages import day_in, submit
+
+
+def days(number):
+    return timezone.localdate() + timedelta(days=number)
+
+
+def leaving(cast, sign_in):
+    client, head = sign_in(cast.organiser), Post.objects.get(user=cast.organiser, school=cast.brook_lane)
+    office = Post.objects.get(user=cast.organiser, group=cast.cluster)
+    submit(client, "end_post", head.pk, **day_in("last_on", days(60)), **{f"office-{office.pk}": cast.member.pk})
+    return client, head, office, office.successors.get()
+
+
+def test_an_earlier_last_day_keeps_the_offer_to_the_successor(cast, sign_in):
+    client, head, office, _ = leaving(cast, sign_in)
+    submit(client, "end_post", head.pk, **day_in("last_on", days(50)))
+    assert Post.objects.get(pk=head.pk).last_day == days(50)
+    assert office.successors.offered().filter(user=cast.member).exists()
+
+
+def test_an_earlier_last_day_moves_the_successor_who_accepted(cast, sign_in, news_to):
+    client, head, office, offered = leaving(cast, sign_in)
+    people.accept(offered, by=cast.member)
+    submit(client, "end_post", head.pk, **day_in("last_on", days(20)))
+    assert Post.objects.get(pk=office.pk).ends_on == days(21)
+    assert Post.objects.get(pk=offered.pk).starts_on == days(21)
+    assert "is leaving sooner" in news_to(cast.member)[-1]
+
+
+def test_a_governors_saved_last_day_stays_when_they_name_a_successor(cast, sign_in):
+    office = factories.post(cast.governor, cast.governors, Job.CHAIR)
+    other = factories.person("other@brooklane.example")
+    factories.post(other, cast.brook_lane, Job.GOVERNOR)
+    client, post = sign_in(cast.officer), Post.objects.get(user=cast.governor, school=cast.moss_bank)
+    submit(client, "end_post", post.pk, **day_in("last_on", days(60)))
+    assert Post.objects.get(pk=post.pk).last_day == days(60)
+    submit(client, "end_post", post.pk, **{f"office-{office.pk}": other.pk})
+    assert Post.objects.get(pk=post.pk).last_day == days(60)
+
+
+def test_next_head_without_an_address_is_not_dropped(cast, sign_in):
+    head = Post.objects.get(user=cast.member, school=cast.moss_bank)
+    submit(sign_in(cast.officer), "end_post", head.pk, **day_in("last_on", days(20)), next_name="Nina Next")
+    assert Post.objects.get(pk=head.pk).ends_on is None  # asked for the address first
+
+
+def test_ending_one_role_leaves_what_was_offered_in_another_at_the_school(cast, sign_in):
+    as_governor = factories.post(cast.member, cast.moss_bank, Job.GOVERNOR)
+    offered = people.offer(cast.moss_bank, job=Job.DEPUTY, email="new@example.org", name="New Deputy", by=cast.member)
+    submit(sign_in(cast.member), "end_post", as_governor.pk)
+    assert Post.objects.get(pk=as_governor.pk).is_over
+    assert Post.objects.get(pk=offered.pk).is_offered
+
+
+def test_ending_one_role_leaves_what_was_offered_in_another_in_the_group(cast, sign_in):
+    as_chair = factories.post(cast.organiser, cast.cluster, Job.CHAIR)
+    offered = people.offer(cast.cluster, job=Job.CLUSTER_SBM, email="new@example.org", name="New", by=cast.organiser)
+    submit(sign_in(cast.organiser), "end_post", as_chair.pk)
+    assert Post.objects.get(pk=as_chair.pk).is_over
+    assert Post.objects.get(pk=offered.pk).is_offered
+
+
+def test_reminder_is_not_answered_to_an_officer_who_has_left(cast, time_machine, sign_in):
+    other = factories.person("second@ashworth.example", "Second officer")
+    factories.post(other, cast.ashworth)
+    offered = people.offer(cast.ferndale, job=Job.HEAD, email="new@example.org", name="New Head", by=cast.officer)
+    submit(sign_in(other), "end_post", Post.objects.get(user=cast.officer).pk)
+    assert Post.objects.get(user=cast.officer).is_over
+    time_machine.move_to(timezone.now() + timedelta(days=8))
+    joining.remind(Post.objects.for_guard().get(pk=offered.pk))
+    _, reminder = Email.objects.filter(address="new@example.org").order_by("pk")
+    assert reminder.reply_to == ""
+
+
+def test_who_has_left_does_not_hear_that_a_school_joins(cast, sign_in, news_to):
+    groups.put_in(cast.cluster, [cast.far_away], starts_on=days(0), by=cast.organiser)
+    factories.post(cast.member, cast.cluster)
+    submit(sign_in(cast.organiser), "end_post", Post.objects.get(user=cast.organiser, school=cast.brook_lane).pk)
+    assert not Post.objects.current().filter(user=cast.organiser).exists()
+    invitation = cast.cluster.school_invitations.get()
+    submit(sign_in(cast.outsider), "clusters:school_invitation", invitation.pk)
+    heard = [any("is joining" in line for line in news_to(each)) for each in (cast.organiser, cast.member)]
+    assert heard == [False, True]

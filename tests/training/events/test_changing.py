@@ -1,0 +1,62 @@
+"""What people have chosen stays when an event is changed, and their own school pays."""
+
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from tests import factories
+from tests.pages import press, submit, words
+from tests.training.events.typed import publish
+from training.costs import actions as costs
+from training.models import Event, Ticket
+from training.tickets import actions as tickets
+
+
+def test_an_event_keeps_a_role_that_the_council_took_off_its_list(cast, sign_in):
+    people.set_jobs(cast.ashworth, ["Attendance lead"], by=cast.officer)
+    event = publish(cast.cluster, by=cast.organiser, jobs=["Attendance lead"])
+    submit(sign_in(cast.officer), "clusters:jobs", cast.ashworth.code, jobs="")
+    page = submit(sign_in(cast.organiser), "training:change_event", event.pk, title="Attendance day")
+    assert "Saved" in words(page)
+    assert Event.objects.get().jobs == ["Attendance lead"]
+
+
+def test_saying_what_one_needs_keeps_the_workshop(cast, sign_in):
+    event = publish(cast.cluster, by=cast.organiser, is_public="on")
+    ticket = tickets.book(event, [event.items.get(title="Twenty words a week")], by=cast.member)
+    programme = "11am When a child says nothing (12 places)\n1pm Twenty words a week (1 place)"
+    submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=programme)
+    assert ticket.choices.count() == 1
+    client = sign_in(cast.member)
+    press(client, client.get(ticket.get_absolute_url()), needs="Vegan")
+    assert Ticket.objects.get().needs == "Vegan"
+    assert ticket.choices.count() == 1
+
+
+def test_booking_a_workshop_that_has_just_gone_says_so(cast, sign_in):
+    event = publish(cast.cluster, by=cast.organiser, is_public="on")
+    chosen, client = event.items.get(title="Twenty words a week"), sign_in(cast.member)
+    opened = client.get(event.get_absolute_url())
+    programme = "11am When a child says nothing (12 places)"
+    submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=programme)
+    page = press(client, opened, at_1100=chosen.pk)
+    assert "The programme has just changed" in words(page)
+    assert not Ticket.objects.exists()
+
+
+def test_a_workshop_never_has_more_people_than_places(cast, sign_in):
+    event = publish(cast.cluster, by=cast.organiser, is_public="on", maximum="9")
+    big = event.items.get(title="When a child says nothing")
+    for person in (cast.member, cast.sbm):
+        tickets.book(event, [big], by=person)
+    programme = "11am Twenty words a week (1 place)\n11am When a child says nothing (1 place)"
+    refused = submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=programme)
+    assert "2 people already have a place in “When a child says nothing”" in words(refused)
+    assert event.items.get(pk=big.pk).capacity == 12
+
+
+def test_a_place_is_for_the_school_where_one_works(cast, sign_in):
+    event = publish(cast.cluster, by=cast.organiser)
+    factories.post(cast.member, cast.brook_lane, Job.GOVERNOR)
+    client = sign_in(cast.member)
+    opened = client.get(event.get_absolute_url())
+    press(client, opened, at_1100=event.items.get(title="Twenty words a week").pk)
+    assert dict(costs.places_by_school(event.course, costs.BOOKED)) == {cast.moss_bank: 1}
