@@ -17,8 +17,6 @@ from outbox import actions as outbox
 MOST_NAMES = 7
 """Whoever comes is named while no more are coming."""
 
-ONE_A_DAY = "Nobody gets this reminder twice in a day."
-
 
 def invitation(meeting, invited=None, *, to=None, by):
     """Invite the people `to`, by default everyone, each with buttons by which they answer for their school. `invited`:

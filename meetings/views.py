@@ -20,7 +20,6 @@ from meetings.after import left_behind
 from meetings.agenda.listing import Agenda
 from meetings.answers.questions import questions_for, roll_of
 from meetings.calendars import month
-from meetings.emails import ONE_A_DAY
 from meetings.home import replies_to, state_of
 from meetings.models import Meeting, Poll
 from meetings.schools import by_answer, by_area, by_attendance, roll_of_attendance, rows_of
@@ -89,7 +88,7 @@ def remind(request, meeting):
         press(
             request,
             lambda: actions.remind_schools(meeting, by=request.user),
-            lambda people: f"We’re reminding {count(people, 'person', 'people')} now. {ONE_A_DAY}",
+            lambda people: f"We’re reminding {count(people, 'person', 'people')} now, unless we already have today.",
         )
     return redirect(meeting)
 

@@ -79,6 +79,8 @@ def detail(request, course):
         return redirect(course.event)
     sessions, places = list(course.sessions.for_listing()), list(course.places.not_cancelled().by_school())
     course.take_numbers_from(sessions, places)
+    queue = list(course.queue().select_related("school")) if course.waiting else []
+    course.waiting = len(queue)
     user, rows = request.user, schools_of(course, places)
     own = own_schools(course, rows, user)
     context = {
@@ -87,7 +89,7 @@ def detail(request, course):
         "sessions": sessions,
         "own": own,
         "rows": rows if user.has_perm(Permission.COURSE_SEE_PLACES, course) else None,
-        "queue": sorted((place for place in places if place.is_waiting), key=lambda place: (place.asked_at, place.pk)),
+        "queue": queue,
     }
     if own and course.opened_at and not course.cancelled_at:
         row = next((row for row in own if str(row.school.pk) == request.GET.get("school")), own[0])

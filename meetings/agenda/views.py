@@ -139,7 +139,7 @@ def pack(request, meeting):
 def views(request, meeting):
     """What the school ?school=, by default the first that the person answers for, thinks of each item."""
     questions = questions_for(request.user, answers_to([meeting]))
-    asked = [each for each in questions if str(each.school.pk) == request.GET.get("school")] or questions
+    asked = [each for each in questions if request.GET.get("school") in (None, str(each.school.pk))]
     return _views(request, asked[0], back=meeting) if asked else redirect(meeting)
 
 

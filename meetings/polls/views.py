@@ -19,7 +19,6 @@ from common.pages import form_page, press
 from common.wording import listed
 from meetings import clashes
 from meetings.calendars import busy
-from meetings.emails import ONE_A_DAY
 from meetings.invited import invited_to
 from meetings.links import read_link
 from meetings.models import Meeting, Poll, PollDate
@@ -176,6 +175,7 @@ def offer_date(request, date):
 def remind_poll(request, poll):
     """Ask the schools that haven't answered once more."""
     if request.method == "POST":
-        said = f"We’re reminding {in_number([school for school, _ in Grid(poll).waiting])} now. {ONE_A_DAY}"
+        schools = in_number([school for school, _ in Grid(poll).waiting])
+        said = f"We’re reminding {schools} now, unless we already have today."
         press(request, lambda: actions.remind_schools(poll, by=request.user), said)
     return redirect(poll)

@@ -32,7 +32,8 @@ def tick(move, steps, *, sides, by):
     Group.objects.lock_open(move.group)
     for step, is_done in steps.items():
         move.ticks.filter(pk=step).update(**{f"{side}_ticked": is_done for side in sides})
-    history.record(f"changed {count(len(steps), 'step')}: {move}", by=by, group=move.group, about=move)
+    if steps:
+        history.record(f"changed {count(len(steps), 'step')}: {move}", by=by, group=move.group, about=move)
 
 
 @transaction.atomic

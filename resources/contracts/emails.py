@@ -27,7 +27,7 @@ def joined(member, *, is_back, by):
         line += f" at {pounds(member.together_pence)} a year. The usual price is {pounds(contract.together_pence)}"
         to = {*to, *(members.budget_holders([contract.payer]) if contract.payer else [])}
     if is_back:
-        line += f". It had left: if it has an invoice for that, take off the days from {dates.day(member.starts_on)}"
+        line += f". If it was invoiced for leaving early, credit the days from {dates.day(member.starts_on)}"
     outbox.tell(line, to=to, about=contract, by=by)
 
 

@@ -108,7 +108,7 @@ def test_a_large_meeting_lists_those_who_have_not_answered_and_counts_by_area(
     assert "1 of 15 schools is coming" in text(shown)
     assert [line[-1] for line in shown.context["areas"]] == ["0 of 1", "1 of 14"]
     assert "Not yet (14)" in text(shown)
-    assert "We’re reminding 14 people now." in text(reminded)
+    assert "We’re reminding 14 people now, unless we already have today." in text(reminded)
     assert len(emails_to(cast.member)) == 1
 
 

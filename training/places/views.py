@@ -117,7 +117,7 @@ def take(request, course):
         title=f"Book your place on {course}",
         about="training/_numbers.html",
         happens=[
-            f"It’s a place of {school}. Its head teacher and business manager will see this in their daily summary",
+            f"The place counts for {school}. Its head teacher and business manager see it in their daily summary",
             course.terms_of_cancelling,
         ],
         button="Book my place" if course.left else "Join the waiting list",

@@ -60,4 +60,4 @@ def test_a_school_that_comes_back_owes_nothing_for_the_days_it_is_in_again(cast,
 
     assert [share.net_pence for share in Share.objects.filter(school=cast.moss_bank)] == [60_000, 60_000]
     assert "Leaving early cost it" not in said
-    assert any("take off the days from Monday 4 January 2027" in line for line in news_to(cast.organiser))
+    assert any("credit the days from Monday 4 January 2027" in line for line in news_to(cast.organiser))

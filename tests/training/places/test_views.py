@@ -224,7 +224,7 @@ def test_a_governors_place_is_one_of_the_school_they_govern(cast, opened, on, si
     shown = client.get(page("take", course))
     press(client, shown)
 
-    assert "It’s a place of Moss Bank" in text(shown)
+    assert "The place counts for Moss Bank" in text(shown)
     assert Place.objects.get().school == cast.moss_bank
 
 
@@ -273,7 +273,7 @@ def test_a_day_that_was_cancelled_meanwhile_is_not_replaced_by_the_other(cast, o
     assert not cast.moss_bank.places.exists()
 
 
-def test_a_school_that_left_the_group_does_not_move_up(cast, course, reserve):
+def test_a_school_that_left_the_group_does_not_move_up(cast, course, reserve, sign_in):
     reserve(cast.brook_lane, 2)
     (place,) = reserve(cast.moss_bank)
     (waits,) = actions.reserve(course, cast.ferndale, by=cast.third)
@@ -282,3 +282,4 @@ def test_a_school_that_left_the_group_does_not_move_up(cast, course, reserve):
     actions.cancel(place, by=cast.sbm)
 
     assert fresh(waits).is_waiting
+    assert "First in the queue" not in text(sign_in(cast.sbm).get(course.get_absolute_url()))
