@@ -111,6 +111,8 @@ class GovernorsForm(ListForm):
             post, days = self.chosen.get(person.number), self._days_of(person)
             if post and (term := _new_in(post, person.said.get("category", ""), days)):
                 self.terms[post] = self.terms.get(post, {}) | term
+            if post and days.get("starts", post.starts_on) > max(post.starts_on, post.latest_start):
+                self.left_out.append(f"{person.called} already had this role before {dates.short_day(days['starts'])}")
             if person.said.get("certificate") and (post or cleaned.get(f"person-{person.number}") == BY_NAME):
                 self._add_certificate(person, post, days)
         self.certificates = _new_ones(self.certificates)
@@ -168,8 +170,10 @@ class GovernorsForm(ListForm):
 def _new_in(post, category, days):
     """What `people.actions.set_term` should change of `post`. A term that is over is left out: the list may be old."""
     new, today = {}, timezone.localdate()
+    if days.get("ends", today) < today:
+        return new
     ends_on = days["ends"] + timedelta(days=1) if "ends" in days else post.ends_on
-    if ends_on != post.ends_on and today < ends_on:
+    if ends_on != post.ends_on:
         new["ends_on"] = ends_on
     starts_on = days.get("starts", post.starts_on)
     if starts_on != post.starts_on and starts_on <= post.latest_start:

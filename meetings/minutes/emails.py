@@ -13,9 +13,12 @@ def take_notes(meeting, *, by):
 
 
 def who_is_told(meeting):
-    """Who gets the minutes of `meeting`: everyone invited, and anyone else who has an action in them."""
-    owners = [followup.owner for followup in meeting.followups.select_related("owner") if followup.owner]
-    return list(dict.fromkeys([*invited_to(meeting).people, *owners]))
+    """Who gets the minutes of `meeting`: everyone invited, and others with an action in them who haven't left."""
+    people = list(invited_to(meeting).people)
+    for followup in meeting.followups.select_related("owner"):
+        if followup.owner not in [None, *people] and followup.owner.has_perm(Permission.MEETING_VIEW, meeting):
+            people.append(followup.owner)
+    return people
 
 
 def sent(minutes, *, except_to=(), by):
@@ -44,6 +47,8 @@ def suggested(correction, *, by):
 
 
 def answered(correction, *, by):
-    """Tell whoever found something wrong what became of it."""
+    """Tell whoever found something wrong what became of it, unless they have left."""
+    if not correction.made_by.has_perm(Permission.MEETING_VIEW, correction.minutes.meeting):
+        return
     what = "accepted your correction" if correction.accepted_at else f"left the minutes as they are: {correction.reply}"
     outbox.tell(f"{by} {what}", to=[correction.made_by], about=correction.minutes, by=by)

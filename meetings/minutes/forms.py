@@ -14,9 +14,23 @@ from meetings.minutes.reading import MOST_SUGGESTIONS
 from meetings.models import AgendaItem, Decision, Followup, Paper
 
 
-class DecisionForm(forms.ModelForm):
+class LineForm(SharedForm, forms.ModelForm):
+    """A decision or an action that is open on the page, with what someone else changed of it meanwhile."""
+
     prefix = "line"
 
+    def as_stored(self):
+        """Nothing of one that was removed: it comes back as it's sent."""
+        return super().as_stored() if self.instance.pk else {}
+
+    def has_changed(self):
+        """Whether something was typed here."""
+        if self.instance.pk:
+            self.is_valid()  # which takes the changes of others over
+        return bool(set(self.changed_data) - {"opened"})
+
+
+class DecisionForm(LineForm):
     class Meta:
         model = Decision
         fields = ["text"]
@@ -24,11 +38,10 @@ class DecisionForm(forms.ModelForm):
         widgets = {"text": forms.TextInput({"autofocus": True})}
 
 
-class FollowupForm(forms.ModelForm):
+class FollowupForm(LineForm):
     """Who does what, and by when. `people` may be chosen. Who and when can follow until the minutes are sent out."""
 
     marks_optional = False
-    prefix = "line"
 
     class Meta:
         model = Followup
@@ -100,6 +113,7 @@ class ConfidentialForm(SharedForm, forms.ModelForm):
         if only_readers:
             self.fields = {name: self.fields[name] for name in ("readers", "opened")}
         self.fields["readers"].queryset = people
+        self.initial["readers"] = [person for person in self.initial["readers"] if person in people]  # not oneself
         self.fields["readers"].required = self.fields["readers"].marks_optional = False
 
     def as_stored(self):

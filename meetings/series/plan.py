@@ -1,6 +1,6 @@
 """The meetings that a series would be, before anyone is told."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 from django.utils import timezone
 
@@ -29,17 +29,26 @@ class Plan:
         }
         days, self.left_out = form.pattern.days(first, last, terms=terms, closed=everywhere)
         self.hosted = Meeting.objects.of_group(group).not_cancelled().last_hosted()
+        self.leave_on = dict(group.memberships.current().exclude(ends_on=None).values_list("school", "ends_on"))
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
         self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed)]
         self.notes += closures.beyond_terms(schools, days, known)
         self.notes += clashes.of_series(self.meetings, schools)
+        self.notes += [
+            f"{meeting.host_school} will have left the group by {dates.near_day(day)}."
+            for day, meeting in zip(days, self.meetings, strict=True)
+            if meeting.host_school and self._has_left(meeting.host_school, day)
+        ]
+
+    def _has_left(self, school, day):
+        return self.leave_on.get(school.pk, date.max) <= day
 
     def _host_on(self, day, schools):
-        """Whose turn it is: of the schools that are open, the one that hosted longest ago or never."""
+        """Whose turn it is: of the schools that are open and haven't left, the one that hosted longest ago or never."""
         if self.typed["host"] != TURNS:
             return schools.get(self.typed["host"])
         is_open = [school for school in schools.values() if day not in self.closed[school.pk]]
-        host = min(is_open, key=lambda school: self.hosted.get(school.pk, 0))
+        host = min(is_open, key=lambda school: (self._has_left(school, day), self.hosted.get(school.pk, 0)))
         self.hosted[host.pk] = max(self.hosted.values(), default=0) + 1  # last in line
         return host
 

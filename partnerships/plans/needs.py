@@ -37,7 +37,7 @@ class Needs:
         for priority in self.priorities:
             self.called(priority.title).priority = priority
         if audit:
-            first = Count("rankings", filter=Q(rankings__place__lte=FIRST))
+            first = Count("rankings", filter=Q(rankings__place__lte=FIRST, rankings__answer__school__in=self.schools))
             for text, number in audit.themes.annotate(number=first).values_list("text", "number"):
                 self.called(text).among_first = number
         items = PlanItem.objects.filter(school__in=self.schools, year=year)

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from partnerships import years
 from partnerships.models import Measure, NeedsAudit, Priority
+from partnerships.plans.needs import Needs
 from tests.pages import press, queries, text
 from training.models import Course
 
@@ -91,3 +92,13 @@ def test_the_plan_takes_the_same_queries_for_few_priorities_and_many(cast, sign_
     client.get(page)
 
     assert queries(client, page) == 9
+
+
+def test_a_school_that_has_left_is_not_counted_among_those_that_asked(cast):
+    audit = NeedsAudit.objects.create(group=cast.cluster, year=2026, closes_on="2026-10-01", opened_by=cast.organiser)
+    theme = audit.themes.create(text="Attendance", position=1)
+    for school in (cast.moss_bank, cast.brook_lane, cast.ferndale):
+        audit.answers.create(school=school, given_by=cast.organiser).rankings.create(theme=theme, place=1)
+    cast.ferndale.memberships.update(ends_on="2026-11-01")
+
+    assert Needs(cast.cluster, 2026).called("Attendance").among_first == 2

@@ -8,7 +8,7 @@ from clusters.models import Post, Qualification
 from clusters.permissions.table import Job
 from common import dates
 from tests import factories
-from tests.pages import press, queries, text
+from tests.pages import press, queries, text, words
 
 HEADINGS = "School,Name,Email,Type,Appointed,Term ends,Course,Date,Expires"
 
@@ -158,3 +158,20 @@ def test_a_mistyped_start_is_put_right_by_the_next_list(cast, sign_in, page):
         press(client, press(client, client.get(page), text=f"{HEADINGS}\n,,{cast.governor.email},,1/9/{year},,,,"))
 
     assert cast.governor.posts.get().starts_on == date(2023, 9, 1)
+
+
+def test_a_term_that_is_over_changes_nothing(cast, sign_in, page):
+    client, email = sign_in(cast.officer), cast.governor.email
+    pasted = f"Email,Type,Appointed,Term ends\n{email},Co-opted,1/9/2023,31/8/2027\n{email},Parent,1/9/2015,31/8/2019"
+
+    press(client, press(client, client.get(page), text=pasted))
+
+    post = cast.governor.posts.get()
+    assert (post.get_category_display(), post.starts_on) == ("Co-opted governor", date(2023, 9, 1))
+
+
+def test_a_start_that_is_left_out_is_said(cast, sign_in, page):
+    cast.governor.posts.update(offered_at="2024-09-01T10:00Z")
+    client, pasted = sign_in(cast.officer), f"Email,Appointed,Term ends\n{cast.governor.email},1/9/2026,31/8/2030"
+
+    assert "already had this role before 1 September 2026" in words(press(client, client.get(page), text=pasted))

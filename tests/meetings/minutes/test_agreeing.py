@@ -1,15 +1,17 @@
 """Minutes go out, are corrected, are agreed at the next meeting, and then stay as they are."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import HistoryLine
 from meetings import actions as meetings
 from meetings.attendance.actions import record
+from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
 from meetings.minutes.actions import (
     accept_correction,
@@ -20,8 +22,9 @@ from meetings.minutes.actions import (
     write,
     write_confidential_part,
 )
-from meetings.models import ConfidentialPart
-from tests.pages import queries, text
+from meetings.minutes.models import Correction
+from meetings.models import ConfidentialPart, Minutes
+from tests.pages import queries, submit, text
 from tests.pages import send as fill_in
 
 
@@ -174,3 +177,23 @@ def test_minutes_that_are_shared_again_are_open_to_governors_again(cast, minutes
     fill_in(client, share)
 
     assert sign_in(cast.governor).get(cast.cluster.documents.get().get_absolute_url()).status_code == 200
+
+
+def test_minutes_do_not_go_to_someone_who_has_left(cast, sign_in, begun, now, told):
+    followups.record(begun, text="Ask for quotes", owner=cast.member, due_on=date(2027, 3, 1), by=cast.organiser)
+    decisions.record(begun, text="We end the contract.", by=cast.organiser)
+    now.shift(timedelta(days=5))
+    cast.member.posts.update(ends_on=timezone.localdate())
+    told()
+    submit(sign_in(cast.organiser), "meetings:send_minutes", begun.pk)
+    assert cast.member.email not in told()
+    assert Minutes.objects.get().sent_at
+
+
+def test_who_has_left_gets_no_reply_to_their_correction(cast, sign_in, minutes, now, news_to):
+    correction = suggest_correction(minutes, "It was £40", by=cast.member)
+    now.shift(timedelta(days=5))
+    cast.member.posts.update(ends_on=timezone.localdate())
+    submit(sign_in(cast.organiser), "meetings:answer_correction", correction.pk, answer="decline", reply="It was £50")
+    assert Correction.objects.get().declined_at
+    assert "It was £50" not in str(news_to(cast.member))

@@ -10,7 +10,7 @@ from pypdf import PdfReader
 
 from clusters.models import HistoryLine
 from documents.models import Document
-from meetings.minutes.actions import write_confidential_part
+from meetings.minutes.actions import set_readers, write_confidential_part
 from meetings.models import CalendarAddress, ConfidentialPart, Minutes
 from outbox.models import Email, News
 from tests.pages import press, text
@@ -108,3 +108,17 @@ def test_a_reader_can_be_removed_after_the_minutes_are_agreed(cast, sign_in, par
 
     assert list(part.readers.all()) == [cast.of_cluster.chair]
     assert ConfidentialPart.objects.get().title == SECRET
+
+
+def test_readers_that_a_colleague_chose_are_kept(cast, sign_in, minutes):
+    chair, clerk = cast.of_cluster.chair, cast.of_cluster.clerk
+    empty = ConfidentialPart(meeting=minutes.meeting)
+    part = write_confidential_part(empty, title="Complaint", text="Heard.", readers=[clerk, cast.organiser], by=chair)
+    client = sign_in(chair)
+    opened = client.get(reverse("meetings:confidential_part", args=[part.pk]))
+    set_readers(part, readers=[chair], by=clerk)
+
+    press(client, opened, title="A complaint")
+
+    part.refresh_from_db()
+    assert (part.title, set(part.readers.all())) == ("A complaint", {chair, clerk})

@@ -1,6 +1,7 @@
 """Minutes are written while the meeting runs, by several people at once, with and without JavaScript."""
 
 import re
+from datetime import date
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -264,3 +265,29 @@ def test_a_note_that_is_corrected_after_a_refusal_is_not_kept_twice(cast, begun,
     press(client, refused, do="remove", **{f"note-{item.pk}": "It costs £600."})
 
     assert Note.objects.get(item=item).text == "It costs £600."
+
+
+@pytest.mark.parametrize("typed", [{"do": "save", "line-text": "Ask for three quotes"}, {"do": "finish"}])
+def test_an_open_action_keeps_what_a_colleague_changed(cast, sign_in, begun, page, typed):
+    item, day = begun.agenda.first(), date(2027, 1, 28)
+    action = followups.record(begun, item=item, text="Ask for quotes", by=cast.organiser)
+    client = sign_in(cast.organiser)
+    opened = press(client, client.get(page), do=f"action-{item.pk}-{action.pk}")
+    followups.change(action, text=action.text, owner=cast.member, due_on=day, by=cast.of_cluster.clerk)
+    press(client, opened, **typed)
+    action.refresh_from_db()
+    assert (action.text, action.owner, action.due_on) == (typed.get("line-text", "Ask for quotes"), cast.member, day)
+
+
+def test_two_who_change_one_decision_are_asked_what_to_keep(cast, sign_in, begun, page):
+    client, item = sign_in(cast.organiser), begun.agenda.first()
+    decision = decisions.record(begun, item=item, text="We pay £400.", by=cast.organiser)
+    opened = client.get(f"{page}?line=decision-{item.pk}-{decision.pk}")
+    decisions.change(decision, text="We pay £40.", by=cast.of_cluster.clerk)
+
+    asked = press(client, opened, do="save", **{"line-text": "We pay £400 a year."})
+
+    assert "Someone else changed this while you had it open" in text(asked)
+    assert begun.decisions.get().text == "We pay £40."
+    press(client, asked, do="save")
+    assert begun.decisions.get().text == "We pay £400 a year."

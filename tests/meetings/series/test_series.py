@@ -11,7 +11,7 @@ from meetings.models import Meeting, Term
 from meetings.series.pattern import HALF_TERM, MONTH, Pattern
 from tests import factories
 from tests.meetings.changing import move
-from tests.pages import confirm, press, text, words
+from tests.pages import confirm, day_in, press, submit, text, words
 
 TERMS = [
     (date(2026, 10, 31), date(2026, 12, 18)),
@@ -215,3 +215,15 @@ def test_what_lies_between_two_terms(ends, begins, meetings, sentences):
     days, left_out = Pattern(2, 1, HALF_TERM).days(first, last, terms=terms, closed={})
 
     assert (len(days), len(left_out)) == (meetings, sentences)
+
+
+def test_a_school_that_is_leaving_takes_no_turn_afterwards(cast, sign_in):
+    cast.moss_bank.memberships.filter(group=cast.cluster).update(ends_on=date(2027, 1, 1))
+    client = sign_in(cast.organiser)
+    typed = {"each": "month", "start": "1:30pm", "end": "3pm", "host": "turns", **day_in("until", date(2027, 4, 30))}
+    shown = submit(client, "meetings:book_series", cast.cluster.slug, **typed)
+    confirm(client, shown)
+    assert Meeting.objects.count() == 5
+    assert not Meeting.objects.filter(host_school=cast.moss_bank, starts_at__year=2027)
+    always = submit(client, "meetings:book_series", cast.cluster.slug, **typed | {"host": str(cast.moss_bank.pk)})
+    assert "Moss Bank Primary School will have left the group by" in words(always)
