@@ -43,18 +43,21 @@ form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
 // only "Save" saves it.
 const line = new Map([...form.querySelectorAll("[data-is-draft] [name^=line-]")].map((field) => [field, field.value]));
 
-let isPressed = false;
+let isPressed = false; // A button sends the notes too.
 form.addEventListener("submit", () => (isPressed = true));
+form.addEventListener("input", () => (isPressed = false));
 
-function leave() {
-  const isLeft = !isPressed && [...line].some(([field, shown]) => field.value !== shown); // Without "Save".
-  if (!isLeft && notes.every(isSaved)) return;
+function sendOnLeaving({ withLine }) {
+  const isLeft = withLine && [...line].some(([field, shown]) => field.value !== shown); // Without "Save".
+  if (isPressed || (!isLeft && notes.every(isSaved))) return;
   const typed = new FormData(form);
   if (isLeft) typed.set("do", "save");
-  navigator.sendBeacon(form.action, typed);
-  if (isLeft) line.forEach((shown, field) => (field.value = shown)); // Whoever comes back doesn't save it twice.
+  if (!navigator.sendBeacon(form.action, typed)) return;
+  // Nothing is sent twice, also by whoever comes back.
+  for (const box of notes) base(box).value = box.value;
+  if (isLeft) line.forEach((shown, field) => (field.value = shown));
 }
 
-// When its tab is closed, Firefox drops what is sent at "pagehide". Phones have no "beforeunload".
-addEventListener("beforeunload", () => isPressed || leave());
-addEventListener("pagehide", leave);
+// When its tab is closed, Firefox may drop what is sent at "pagehide". After "beforeunload" the page may stay.
+addEventListener("beforeunload", () => sendOnLeaving({ withLine: false }));
+addEventListener("pagehide", () => sendOnLeaving({ withLine: true }));

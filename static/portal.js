@@ -40,12 +40,14 @@ const redrawn = () => document.querySelector("[data-redraw]");
 const visitKey = () => document.querySelector("[name=visit_key]");
 
 // Firefox forgets what was entered on a page that mustn't be stored, so Back fills the other forms in from the note.
+// Not for a visitor, whom nothing tells from the next one. "Show" makes a password's box one for text.
 const isTick = (box) => ["checkbox", "radio"].includes(box.type);
+const isPrivate = (box) => /file|password|one-time-code/.test(`${box.type} ${box.autocomplete}`);
 const changedBoxes = () =>
   [...document.querySelectorAll("main form:not([data-redraw]):has([name=form_key]) [id][name]")].filter((box) => {
     if (box.options) return box.value !== (box.querySelector("[selected]") ?? box.options[0])?.value;
     if (isTick(box)) return box.checked !== box.defaultChecked;
-    return "defaultValue" in box && !["file", "password"].includes(box.type) && box.value !== box.defaultValue;
+    return "defaultValue" in box && !isPrivate(box) && box.value !== box.defaultValue;
   });
 
 function fillIn(entered) {
@@ -63,7 +65,7 @@ function note() {
   const isChosen = ([, value]) => value.name !== ""; // all but an empty box for a file
   const asText = ([name, value]) => (value instanceof File ? [`had_${name}`, value.name] : [name, value]);
   const typed = form && [...new FormData(form)].filter(isChosen).map(asText);
-  const entered = changedBoxes().map((box) => [box.id, isTick(box) ? box.checked : box.value]);
+  const entered = user && changedBoxes().map((box) => [box.id, isTick(box) ? box.checked : box.value]);
   remember({ visit: visitKey()?.value, typed, entered });
 }
 

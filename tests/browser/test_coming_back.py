@@ -201,3 +201,16 @@ def test_back_fills_in_a_form_that_the_browser_has_forgotten(page, sign_in_page,
 
     page.reload()
     expect(title).to_have_value("")
+
+
+def test_the_history_keeps_nothing_that_a_visitor_types_and_no_password(page, sign_in_page, cast):
+    def noted_after_typing(autocomplete):
+        page.goto(reverse("clusters:contact", args=[cast.cluster.slug]))
+        page.locator("main textarea").evaluate("(box, said) => (box.autocomplete = said)", autocomplete)
+        page.locator("main textarea").fill("purple otter")
+        return "purple otter" in page.evaluate("JSON.stringify(history.state)")
+
+    assert not noted_after_typing("on")
+    sign_in_page(page, cast.outsider)
+    assert noted_after_typing("on")
+    assert not noted_after_typing("new-password")

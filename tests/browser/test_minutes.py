@@ -7,7 +7,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from meetings.decisions.actions import record
-from meetings.minutes.actions import send, suggest_correction, write_confidential_part
+from meetings.minutes.actions import send, suggest_correction, write, write_confidential_part
 from meetings.models import ConfidentialPart, Note
 from tests import factories
 from tests.browser.axe import PHONE, look
@@ -108,3 +108,20 @@ def test_a_half_typed_correction_of_a_decision_is_not_saved_on_leaving(cast, pag
 
     expect_soon(Note.objects.exists)
     assert meeting.decisions.get().text == "We share a therapist."
+
+
+@pytest.mark.trial
+@pytest.mark.parametrize("leaves_by", ["link", "button"])
+def test_what_was_typed_last_is_sent_once_on_leaving(cast, page, sign_in_page, meeting, leaves_by):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    write(meeting, {meeting.agenda.get().pk: ("", "Theirs.")}, by=cast.organiser)
+    page.get_by_role("textbox", name="Speech and language").fill("Mine.")
+
+    if leaves_by == "link":
+        page.goto("/privacy/")
+    else:
+        press(page, "Finish and send for corrections")
+
+    expect_soon(Note.objects.filter(text__contains="Mine.").exists)
+    page.wait_for_timeout(1000)  # for a second copy
+    assert Note.objects.get().text.split() == ["Theirs.", "Mine."]
