@@ -7,7 +7,7 @@ from django.db.models import Func, Value
 from django.db.models.functions import Cast, Left
 
 TEXTS = (models.CharField, models.TextField, models.JSONField)
-WORD_BEGINS = r"(?:(?<!\w)|(?<=\\[nrt]))"
+WORD_BEGINS = r"(?:(?<!\w)(?!(?<=\\)[nrt])|(?<=\\[nrt]))"
 """Also after a line break or a tab as JSON writes them."""
 
 

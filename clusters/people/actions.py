@@ -250,13 +250,21 @@ def _stop(post, ends_on, *, keeps_successor=False, by):
     still_leads = Post.objects.on(expiry).accepted().filter(user=post.user, job__in=IN_CHARGE, **place)
     stands = ends_on > expiry or still_leads.exists()
     offers = Post.objects.none() if stands else Post.objects.offered().filter(offered_by=post.user, **place)
-    for each in offers | post.successors.offered():
-        if not (keeps_successor and each.replaces_id == post.pk):
-            withdraw(each, by=by)
+    # An offer to take over goes with the post that it's for, unless whoever made it only changes the day.
+    to_follow = post.successors.offered().exclude(offered_by=by) if keeps_successor else post.successors.offered()
+    for each in [*offers.exclude(replaces__user=post.user), *to_follow]:
+        withdraw(each, by=by)
     for successor in post.successors.not_ended().filter(starts_on__gt=ends_on) if keeps_successor else ():
-        successor.starts_on = ends_on
-        successor.save(update_fields=["starts_on"])
-        emails.begins_earlier(successor, by=by)
+        _begin_earlier(successor, ends_on, by=by)
+
+
+def _begin_earlier(post, day, *, by):
+    """Let `post` begin on `day`, unless its person has the same job then anyway."""
+    same = Post.objects.filter(user=post.user, group=post.group, job=post.job, ends_on__gt=day).exclude(pk=post.pk)
+    if not same.exists():
+        post.starts_on = day
+        post.save(update_fields=["starts_on"])
+        emails.begins_earlier(post, by=by)
 
 
 def is_last_organiser(post):

@@ -13,10 +13,10 @@ from common import dates
 from common.replacing import WORD_BEGINS
 
 UPN = re.compile(r"\b[A-HJ-NP-RT-Z]\d{11}[\dA-HJ-NP-RT-Z]\b", re.IGNORECASE)
-IN_FIGURES = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)(?:19|20)?\d\d|20\d\d-\d\d-\d\d"
-IN_WORDS = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -][a-z]{3,9}[.,]?[/. -](?:19|20)\d\d"
+SHORT_OR_ISO = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)\d\d|20\d\d-\d\d-\d\d"
+WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.,]?)[/. -](?:19|20)\d\d"
 # It only looks ahead, so that what is no day doesn't hide one that begins within it.
-DAY = re.compile(rf"\b(?=(?P<day>{IN_FIGURES}|{IN_WORDS})\b)", re.IGNORECASE)
+DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR})\b)", re.IGNORECASE)
 WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")
@@ -112,11 +112,12 @@ def known_in(group):
 
 
 def pattern_of(name):
-    """What finds a child's `name` between any signs, but not "Will" in "we will", nor "Ann" in "Ann-Marie" or in an
-    email address."""
-    forms = {name, name.title(), name.upper()} | ({name.lower()} - set(ALSO_WORDS.split()))
-    any_form = "|".join(map(re.escape, sorted(forms)))
-    return rf"{WORD_BEGINS}(?<![A-Z][a-z]+-)(?:{any_form})(?!\w|-[A-Z]|[\w.]*@)"
+    """What finds a child's `name` between any signs and in any capitals, but not "Will" in "we will", nor part of an
+    email address. In doubt it finds too much: "Ann" in "Ann-Marie"."""
+    alone = r"(?!\w|[\w.]*@)"
+    if name.lower() in ALSO_WORDS.split():
+        return f"{WORD_BEGINS}(?:{name}|{name.title()}|{name.upper()}){alone}"
+    return f"(?i){WORD_BEGINS}{re.escape(name)}{alone}"
 
 
 def without_name(text, name):

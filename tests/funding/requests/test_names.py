@@ -47,6 +47,8 @@ def test_other_numbers_and_days_are_fine():
         "2019-03-03",
         "3 March, 2019",
         "3 Sept 2019",
+        "03.04/2019",
+        "3rd/4/2019",
         "3rd Mar. 2019",
         "Year 2 03/04/2019",
     ],

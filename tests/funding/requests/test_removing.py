@@ -48,21 +48,18 @@ def test_a_name_goes_from_the_start_of_a_line_in_an_answer(money, cast):
 
     request.refresh_from_db()
     assert request.answers == [["Who?", "Two children:\r\none child and one more"]]
+    assert removing.remove("None", group=cast.cluster, by=cast.organiser) == 0  # JSON writes "\none"
 
 
 @pytest.mark.parametrize(
     ("name", "plan", "after"),
     [
-        (
-            "Ann",
-            "Ann-Marie, Mary-Ann, ann.lee@moss.example, ann",
-            "Ann-Marie, Mary-Ann, ann.lee@moss.example, one child",
-        ),
+        ("Ann", "Pupil-Ann, ann.lee@moss.example, aNn", "Pupil-one child, ann.lee@moss.example, one child"),
         ("grace", "grace needs a coach", "one child needs a coach"),
         ("mia o’neil", "Mia O’Neil and MIA O’NEIL", "one child and one child"),
     ],
 )
-def test_a_name_goes_in_any_capitals_but_not_from_within_another(money, cast, name, plan, after):
+def test_a_name_goes_in_any_capitals_but_not_from_an_address(money, cast, name, plan, after):
     request = money.request(plan=plan)
 
     removing.remove(name, group=cast.cluster, by=cast.organiser)

@@ -95,3 +95,45 @@ def test_who_has_left_does_not_hear_that_a_school_joins(cast, sign_in, news_to):
     submit(sign_in(cast.outsider), "clusters:school_invitation", invitation.pk)
     heard = [any("is joining" in line for line in news_to(each)) for each in (cast.organiser, cast.member)]
     assert heard == [False, True]
+
+
+def test_whoever_is_removed_at_once_does_not_choose_who_follows(cast, sign_in):
+    _, head, office, _ = leaving(cast, sign_in)
+
+    submit(sign_in(cast.officer), "end_post", head.pk, **day_in("last_on", days(0)))
+
+    assert Post.objects.get(pk=head.pk).is_over
+    assert not office.successors.offered().exists()
+
+
+def test_an_earlier_last_day_keeps_the_successors_of_two_offices(cast, sign_in):
+    chair, organiser = (
+        factories.post(cast.organiser, cast.cluster, Job.CHAIR),
+        cast.cluster.posts.get(job=Job.ORGANISER),
+    )
+    client, head = sign_in(cast.organiser), cast.organiser.posts.get(school=cast.brook_lane)
+    chosen = {f"office-{chair.pk}": cast.member.pk, f"office-{organiser.pk}": cast.third.pk}
+    submit(client, "end_post", head.pk, **day_in("last_on", days(60)), **chosen)
+
+    submit(client, "end_post", head.pk, **day_in("last_on", days(20)))
+
+    assert [post.starts_on for post in cast.cluster.posts.offered()] == [days(21)] * 2
+
+
+def test_a_successor_who_has_the_job_until_later_keeps_their_first_day(cast, sign_in):
+    client, head, _, offered = leaving(cast, sign_in)
+    factories.post(cast.member, cast.cluster, ends_on=days(40))
+
+    submit(client, "end_post", head.pk, **day_in("last_on", days(20)))
+
+    assert (Post.objects.get(pk=head.pk).last_day, Post.objects.get(pk=offered.pk).starts_on) == (days(20), days(61))
+
+
+def test_an_invitation_that_nobody_sent_gets_its_reminder(cast, time_machine):
+    offered = people.offer(cast.ferndale, job=Job.HEAD, email="new@example.org", name="New Head", by=cast.officer)
+    Post.objects.filter(pk=offered.pk).update(offered_by=None)
+    time_machine.move_to(timezone.now() + timedelta(days=8))
+
+    joining.remind(Post.objects.for_guard().get(pk=offered.pk))
+
+    assert Email.objects.filter(address="new@example.org").count() == 2
