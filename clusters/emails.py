@@ -46,7 +46,7 @@ def school_declined(invitation, *, by):
 
 
 def _who_invited(invitation):
-    """The group's organisers, if whoever it was has left."""
+    """Whoever sent `invitation` or, once they have left, the group's organisers."""
     person, group = invitation.invited_by, invitation.group
     return [person] if person.has_perm(Permission.GROUP_INVITE_SCHOOLS, group) else members.organisers(group)
 

@@ -8,7 +8,7 @@ from django.db.models.functions import Cast, Left
 
 TEXTS = (models.CharField, models.TextField, models.JSONField)
 WORD_BEGINS = r"(?:(?<!\w)(?!(?<=\\)[nrt])|(?<=\\[nrt]))"
-"""Also after a line break or a tab as JSON writes them."""
+"""Where a word begins. JSON writes a line break or a tab as a backslash and a letter, which is no part of a word."""
 
 
 def text_fields(model):

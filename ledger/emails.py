@@ -23,7 +23,8 @@ def withdrawn(invoice, *, by):
 
 
 def left_out(invoice, shares, *, by):
-    """So do the schools of `shares` that it no longer has. They may not open it now, so the line leads to the group."""
+    """The schools whose `shares` were taken off `invoice`, in their daily summary. They may no longer open it, so the
+    line leads to the group."""
     for school, leaders in members.budget_holders_by_school([each.school for each in shares if each.needs_agreement]):
         line = f"{school} no longer shares “{invoice}”: there is nothing to agree or pay"
         outbox.tell(line, to=leaders, about=invoice.group, by=by)

@@ -56,12 +56,12 @@ class SharesForm:
 
     RULES = totals.RULES
 
-    def add_row(self, school, **more):
+    def add_row(self, school, *, pupils, **more):
         """Add the boxes of `school`, and its Row."""
         self.fields[f"takes_{key_of(school)}"] = forms.BooleanField(label=str(school), required=False)
         self.fields[f"figure_{key_of(school)}"] = self._figure_field(school)
         boxes = (self[f"{name}_{key_of(school)}"] for name in ("takes", "figure"))
-        self.rows.append(Row(school, *boxes, **{"pupils": school.pupils} | more))
+        self.rows.append(Row(school, *boxes, pupils, **more))
 
     def _figure_field(self, school):
         rule, split = self.rule, self.chosen_split
@@ -296,8 +296,12 @@ class InvoiceForm(SharesForm, forms.ModelForm):
 
     def _date_of_figures(self, split):
         """The oldest date in the register for pupils; today for what is typed."""
-        days = [school.census_on for school in self.parts] + [self.was_by_pupils and self.instance.weights_on]
-        return min(filter(None, days if split == Split.PUPILS else []), default=timezone.localdate())
+        if split != Split.PUPILS:
+            return timezone.localdate()
+        days = [school.census_on for school in self.parts]
+        if self.was_by_pupils:
+            days.append(self.instance.weights_on)
+        return min(filter(None, days), default=timezone.localdate())
 
     def _payers(self, payer):
         net, vat = self.cleaned_data.get("net"), self.cleaned_data.get("vat")

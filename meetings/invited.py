@@ -62,7 +62,11 @@ def who_runs(meeting):
     return people_with({Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}, on=meeting)
 
 
+def who_may_see(meeting, people):
+    """Those of `people` who may still see `meeting`: whoever has left the group learns nothing more of it."""
+    return [person for person in people if person and person.has_perm(Permission.MEETING_VIEW, meeting)]
+
+
 def who_booked(meeting):
     """Who hears what schools answer: whoever booked `meeting` or, once they have left, those who run it."""
-    booker = meeting.booked_by
-    return [booker] if booker.has_perm(Permission.MEETING_VIEW, meeting) else who_runs(meeting)
+    return who_may_see(meeting, [meeting.booked_by]) or who_runs(meeting)

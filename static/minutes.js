@@ -53,7 +53,7 @@ function sendOnLeaving({ withLine }) {
   const typed = new FormData(form);
   if (isLeft) typed.set("do", "save");
   if (!navigator.sendBeacon(form.action, typed)) return;
-  // Nothing is sent twice, also by whoever comes back.
+  // Mark it as sent, so that neither the next event nor Back sends it again.
   for (const box of notes) base(box).value = box.value;
   if (isLeft) line.forEach((shown, field) => (field.value = shown));
 }

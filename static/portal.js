@@ -40,7 +40,8 @@ const redrawn = () => document.querySelector("[data-redraw]");
 const visitKey = () => document.querySelector("[name=visit_key]");
 
 // Firefox forgets what was entered on a page that mustn't be stored, so Back fills the other forms in from the note.
-// Not for a visitor, whom nothing tells from the next one. "Show" makes a password's box one for text.
+// Only for people who are signed in: one visitor can't be told from the next. Passwords are known by `autocomplete` too,
+// because "Show" changes their type to "text".
 const isTick = (box) => ["checkbox", "radio"].includes(box.type);
 const isPrivate = (box) => /file|password|one-time-code/.test(`${box.type} ${box.autocomplete}`);
 const changedBoxes = () =>

@@ -96,9 +96,11 @@ def change(course, *, seen, by):
     editing.claim(course, seen=seen)
     changed = {"title": Change("Name", before.title, course.title)} if before.title != course.title else {}
     changed |= changes(before, course)
+    news = describe_changes(changed)  # without what follows, which schools of other groups may not read
     for name in ("decision", "priority"):
-        if getattr(before, name) != getattr(course, name):
-            changed[name] = Change(name.capitalize(), *(str(getattr(each, name) or "") for each in (before, course)))
+        was, now = getattr(before, name), getattr(course, name)
+        if was != now:
+            changed[name] = Change(name.capitalize(), str(was or ""), str(now or ""))
     if not changed:
         return changed
     _refuse_fewer_than_taken(course)
@@ -108,10 +110,8 @@ def change(course, *, seen, by):
         course.save()
     qualifications.update_from_course(before, course, by=by)
     _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
-    # Schools of other groups may have places, and can't read what this one decided.
-    news = {name: change for name, change in changed.items() if name not in ("decision", "priority")}
     if course.opened_at and news:
-        emails.changed(course, describe_changes(news), by=by)
+        emails.changed(course, news, by=by)
         places.fill_from_waiting_list(course, by=by)
     return changed
 

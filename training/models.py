@@ -286,11 +286,6 @@ class Course(models.Model):
         """The schools that can reserve places, by name."""
         return members.schools_in(self.groups)
 
-    def school_of(self, user):
-        """The school for which `user` sits in one of its groups, and which pays for their own place."""
-        seats = roles_of(user).seats
-        return self.schools().filter(pk__in=[pk for group in self.groups for pk in seats.get(group.pk, ())]).first()
-
     def queue(self):
         """The places on its waiting list that can move up: not those of a school that has left."""
         return self.places.waiting().filter(school__in=self.schools())

@@ -239,23 +239,31 @@ def leave(post, *, successors, ends_on=None, note=None, by):
 
 
 def _stop(post, ends_on, *, keeps_successor=False, by):
+    """With `keeps_successor`, whoever has agreed to take over, or was asked to by `by`, follows on the new day."""
     post.ends_on = post.term_told_on = ends_on  # whoever resigns needs no email that a term of office ends
     post.full_clean()
     post.save(update_fields=["ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
-    # What the person offered others at the same place rested on their word. It stands if it expires before they leave.
+    for each in _offers_that_end_with(post):
+        withdraw(each, by=by)
+    for each in post.successors.offered():
+        if not (keeps_successor and each.offered_by == by):
+            withdraw(each, by=by)
+    if keeps_successor:
+        for each in post.successors.not_ended().filter(starts_on__gt=ends_on):
+            _begin_earlier(each, ends_on, by=by)
+
+
+def _offers_that_end_with(post):
+    """What the person of `post` offered others at the same place rested on their word. It stands if it expires before
+    they leave, or if they stay in charge there. An offer to take over from them goes with the post that it's for."""
     place = {"school": post.school, "group": post.group, "authority": post.authority}
     expiry = timezone.localdate() + TIME_TO_ACCEPT
-    still_leads = Post.objects.on(expiry).accepted().filter(user=post.user, job__in=IN_CHARGE, **place)
-    stands = ends_on > expiry or still_leads.exists()
-    offers = Post.objects.none() if stands else Post.objects.offered().filter(offered_by=post.user, **place)
-    # An offer to take over goes with the post that it's for, unless whoever made it only changes the day.
-    to_follow = post.successors.offered().exclude(offered_by=by) if keeps_successor else post.successors.offered()
-    for each in [*offers.exclude(replaces__user=post.user), *to_follow]:
-        withdraw(each, by=by)
-    for successor in post.successors.not_ended().filter(starts_on__gt=ends_on) if keeps_successor else ():
-        _begin_earlier(successor, ends_on, by=by)
+    in_charge = Post.objects.on(expiry).accepted().filter(user=post.user, job__in=IN_CHARGE, **place)
+    if post.ends_on > expiry or in_charge.exists():
+        return []
+    return Post.objects.offered().filter(offered_by=post.user, **place).exclude(replaces__user=post.user)
 
 
 def _begin_earlier(post, day, *, by):

@@ -18,12 +18,13 @@ from outbox import actions as outbox
 def invitation(post, *, token, by, is_reminder=False):
     """Ask the person whether they accept. `token` is for the link of someone who has not joined, None for others:
     whoever invites them can't tell the two apart, so it goes to the address."""
+    has_left = is_reminder and by and not by.posts.current().exists()
     outbox.send(
         "clusters/people/emails/invitation",
         to=post.user.email,
         about=post,
         by=by,
-        reply_to="" if is_reminder and by and not by.posts.current().exists() else None,  # they have left since
+        reply_to="" if has_left else None,
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         is_reminder=is_reminder,
         post=post,

@@ -138,11 +138,12 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
         raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
+    seats = seats_of(request)
     if pence:
-        _refuse_without_votes(request)
+        _refuse_without_votes(request, seats)
         _refuse_too_much(budget, request, pence)
     # The votes that remain are the count of this decision, whoever leaves the panel later.
-    voters = [seat.member.person_id for seat in seats_of(request) if not seat.interest]
+    voters = [seat.member.person_id for seat in seats if not seat.interest]
     request.votes.filter(interest="").exclude(person__in=voters).delete()
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
@@ -155,11 +156,10 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     return request
 
 
-def _refuse_without_votes(request):
+def _refuse_without_votes(request, seats):
     """Where the panel votes, more must be for an award than against it."""
     if not request.budget.has_votes or request.is_urgent:
         return
-    seats = seats_of(request)
     if not seats:
         raise ValidationError("Nobody who can vote on this has joined the panel yet.")
     votes = count_votes(seats)

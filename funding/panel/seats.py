@@ -66,7 +66,7 @@ def count_votes(seats):
 
 
 def count_of_decision(request):
-    """The same of a `request` that is decided, as it was then."""
+    """How the panel voted on a decided `request`, whoever has left it since. Keyed like `count_votes`."""
     return Counter({True: "yes", False: "maybe"}.get(vote.is_for, "no") for vote in request.votes.all())
 
 

@@ -15,8 +15,10 @@ from common.replacing import WORD_BEGINS
 UPN = re.compile(r"\b[A-HJ-NP-RT-Z]\d{11}[\dA-HJ-NP-RT-Z]\b", re.IGNORECASE)
 SHORT_OR_ISO = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)\d\d|20\d\d-\d\d-\d\d"
 WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.,]?)[/. -](?:19|20)\d\d"
-# It only looks ahead, so that what is no day doesn't hide one that begins within it.
+# It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".
 DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR})\b)", re.IGNORECASE)
+FLOURISHES = re.compile(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", re.IGNORECASE)
+"""What turns "3 Sep 2019" into "3rd of Sept, 2019"."""
 WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")
@@ -45,6 +47,7 @@ Ryan Saffron Sam Samuel Sara Sarah Scarlett Sean Sebastian Shannon Sienna Skye S
 Stanley Stephen Taylor Teddy Thea Theo Theodore Thomas Tobias Toby Tom Tommy Tyler Victoria Violet Willow Yasmin Yusuf
 Zachary Zain Zara Zoe
 """
+# First names that are ordinary words too.
 ALSO_WORDS = """
 amber april autumn bill chase daisy faith grace hope iris ivy jade joy lily mark max may poppy river rose ruby sky
 summer violet will willow
@@ -77,9 +80,7 @@ def refuse_identifiers(text):
 def _is_birthday(text):
     """Whether someone who was born on the day that `text` says would be at school, or about to be."""
     with suppress(ValueError):
-        age = timezone.localdate() - dates.day_typed(
-            re.sub(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", "", text.lower())
-        )
+        age = timezone.localdate() - dates.day_typed(FLOURISHES.sub("", text))
         return timedelta(days=2 * 365) < age < timedelta(days=20 * 365)
     return False
 

@@ -70,7 +70,8 @@ def kinds_of(reviews, group=None):
 
 
 def _counted(reviews, group):
-    """What people can't read is added to what they can only once it's about five pupils: they could subtract."""
+    """Those of `reviews` that go into the figures for `group`. The ones it can't read count only once they cover five
+    pupils together; otherwise subtracting the ones it can read would give one pupil's result away."""
     read = readable(reviews, group)
     return read if read and is_small(set(reviews) - set(read)) else reviews
 

@@ -33,7 +33,7 @@ class CorrectionForm(SharesForm, forms.Form):
         for school in members_and(self.before, invoice.group):
             now, key = self.before.get(school, ShareNow(school)), key_of(school)
             self.initial |= {f"takes_{key}": now.takes_part, f"figure_{key}": self._figure(now)}
-            self.add_row(school, now=now)
+            self.add_row(school, pupils=school.pupils, now=now)
 
     def _figure(self, share):
         if not share.takes_part:

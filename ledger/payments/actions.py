@@ -189,8 +189,8 @@ def asked_to_confirm(user):
     schools, groups = roles.places_with("school", BUDGET_HOLDERS), roles.places_with("group", MONEY_MANAGERS)
     payments = Payment.objects.to_confirm().exclude(recorded_by=user).between(schools, groups=groups)
     payments = list(payments.for_listing())
-    schools = {side for each in payments for side in (each.payer, each.payee) if is_member(side)}
-    holders = dict(members.budget_holders_by_school(schools))
+    sides = {side for each in payments for side in (each.payer, each.payee) if is_member(side)}
+    holders = dict(members.budget_holders_by_school(sides))
     return [payment for payment in payments if _is_asked(user, payment, holders)]
 
 
@@ -203,7 +203,9 @@ def side_to_confirm(payment, holders):
 
 def _is_asked(user, payment, holders):
     side = side_to_confirm(payment, holders)
-    people = set(holders.get(side, ())) - ({payment.recorded_by} if side == payment.payer else set())
+    people = set(holders.get(side, ()))
+    if side == payment.payer:
+        people.discard(payment.recorded_by)
     return speaks_for(side, user) if people else manages_for_others(payment.recharge, user)
 
 

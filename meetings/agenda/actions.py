@@ -15,7 +15,7 @@ from common import editing
 from common.wording import count
 from documents.text import text_of
 from meetings.agenda.models import AgendaItem, Paper, View
-from meetings.invited import who_booked, who_runs
+from meetings.invited import who_booked, who_may_see, who_runs
 from meetings.models import Meeting
 from outbox import actions as outbox
 
@@ -222,8 +222,8 @@ def _forget_files(papers):
 
 
 def _tell_who_brought(item, text, *, by):
-    if item.brought_by and item.brought_by.has_perm(Permission.MEETING_VIEW, item.meeting):
-        outbox.tell(text, to=[item.brought_by], about=item.meeting, by=by)
+    if to := who_may_see(item.meeting, [item.brought_by]):
+        outbox.tell(text, to=to, about=item.meeting, by=by)
 
 
 def _record(text, meeting, *, by):

@@ -38,7 +38,7 @@ class ChangeItemForm(SharedForm, ItemForm):
         super().__init__(*args, **kwargs)
         if self.instance in agenda:
             self.fields["place"].choices = [(number, number) for number in range(1, len(agenda) + 1)]
-            self.initial["place"] = agenda.index(self.instance) + 1
+            self.initial["place"] = agenda.index(self.instance) + 1  # older agendas have gaps in `position`
         else:
             del self.fields["place"]
 

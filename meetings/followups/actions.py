@@ -9,6 +9,7 @@ from clusters import history
 from clusters.permissions.table import Permission
 from common import dates
 from meetings.followups.models import Followup
+from meetings.invited import who_may_see
 from meetings.minutes.drafts import lock_draft, lock_minutes
 from meetings.models import Meeting
 from outbox import actions as outbox
@@ -45,7 +46,7 @@ def change(followup, *, text, owner=None, due_on=None, by):
     _save(followup, text=text, owner=owner, due_on=due_on, by=by)
     if meeting.minutes.sent_at:
         _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)
-        told = [person for person in concerned if person.has_perm(Permission.MEETING_VIEW, meeting)]
+        told = who_may_see(meeting, concerned)
         outbox.tell(f"{by} corrected the minutes: {followup.in_minutes}", to=told, about=followup, by=by)
     return followup
 
@@ -144,8 +145,7 @@ def _open(followup):
 
 
 def _tell_owner(line, followup, *, by):
-    """Whoever has left the group learns nothing more of it."""
-    if followup.owner and followup.owner != by and followup.owner.has_perm(Permission.MEETING_VIEW, followup.meeting):
+    if followup.owner != by and who_may_see(followup.meeting, [followup.owner]):
         outbox.tell(line, to=[followup.owner], about=followup, by=by)
 
 

@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from clusters.permissions.table import Permission
-from meetings.invited import invited_to, who_runs
+from meetings.invited import invited_to, who_may_see, who_runs
 from outbox import actions as outbox
 
 
@@ -14,11 +14,9 @@ def take_notes(meeting, *, by):
 
 def who_is_told(meeting):
     """Who gets the minutes of `meeting`: everyone invited, and others with an action in them who haven't left."""
-    people = list(invited_to(meeting).people)
-    for followup in meeting.followups.select_related("owner"):
-        if followup.owner not in [None, *people] and followup.owner.has_perm(Permission.MEETING_VIEW, meeting):
-            people.append(followup.owner)
-    return people
+    invited = list(invited_to(meeting).people)
+    owners = dict.fromkeys(followup.owner for followup in meeting.followups.select_related("owner"))
+    return invited + who_may_see(meeting, [owner for owner in owners if owner not in invited])
 
 
 def sent(minutes, *, except_to=(), by):
@@ -48,7 +46,6 @@ def suggested(correction, *, by):
 
 def answered(correction, *, by):
     """Tell whoever found something wrong what became of it, unless they have left."""
-    if not correction.made_by.has_perm(Permission.MEETING_VIEW, correction.minutes.meeting):
-        return
+    to = who_may_see(correction.minutes.meeting, [correction.made_by])
     what = "accepted your correction" if correction.accepted_at else f"left the minutes as they are: {correction.reply}"
-    outbox.tell(f"{by} {what}", to=[correction.made_by], about=correction.minutes, by=by)
+    outbox.tell(f"{by} {what}", to=to, about=correction.minutes, by=by)

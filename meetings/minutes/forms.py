@@ -20,13 +20,13 @@ class LineForm(SharedForm, forms.ModelForm):
     prefix = "line"
 
     def as_stored(self):
-        """Nothing of one that was removed: it comes back as it's sent."""
+        """Empty for a new line and for one that someone has removed: there is nothing to compare it with."""
         return super().as_stored() if self.instance.pk else {}
 
     def has_changed(self):
         """Whether something was typed here."""
         if self.instance.pk:
-            self.is_valid()  # which takes the changes of others over
+            self.is_valid()  # SharedForm takes over what others have changed while it validates
         return bool(set(self.changed_data) - {"opened"})
 
 

@@ -123,10 +123,7 @@ def choose_date(request, date):
     invited = invited_to(meeting)
     warnings = [] if poll.meeting else clashes.warnings(meeting, invited, by=request.user)
     if not poll.meeting and actions.has_lost_host(poll):
-        warnings = [
-            *warnings,
-            f"{poll.host_school} has left the group. Check that it still hosts, or move the meeting.",
-        ]
+        warnings.append(f"{poll.host_school} has left the group. Check that it still hosts, or move the meeting.")
     # The button on the poll's page chooses at once, unless there is something to read first.
     typed = request.POST if "form_key" in request.POST else None
     form_class = ReasonForm if no else Form

@@ -132,7 +132,8 @@ class Chart:
 
 
 def _scale(low, high, decimals):
-    """Round numbers from below `low` to above `high`, with zero where it lies between. None needs more `decimals`."""
+    """Round numbers with at most so many `decimals`, from below `low` to above `high`, with zero where it lies
+    between."""
     span = (high - low) or abs(high) or Decimal(1)
     power = Decimal(10) ** floor(log10(span / STEPS))
     step = next(power * factor for factor in (1, 2, 5, 10) if power * factor >= span / STEPS)

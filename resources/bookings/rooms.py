@@ -23,7 +23,7 @@ def hold(room, thing, *, schools, by):
     """Book `room` for the time of `thing`, on each of its days, in place of any that it holds. Return the first
     booking. The caller has locked `thing`, so that nobody moves it meanwhile. Raises what booking it does.
 
-    Of several schools of `by`, it's booked for one of the `schools` that take part."""
+    If `by` books for several schools, one of the `schools` that take part comes first."""
     own = sorted(schools_that_book(by, room), key=lambda school: school not in schools)
     release(thing, reason="Another room was chosen", by=by)
     school = room.owner if room.owner in own else own[0]

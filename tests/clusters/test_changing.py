@@ -1,5 +1,6 @@
 """Changing one thing about a group leaves the rest as it is."""
 
+import pytest
 from django.urls import reverse
 
 from clusters import actions as groups
@@ -21,29 +22,24 @@ def test_a_group_keeps_a_seat_that_the_council_took_off_its_list(cast, sign_in):
     assert group.seats == [Job.HEAD, "Attendance lead"]
 
 
-def test_a_governor_group_keeps_its_closed_cluster(cast, sign_in):
-    groups.close(cast.cluster, reason="For a term", by=cast.officer)
-    submit(sign_in(cast.officer), "clusters:edit_group", cast.governors.slug, purpose="New words")
-    group = Group.objects.get(pk=cast.governors.pk)
-    assert group.purpose == "New words"
-    assert group.matched_cluster == cast.cluster
+@pytest.mark.parametrize(
+    ("changed", "link", "closed"),
+    [("governors", "matched_cluster", "cluster"), ("cluster", "managed_by", "partnership")],
+)
+def test_a_group_keeps_its_link_to_one_that_has_closed(cast, sign_in, changed, link, closed):
+    group, other = getattr(cast, changed), getattr(cast, closed)
+    Group.objects.filter(pk=group.pk).update(**{link: other})
+    groups.close(other, reason="For a term", by=cast.officer)
 
+    submit(sign_in(cast.officer), "clusters:edit_group", group.slug, purpose="New words")
 
-def test_a_cluster_keeps_its_closed_partnership(cast, sign_in):
-    Group.objects.filter(pk=cast.cluster.pk).update(managed_by=cast.partnership)
-    groups.close(cast.partnership, reason="For a term", by=cast.officer)
-    submit(sign_in(cast.officer), "clusters:edit_group", cast.cluster.slug, purpose="New words")
-    group = Group.objects.get(pk=cast.cluster.pk)
-    assert group.purpose == "New words"
-    assert group.managed_by == cast.partnership
+    group.refresh_from_db()
+    assert (group.purpose, getattr(group, link)) == ("New words", other)
 
 
 def test_two_who_choose_features_at_once_are_asked_what_to_keep(cast, sign_in):
-    url, first, second = (
-        reverse("clusters:features", args=[cast.cluster.slug]),
-        sign_in(cast.organiser),
-        sign_in(cast.officer),
-    )
+    url = reverse("clusters:features", args=[cast.cluster.slug])
+    first, second = sign_in(cast.organiser), sign_in(cast.officer)
     opened = first.get(url)
     press(second, second.get(url), features=["funding"])
     assert Group.objects.get(pk=cast.cluster.pk).features == ["funding"]

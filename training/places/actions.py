@@ -20,6 +20,7 @@ from common.wording import count
 from training.models import Course, Session
 from training.places import emails
 from training.places.models import TIME_TO_CANCEL, Place
+from training.places.schools import school_that_sends
 from training.qualifications import actions as qualifications
 
 OWN_PLACE = "You can’t record that you attended yourself. Ask someone else who runs the course."
@@ -62,7 +63,7 @@ def take(course, *, by):
     course = Course.objects.locked(course)
     place = course.places.not_cancelled().asked_for_themselves(by).first()
     if place is None:
-        place = reserve(course, course.school_of(by), by=by)[0]
+        place = reserve(course, school_that_sends(by, course), by=by)[0]
     if place.is_waiting or place.person == by:
         return place
     place.person = by
@@ -76,7 +77,7 @@ def stop_waiting(course, *, by):
     Raises ValidationError if none waits: it may have moved up.
     """
     course = Course.objects.locked(course)
-    place = course.places.waiting().of_school(course.school_of(by)).asked_for_themselves(by).first()
+    place = course.places.waiting().of_school(school_that_sends(by, course)).asked_for_themselves(by).first()
     if place is None:
         raise ValidationError("You’re no longer on the waiting list. Your school may have the place now.")
     cancel(place, by=by)

@@ -46,7 +46,8 @@ class ReserveForm(forms.Form):
             self.fields["number"].widget = forms.Select()
         self.fields["number"].choices = [(str(number), str(number)) for number in range(1, allowed + 1)]
         self.fields["session"].queryset = course.sessions.open().for_listing()
-        if len(self.fields["session"].choices) < 3 and not self.data.get("session"):  # whoever chose one gets no other
+        # If a session was chosen and has gone since, the field stays to say so.
+        if len(self.fields["session"].choices) < 3 and not self.data.get("session"):
             del self.fields["session"]
 
 
@@ -97,7 +98,8 @@ class NamesForm(SharedForm, forms.Form):
                 max_length=80,
                 initial=place.who if place.typed_name else "",
             )
-            if len(self.sessions) > 1 or self.data.get(f"session_{key}"):  # whoever chose one gets no other
+            # If a session was chosen and has gone since, the field stays to say so.
+            if len(self.sessions) > 1 or self.data.get(f"session_{key}"):
                 self.fields[f"session_{key}"] = forms.ChoiceField(
                     label=f"Session for place {number}",
                     choices=[(pk, _in_short(session)) for pk, session in self.sessions.items()],

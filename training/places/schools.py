@@ -6,7 +6,7 @@ from itertools import groupby
 
 from clusters import members
 from clusters.models import School
-from clusters.permissions.roles import roles_for
+from clusters.permissions.roles import roles_for, roles_of
 from clusters.permissions.table import Role
 from common import dates
 from training.models import Session
@@ -57,6 +57,12 @@ def own_schools(course, rows, user):
     own += School.objects.filter(pk__in=helped - budgets) if helped else []
     found = {row.school: row for row in rows}
     return [found.get(school) or _row(course, school, []) for school in own]
+
+
+def school_that_sends(user, course):
+    """The school for which `user` sits in one of the groups of `course`, and which pays for their own place."""
+    seats = roles_of(user).seats
+    return course.schools().filter(pk__in=[pk for group in course.groups for pk in seats.get(group.pk, ())]).first()
 
 
 def _row(course, school, places):

@@ -13,7 +13,7 @@ from training.models import Course, Session
 from training.places import actions
 from training.places.forms import AttendanceForm, NamesForm, ReserveForm
 from training.places.models import Place
-from training.places.schools import own_schools, schools_of
+from training.places.schools import own_schools, school_that_sends, schools_of
 
 NEW_TERMS = "The course’s price or its last day to cancel has just changed. Please check that first."
 BEING_PREPARED = "This course is being prepared. You can reserve places once it is open."
@@ -109,7 +109,7 @@ def _who_goes(places, sessions):
 @requires(Permission.PLACE_TAKE, on=Course)
 def take(request, course):
     """Book one's own place, as governors do for their training."""
-    is_open, school = course.opened_at and not course.is_over, course.school_of(request.user)
+    is_open, school = course.opened_at and not course.is_over, school_that_sends(request.user, course)
     return form_page(
         request,
         None,

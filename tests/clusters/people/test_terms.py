@@ -1,10 +1,7 @@
 """Terms of office of governors and clerks: set, renewed, and the email before one ends."""
 
-from datetime import timedelta
-
 import pytest
 from django.core.exceptions import ValidationError
-from django.utils import timezone
 
 from clusters import tasks
 from clusters.models import HistoryLine, Post
@@ -13,6 +10,7 @@ from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
 from tests.pages import send, text
+from tests.present import in_days
 from tests.together import at_once
 
 
@@ -20,10 +18,6 @@ from tests.together import at_once
 def post(cast):
     """The post of the governor of Moss Bank, whose term has no end on record."""
     return cast.governor.posts.get()
-
-
-def in_days(count):
-    return timezone.localdate() + timedelta(days=count)
 
 
 def ends(post, days=30):

@@ -53,7 +53,7 @@ def test_other_numbers_and_days_are_fine():
         "Year 2 03/04/2019",
     ],
 )
-def test_a_date_of_birth_is_refused_however_it_is_written(day):
+def test_a_date_of_birth_is_refused_in_its_usual_forms(day):
     with pytest.raises(ValidationError, match="date of birth"):
         refuse_identifiers(f"She was born on {day}.")
 

@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from django.utils import timezone
 
 from clusters import actions as groups
@@ -12,32 +13,29 @@ from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
 from tests.pages import day_in, submit
-
-
-def days(number):
-    return timezone.localdate() + timedelta(days=number)
+from tests.present import in_days
 
 
 def leaving(cast, sign_in):
     client, head = sign_in(cast.organiser), Post.objects.get(user=cast.organiser, school=cast.brook_lane)
     office = Post.objects.get(user=cast.organiser, group=cast.cluster)
-    submit(client, "end_post", head.pk, **day_in("last_on", days(60)), **{f"office-{office.pk}": cast.member.pk})
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(60)), **{f"office-{office.pk}": cast.member.pk})
     return client, head, office, office.successors.get()
 
 
 def test_an_earlier_last_day_keeps_the_offer_to_the_successor(cast, sign_in):
     client, head, office, _ = leaving(cast, sign_in)
-    submit(client, "end_post", head.pk, **day_in("last_on", days(50)))
-    assert Post.objects.get(pk=head.pk).last_day == days(50)
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(50)))
+    assert Post.objects.get(pk=head.pk).last_day == in_days(50)
     assert office.successors.offered().filter(user=cast.member).exists()
 
 
 def test_an_earlier_last_day_moves_the_successor_who_accepted(cast, sign_in, news_to):
     client, head, office, offered = leaving(cast, sign_in)
     people.accept(offered, by=cast.member)
-    submit(client, "end_post", head.pk, **day_in("last_on", days(20)))
-    assert Post.objects.get(pk=office.pk).ends_on == days(21)
-    assert Post.objects.get(pk=offered.pk).starts_on == days(21)
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(20)))
+    assert Post.objects.get(pk=office.pk).ends_on == in_days(21)
+    assert Post.objects.get(pk=offered.pk).starts_on == in_days(21)
     assert "is leaving sooner" in news_to(cast.member)[-1]
 
 
@@ -46,32 +44,31 @@ def test_a_governors_saved_last_day_stays_when_they_name_a_successor(cast, sign_
     other = factories.person("other@brooklane.example")
     factories.post(other, cast.brook_lane, Job.GOVERNOR)
     client, post = sign_in(cast.officer), Post.objects.get(user=cast.governor, school=cast.moss_bank)
-    submit(client, "end_post", post.pk, **day_in("last_on", days(60)))
-    assert Post.objects.get(pk=post.pk).last_day == days(60)
+    submit(client, "end_post", post.pk, **day_in("last_on", in_days(60)))
+    assert Post.objects.get(pk=post.pk).last_day == in_days(60)
     submit(client, "end_post", post.pk, **{f"office-{office.pk}": other.pk})
-    assert Post.objects.get(pk=post.pk).last_day == days(60)
+    assert Post.objects.get(pk=post.pk).last_day == in_days(60)
 
 
 def test_next_head_without_an_address_is_not_dropped(cast, sign_in):
     head = Post.objects.get(user=cast.member, school=cast.moss_bank)
-    submit(sign_in(cast.officer), "end_post", head.pk, **day_in("last_on", days(20)), next_name="Nina Next")
+    submit(sign_in(cast.officer), "end_post", head.pk, **day_in("last_on", in_days(20)), next_name="Nina Next")
     assert Post.objects.get(pk=head.pk).ends_on is None  # asked for the address first
 
 
-def test_ending_one_role_leaves_what_was_offered_in_another_at_the_school(cast, sign_in):
-    as_governor = factories.post(cast.member, cast.moss_bank, Job.GOVERNOR)
-    offered = people.offer(cast.moss_bank, job=Job.DEPUTY, email="new@example.org", name="New Deputy", by=cast.member)
-    submit(sign_in(cast.member), "end_post", as_governor.pk)
-    assert Post.objects.get(pk=as_governor.pk).is_over
-    assert Post.objects.get(pk=offered.pk).is_offered
+@pytest.mark.parametrize(
+    ("who", "where", "ended", "offered"),
+    [("member", "moss_bank", Job.GOVERNOR, Job.DEPUTY), ("organiser", "cluster", Job.CHAIR, Job.CLUSTER_SBM)],
+)
+def test_ending_one_role_leaves_what_was_offered_in_another(cast, sign_in, who, where, ended, offered):
+    person, place = getattr(cast, who), getattr(cast, where)
+    second_role = factories.post(person, place, ended)
+    offer = people.offer(place, job=offered, email="new@example.org", name="New Colleague", by=person)
 
+    submit(sign_in(person), "end_post", second_role.pk)
 
-def test_ending_one_role_leaves_what_was_offered_in_another_in_the_group(cast, sign_in):
-    as_chair = factories.post(cast.organiser, cast.cluster, Job.CHAIR)
-    offered = people.offer(cast.cluster, job=Job.CLUSTER_SBM, email="new@example.org", name="New", by=cast.organiser)
-    submit(sign_in(cast.organiser), "end_post", as_chair.pk)
-    assert Post.objects.get(pk=as_chair.pk).is_over
-    assert Post.objects.get(pk=offered.pk).is_offered
+    assert Post.objects.get(pk=second_role.pk).is_over
+    assert Post.objects.get(pk=offer.pk).is_offered
 
 
 def test_reminder_is_not_answered_to_an_officer_who_has_left(cast, time_machine, sign_in):
@@ -87,7 +84,7 @@ def test_reminder_is_not_answered_to_an_officer_who_has_left(cast, time_machine,
 
 
 def test_who_has_left_does_not_hear_that_a_school_joins(cast, sign_in, news_to):
-    groups.put_in(cast.cluster, [cast.far_away], starts_on=days(0), by=cast.organiser)
+    groups.put_in(cast.cluster, [cast.far_away], starts_on=in_days(0), by=cast.organiser)
     factories.post(cast.member, cast.cluster)
     submit(sign_in(cast.organiser), "end_post", Post.objects.get(user=cast.organiser, school=cast.brook_lane).pk)
     assert not Post.objects.current().filter(user=cast.organiser).exists()
@@ -100,33 +97,34 @@ def test_who_has_left_does_not_hear_that_a_school_joins(cast, sign_in, news_to):
 def test_whoever_is_removed_at_once_does_not_choose_who_follows(cast, sign_in):
     _, head, office, _ = leaving(cast, sign_in)
 
-    submit(sign_in(cast.officer), "end_post", head.pk, **day_in("last_on", days(0)))
+    submit(sign_in(cast.officer), "end_post", head.pk, **day_in("last_on", in_days(0)))
 
     assert Post.objects.get(pk=head.pk).is_over
     assert not office.successors.offered().exists()
 
 
 def test_an_earlier_last_day_keeps_the_successors_of_two_offices(cast, sign_in):
-    chair, organiser = (
-        factories.post(cast.organiser, cast.cluster, Job.CHAIR),
-        cast.cluster.posts.get(job=Job.ORGANISER),
-    )
+    chair = factories.post(cast.organiser, cast.cluster, Job.CHAIR)
+    organiser = cast.cluster.posts.get(job=Job.ORGANISER)
     client, head = sign_in(cast.organiser), cast.organiser.posts.get(school=cast.brook_lane)
     chosen = {f"office-{chair.pk}": cast.member.pk, f"office-{organiser.pk}": cast.third.pk}
-    submit(client, "end_post", head.pk, **day_in("last_on", days(60)), **chosen)
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(60)), **chosen)
 
-    submit(client, "end_post", head.pk, **day_in("last_on", days(20)))
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(20)))
 
-    assert [post.starts_on for post in cast.cluster.posts.offered()] == [days(21)] * 2
+    assert [post.starts_on for post in cast.cluster.posts.offered()] == [in_days(21)] * 2
 
 
 def test_a_successor_who_has_the_job_until_later_keeps_their_first_day(cast, sign_in):
     client, head, _, offered = leaving(cast, sign_in)
-    factories.post(cast.member, cast.cluster, ends_on=days(40))
+    factories.post(cast.member, cast.cluster, ends_on=in_days(40))
 
-    submit(client, "end_post", head.pk, **day_in("last_on", days(20)))
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(20)))
 
-    assert (Post.objects.get(pk=head.pk).last_day, Post.objects.get(pk=offered.pk).starts_on) == (days(20), days(61))
+    assert (Post.objects.get(pk=head.pk).last_day, Post.objects.get(pk=offered.pk).starts_on) == (
+        in_days(20),
+        in_days(61),
+    )
 
 
 def test_an_invitation_that_nobody_sent_gets_its_reminder(cast, time_machine):

@@ -10,9 +10,9 @@ from ledger.funds.actions import enter
 from ledger.models import Fund, SharedInvoice
 from ledger.shares.actions import agree
 from outbox.models import label_of
-from tests.pages import pages_in, press, queries, words
+from tests.ledger.pages import page
+from tests.pages import press, queries, words
 
-page = pages_in("ledger")
 TAKEN_OUT = {"vat_pence": 0, "split": "exact"}
 
 

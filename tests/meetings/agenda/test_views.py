@@ -205,6 +205,16 @@ def test_changing_an_item_after_another_was_removed_leaves_the_order(cast, draft
     assert ("".join(lines(meeting)), item.minutes) == (items[1:], 10)
 
 
+def test_changing_an_item_of_an_agenda_with_gaps_leaves_the_order(cast, draft, sign_in):
+    meeting = meetings_actions.schedule(draft(), agenda=list("ABCD"), by=cast.organiser)
+    meeting.agenda.filter(text="A").delete()  # as releases before 1.14.8 did, without numbering the others anew
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(page("change_item", meeting.agenda.get(text="B"))), minutes="10", paper=[])
+
+    assert ("".join(lines(meeting)), meeting.agenda.get(text="B").minutes) == ("BCD", 10)
+
+
 def test_a_view_on_an_item_that_was_put_off_meanwhile_is_not_lost_unseen(cast, meeting, sign_in):
     client, (first, second) = sign_in(cast.member), meeting.agenda.accepted()
     form = client.get(page("views", meeting))

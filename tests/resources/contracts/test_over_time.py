@@ -35,18 +35,8 @@ def test_a_change_keeps_a_payer_that_has_left_the_group(cast, draft, sign_in):
     assert Contract.objects.values_list("payer", "note").get() == (cast.ferndale.pk, "Ring the help desk")
 
 
-def test_a_school_that_comes_back_owes_nothing_for_the_days_it_is_in_again(cast, join, now, sign_in, news_to):
-    contract = Contract(
-        group=cast.cluster,
-        title="Phonics",
-        supplier="Reading Company",
-        signed_by="Head",
-        payer=cast.brook_lane,
-        starts_on=date(2026, 9, 1),
-        ends_on=date(2028, 9, 1),
-        alone_pence=90_000,
-        together_pence=60_000,
-    )
+def test_a_school_that_comes_back_owes_nothing_for_the_days_it_is_in_again(cast, draft, join, now, sign_in, news_to):
+    contract = draft(payer=cast.brook_lane, ends_on=date(2028, 9, 1), notice_on=None, renews_on=None)
     actions.record(contract, schools=[], by=cast.organiser)
     member = join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
     tasks.invoice_contracts()
