@@ -50,6 +50,7 @@ def _own(user):
 def _to_pay(user):
     """Awards that are due, for whoever manages the money of a group."""
     groups = roles_of(user).places_with("group", MONEY_MANAGERS)
-    for budget in Budget.objects.with_due(groups) if groups else ():
-        text, url = f"Pay {pounds(budget.due_pence)} to schools", reverse("funding:pay", args=[budget.pk])
-        yield ToDo(text, str(budget), "Pay", url, about=budget.group)
+    for budget in Budget.objects.with_due(groups, own=list(roles_of(user).jobs)) if groups else ():
+        verb, button = ("Ask a colleague to pay", "Open") if budget.own_pence else ("Pay", "Pay")
+        url = reverse("funding:pay", args=[budget.pk])
+        yield ToDo(f"{verb} {pounds(budget.due_pence)} to schools", str(budget), button, url, about=budget.group)

@@ -42,7 +42,7 @@ class GrantForm(forms.ModelForm):
         super().__init__(*args, **kwargs)
         self.matched = matched
         person = ("person", Choice("One person", "For example an auditor, or an adviser of the trust"))
-        group = [("group", Choice(str(matched), "Everyone who is in that group"))] if matched else []
+        group = [(matched.pk, Choice(str(matched), "Everyone who is in that group"))] if matched else []
         self.fields["reader"].choices = [*group, person]
         if not matched:
             self.initial["reader"] = "person"
@@ -58,7 +58,7 @@ class GrantForm(forms.ModelForm):
         """Fill in the grant. One person is named in full; a group needs no name."""
         cleaned, last = super().clean(), self.cleaned_data.get("last_on")
         self.instance.ends_on = last and last + timedelta(days=1)
-        if cleaned.get("reader") == "group":
+        if cleaned.get("reader") not in (None, "person"):
             self.instance.to_group = self.matched
             cleaned["name"] = cleaned["email"] = ""
         elif not self.errors and not (cleaned["name"] and cleaned["email"]):

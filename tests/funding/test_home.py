@@ -35,3 +35,11 @@ def test_nobody_else_is_asked_about(cast):
     with CaptureQueriesContext(connection) as queries:
         assert waiting_for(cast.member) == []
     assert len(queries) == 0
+
+
+def test_someone_whose_school_is_paid_is_asked_to_find_a_colleague(money, cast):
+    for school in (cast.moss_bank, cast.brook_lane):
+        money.award(money.request(school=school), by=cast.of_cluster.chair)
+    roles_of(cast.organiser)
+
+    assert said(cast.organiser) == ["Ask a colleague to pay £2,000.00 to schools"]

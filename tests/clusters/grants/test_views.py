@@ -41,7 +41,7 @@ def may_view_meetings(user, group):
 def test_the_matched_group_is_let_in_and_told(cast, sign_in, page, told):
     browser = sign_in(cast.organiser)
 
-    shown = [text(send(browser, page, reader="group", what="papers")) for _ in range(2)]
+    shown = [text(send(browser, page, reader=cast.governors.pk, what="papers")) for _ in range(2)]
 
     assert "North governors can now read the papers of North cluster. We’re letting them know." in shown[0]
     assert "That group can already read this." in shown[1]
@@ -76,7 +76,7 @@ def test_the_page_is_the_same_whoever_is_behind_the_address(cast, sign_in, page,
     [
         ({"reader": "person"}, "Enter the person’s full name and email address"),
         (
-            {"reader": "group", "last_on_day": "1", "last_on_month": "9", "last_on_year": "2025"},
+            {"reader": "person", "last_on_day": "1", "last_on_month": "9", "last_on_year": "2025"},
             "The last day must be today or later",
         ),
     ],
@@ -184,3 +184,14 @@ def test_nobody_lets_in_themselves_or_an_address_that_cannot_be(cast, email, sen
 
     with pytest.raises(ValidationError, match=sentence):
         actions.give(grant, email=email or cast.organiser.email, name="External auditor", by=cast.organiser)
+
+
+def test_a_page_left_open_lets_in_no_group_that_was_matched_since(cast, sign_in, page):
+    browser = sign_in(cast.organiser)
+    shown = browser.get(page).context["form"].fields["reader"].choices[0][0]
+    cast.governors.matched_cluster = None
+    cast.governors.save()
+    factories.governor_group("Other governors", area=cast.ashworth, matched_cluster=cast.cluster)
+
+    assert "Choose one of the options listed" in text(send(browser, page, reader=shown, what="papers"))
+    assert not Grant.objects.exists()

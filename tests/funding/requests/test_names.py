@@ -51,6 +51,8 @@ def test_other_numbers_and_days_are_fine():
         "3rd/4/2019",
         "3rd Mar. 2019",
         "Year 2 03/04/2019",
+        "March 3rd, 2019",
+        "Sept. 3 2019",
     ],
 )
 def test_a_date_of_birth_is_refused_in_its_usual_forms(day):

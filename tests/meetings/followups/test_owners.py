@@ -46,7 +46,7 @@ def test_it_is_passed_on_to_someone_of_the_group_who_is_told(cast, sign_in, foll
     refused = text(send(head, page, owner=cast.outsider.pk))
     send(head, page, owner=cast.organiser.pk)
 
-    assert "Select a valid choice" in refused or "Choose" in refused
+    assert "Choose one of the options listed" in refused
     assert News.objects.get(reader=cast.organiser).line == f"Head teacher, Moss Bank asks you: {QUOTES}"
     assert QUOTES in text(sign_in(cast.organiser).get("/"))
     assert QUOTES not in text(head.get("/"))
