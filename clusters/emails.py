@@ -3,6 +3,7 @@
 from clusters import members
 from clusters.permissions.table import Permission
 from common import dates
+from common.wording import listed
 from outbox import actions as outbox
 
 
@@ -49,6 +50,19 @@ def _who_invited(invitation):
     """Whoever sent `invitation` or, once they have left, the group's organisers."""
     person, group = invitation.invited_by, invitation.group
     return [person] if person.has_perm(Permission.GROUP_INVITE_SCHOOLS, group) else members.organisers(group)
+
+
+def school_closed(membership, *, by):
+    """Those who organise the group hear that one of its schools has closed. If its people still have roles in the
+    group, the officers hear it too: they may have moved to another school, so a person decides."""
+    school, group = membership.school, membership.group
+    line, to = f"{school} has closed: its last day is {dates.day(membership.last_day)}", members.organisers(group)
+    staff = school.posts.not_ended().values("user")
+    if offices := group.posts.not_ended().accepted().filter(user__in=staff).select_related("user"):
+        names = listed(sorted({str(office.user) for office in offices}))
+        line += f". Please check who has a role in the group: {names} worked there"
+        to = [*to, *members.officers_of(group.authority)]
+    outbox.tell(line, to=to, about=group, by=by)
 
 
 def school_left(membership, *, successors=(), by):

@@ -11,7 +11,8 @@ HEADER += ["Organisers", "URN", "Member", "Phase", "Postcode", "Member’s autho
 
 def groups_of(authority):
     """Every group of `authority` that is not closed: clusters first, then governor groups, then what partnerships run.
-    Each has its `schools`, its `partners` and `organised_by`, the job titles of its organisers."""
+    Each has its `schools`, its `partners`, `organised_by` (the job titles of its organisers) and, unless they have
+    closed, its `manager` and its matched `governors` or `cluster`."""
     related = ("authority", "managed_by", "matched_cluster", "governor_group")
     # A school is in several groups, so it's fetched by itself: joined, it would come once for each.
     rows = Membership.objects.current().prefetch_related("school__authority")
@@ -24,6 +25,8 @@ def groups_of(authority):
         group.current_memberships.sort(key=lambda each: (each.school.name, each.school.urn or 0, each.pk))
         group.schools = [each.school for each in group.current_memberships if not each.school.is_partner]
         group.partners = [each.school for each in group.current_memberships if each.school.is_partner]
+        beside = (group.managed_by, getattr(group, "governor_group", None), group.matched_cluster)
+        group.manager, group.governors, group.cluster = (each if each and not each.is_closed else "" for each in beside)
         joined = [post for post in group.organisers if post.has_holder]
         group.organised_by = list(dict.fromkeys(titles.get(each.user_id, "Organiser") for each in joined))
     kinds, phases = Group.Kind.values, ["", *Group.Phase.values]
@@ -34,7 +37,7 @@ def rows(authority):
     """The same as rows under HEADER: one for each member, and one for a group that has none yet."""
     for group in groups_of(authority):
         head = [group.authority.code, group.authority.name, group.name, group.full_kind, group.area]
-        head += [group.managed_by or "", getattr(group, "governor_group", ""), group.matched_cluster or ""]
+        head += [group.manager, group.governors, group.cluster]
         head.append("; ".join(group.organised_by))
         for school in group.schools:
             yield [*head, school.number, school.display_name, school.phase, school.postcode, school.authority.name]

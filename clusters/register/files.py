@@ -71,7 +71,10 @@ class RegisterFile:
             raise WrongFile(f"This is not a CSV file. {AS_CSV}")
         self.text = io.TextIOWrapper(file, "utf-8-sig", errors="cp1252", newline="")
         self.reader = csv.reader(line.replace("\0", "") for line in self.text)
-        self.header = [cell.strip() for cell in next(self.reader)]
+        try:
+            self.header = [cell.strip() for cell in next(self.reader)]
+        except (csv.Error, StopIteration) as fault:
+            raise WrongFile(f"The first line can’t be read. {AS_CSV}") from fault
         self.kind = self._kind()
 
     def _kind(self):

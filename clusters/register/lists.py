@@ -8,9 +8,9 @@ from clusters.register import rows
 from clusters.register.rows import BadRow
 from clusters.register.schools import SchoolImport
 
-PHASES = {"nurser": "Nursery", "early": "Nursery", "secondary": "Secondary", "post-primary": "Secondary"}
-PHASES |= {"post primary": "Secondary", "high": "Secondary", "primary": "Primary", "infant": "Primary"}
-PHASES |= {"junior": "Primary", "all": "All-through"}
+PHASES = {"secondary": "Secondary", "post-primary": "Secondary", "post primary": "Secondary", "high": "Secondary"}
+PHASES |= {"primary": "Primary", "infant": "Primary", "junior": "Primary"}
+PHASES |= {"nurser": "Nursery", "early": "Nursery", "all": "All-through"}
 """What stands in a cell of the phase, in small letters, and the register's word for it. The first counts."""
 COLLEGE = re.compile("college|further education", re.IGNORECASE)
 NO_NUMBER = "it has no number, such as a SEED code or a UKPRN, by which the next list would find it again"
@@ -27,18 +27,19 @@ class ListImport(SchoolImport):
         self.by_name = {_bare(authority.name): code for code, authority in self.authorities.items()}
         with_urn = School.objects.schools().exclude(urn=None).values_list("authority__code", "name", "urn")
         self.registered = {(code, name.casefold()): urn for code, name, urn in with_urn}
-
-    def read(self, file):
-        """Bring in `file`, which may have no column for the status."""
-        self.has_status = "EstablishmentStatus (name)" in file.header
-        super().read(file)
+        partners = School.objects.partners().values_list("authority__code", "name", "register_number", "kind")
+        self.partners = {(code, _alike(name)): (number, kind) for code, name, number, kind in partners}
+        """{(authority's code, name): (number, kind)}. An authority has each name once."""
+        self.without_status = set()
+        """The numbers of rows that don't say whether their school is open."""
 
     def prepare(self, row):
         """Put `row` in the register's words."""
         row["URN"] = " ".join(row.get("URN", "").split())
         row["LA (code)"] = self._code(row.get("LA (code)", ""), row.get("LA (name)", ""))
-        closed = row.get("EstablishmentStatus (name)", "").lower().startswith("close")
-        row["EstablishmentStatus (name)"] = "Closed" if closed else "Open"
+        if not (status := row.get("EstablishmentStatus (name)", "")):
+            self.without_status.add(row["URN"])
+        row["EstablishmentStatus (name)"] = "Closed" if status.lower().startswith("close") else "Open"
         if kind := row.get("PhaseOfEducation (name)"):
             row.setdefault("TypeOfEstablishment (name)", kind)
             row["PhaseOfEducation (name)"] = next((PHASES[word] for word in PHASES if word in kind.lower()), "")
@@ -64,7 +65,19 @@ class ListImport(SchoolImport):
         values |= {"kind": School.Kind.COLLEGE if COLLEGE.search(kind) else School.Kind.SCHOOL}
         if values["kind"] == School.Kind.COLLEGE and not row.get("TypeOfEstablishment (name)"):
             notes.append(f"by its name, {kind} is a college. If it’s a school, give its phase before you import it")
+        code = row["LA (code)"]
+        is_partner = any(key[0] == code and known == number for key, (known, _) in self.partners.items())
+        if is_partner or values["kind"] == School.Kind.COLLEGE:
+            self._take_name(code, values["name"], number)
         return number, (values | {"register_number": number}, notes)
+
+    def _take_name(self, code, name, number):
+        """Keep `name` for the college with `number`. Raises BadRow if another organisation has it. A college that
+        someone typed without its number is the same one."""
+        known, kind = self.partners.get((code, _alike(name)), ("", School.Kind.COLLEGE))
+        if known != number and (known or kind != School.Kind.COLLEGE):
+            raise BadRow(f"another organisation is called {name}. Give one of them another name")
+        self.partners[code, _alike(name)] = (number, kind)
 
     def held(self, batch):
         """{number: the school or college that has it}, and colleges that someone typed without their number."""
@@ -75,22 +88,27 @@ class ListImport(SchoolImport):
             if is_here or (place and not school.is_partner and school.authority.nation == place.nation):
                 found[school.register_number] = school if is_here else found.get(school.register_number, school)
         unnumbered = School.objects.partners().filter(register_number="", kind=School.Kind.COLLEGE)
-        typed = {(each.authority_id, each.name.casefold()): each for each in unnumbered.select_related("authority")}
+        typed = {(each.authority_id, _alike(each.name)): each for each in unnumbered.select_related("authority")}
         for number, (_, values) in batch.items():
-            college = typed.get((places[number] and places[number].pk, values["name"].casefold()))
+            college = typed.get((places[number] and places[number].pk, _alike(values["name"])))
             if college and number not in found:
                 found[number] = college
         return found
 
     def values_for(self, school, values):
-        """A list without a status reopens nothing, and no list turns a college into a school."""
-        kept = ["kind"] if self.has_status else ["kind", "status", "status_text"]
+        """A row without a status reopens nothing, and no list turns a college into a school."""
+        kept = ["kind", "status", "status_text"] if values["register_number"] in self.without_status else ["kind"]
         return values | {name: getattr(school, name) for name in kept}
 
     def store(self, schools):
         """Save `schools`, new ones among them."""
         School.objects.bulk_create([school for school in schools if not school.pk])
         School.objects.bulk_update([school for school in schools if school.pk], self.written)
+
+
+def _alike(name):
+    """The same for names that differ only in capitals and apostrophes."""
+    return name.casefold().replace("'", "’")
 
 
 def _bare(name):

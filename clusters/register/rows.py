@@ -138,6 +138,8 @@ def read(row):
     values, notes = {}, []
     if not re.fullmatch(r"\d{3}", row["LA (code)"]):
         raise BadRow(f"the authority’s code “{row['LA (code)']}” is not three digits")
+    if re.search(r"[\r\n].*,", row.get("EstablishmentName", "")):
+        raise BadRow("the name runs on into the next rows: a quotation mark may be missing")
     for name, (column, read_cell) in COLUMNS.items():
         if column in row:
             try:

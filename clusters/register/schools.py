@@ -1,5 +1,6 @@
 """Import the register's file of establishments, a thousand rows at a time."""
 
+import copy
 from decimal import Decimal
 
 from django.db.models import Exists, OuterRef, Subquery
@@ -61,6 +62,8 @@ class SchoolImport:
         """The URNs of all rows, also of damaged ones, as they are written."""
         self.closed = []
         self.held_elsewhere = []
+        self.before = {}
+        """{id: the school as it was} of those that have another status, day of opening or day of closing now."""
 
     def read(self, file):
         """Bring in `file`. Raises WrongFile if it says nothing of these authorities."""
@@ -116,6 +119,7 @@ class SchoolImport:
         successor = School.objects.filter(urn=OuterRef("successor_urn"))
         arrived = Succession.objects.filter(Exists(successor), successor=None)
         arrived.update(successor=Subquery(successor.values("pk")))
+        successions.follow_changes(self.before, report=self.report, by=self.by)
         successions.end_memberships(self.closed, report=self.report, by=self.by)
 
     def _report_missing(self, open_schools, codes):
@@ -144,6 +148,8 @@ class SchoolImport:
             is_new, school = school is None, school or School(**{self.column: urn}, authority=authority)
             values = {"authority": authority, **values, **_closing(values, school, self.run.file_on)}
             changed = {name: getattr(school, name) for name, value in values.items() if getattr(school, name) != value}
+            if not is_new and changed.keys() & {"status", "opened_on", "closes_on"}:
+                self.before[school.pk] = copy.copy(school)
             for name in changed:
                 setattr(school, name, values[name])
             if school.is_closed:
@@ -242,8 +248,11 @@ def _closing(values, school, file_on):
         else:
             assumed = school.closes_on if school.closing_is_assumed else None
             found = {"closes_on": assumed or file_on or timezone.localdate(), "closing_is_assumed": True}
+    elif school.is_closed and values["status"] != School.Status.CLOSED and "closes_on" not in values:
+        found["closes_on"] = None
     if school.name and school.name.casefold() != values["name"].casefold():
-        found["former_names"] = [name for name in school.former_names if name != school.name] + [school.name]
+        earlier = [name for name in school.former_names if name not in (school.name, values["name"])]
+        found["former_names"] = [*earlier, school.name]
     return found
 
 

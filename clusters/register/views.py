@@ -30,6 +30,7 @@ def register(request, authority):
         done="",
         back=authority,
         about="clusters/register/_runs.html",
+        authority=authority,
         page=page_of(ImportRun.objects.about_authority(authority.code).for_listing(), request),
     )
 

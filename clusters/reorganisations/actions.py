@@ -31,6 +31,7 @@ from outbox import actions as outbox
 
 AT_MOST = timedelta(days=3 * 365)
 """Reorganisations are decided two years ahead."""
+HAS_CHANGED = "The plan has changed since you opened this page. Check it again, then agree."
 
 
 @transaction.atomic
@@ -106,6 +107,10 @@ def leave_out(part, *, by):
     plan = _locked(part.reorganisation)
     if not plan.parts.filter(is_own=False).exclude(pk=part.pk).exists() and plan.asked_at:
         raise ValidationError("A plan needs at least one other council. Withdraw the plan instead.")
+    if plan.asked_at:
+        outbox.withdraw(about=part)
+        line = f"{by} took {part.authority} out of the plan for {plan.authority}"
+        outbox.tell(line, to=members.officers_of(part.authority), about=part.authority, by=by)
     plan.parts.filter(pk=part.pk).delete()
     _keep_rest(plan)
     _dismiss_officers(plan, [part.authority_id], by=by)
@@ -145,7 +150,7 @@ def agree(part, *, seen, by):
     if part.agreed_at:
         return
     if not plan.asked_at or plan.asked_at.isoformat() != seen:
-        raise ValidationError("The plan has changed since you opened this page. Check it again, then agree.")
+        raise ValidationError(HAS_CHANGED)
     if plan.has_come:
         raise ValidationError(f"The day has passed. Ask {plan.planned_by} to choose another one.")
     part.agreed_at, part.agreed_by = timezone.now(), by
@@ -252,7 +257,9 @@ def carry_out(plan):
     _keep_record(division)
     others = Reorganisation.objects.open().filter(authority__in=[part.authority for part in division.moving])
     for other in others.filter(parts__is_own=False, parts__takes_rest=True):
-        _ask_again(other, by=other.planned_by)  # about more than was agreed
+        officers = list(members.officers_of(other.authority))
+        by = officers[0] if officers and other.planned_by not in officers else other.planned_by
+        _ask_again(other, by=by)  # about more than was agreed
     if division.ends:
         _end(plan.authority, followed_by=next(part.authority for part in division.moving if part.takes_rest))
     return division

@@ -2,7 +2,9 @@
 
 from collections import Counter, defaultdict
 
-from clusters.models import Group, Membership, ReorganisationPart, School
+from django.utils import timezone
+
+from clusters.models import Group, Membership, ReorganisationPart, School, Succession
 
 
 class Division:
@@ -45,9 +47,18 @@ class Division:
         schools = School.objects.of_authority(self.plan.authority_id)
         if self.plan.done_at:
             schools = School.objects.filter(pk__in=self._named)
+        else:
+            self._add_successors()
         for school in schools.order_by("name", "urn").only("kind", "name", "local_name", "urn", "status"):
             part = self._part_of[school.pk] = self._named.get(school.pk, self._rest)
             (part.its_partners if school.is_partner else part.its_schools).append(school)
+
+    def _add_successors(self):
+        """An academy that opens while the plan waits goes where the school that it follows was to go."""
+        links = Succession.objects.not_dismissed().filter(predecessor__in=self._named)
+        links = links.filter(successor__opened_on__gte=timezone.localdate(self.plan.planned_at))
+        for old, new in links.order_by("pk").values_list("predecessor", "successor"):
+            self._named.setdefault(new, self._named[old])
 
     def _place_groups(self):
         numbers, placed = defaultdict(Counter), {}
@@ -61,7 +72,8 @@ class Division:
         for group in sorted(groups.order_by("name"), key=lambda group: group.matched_cluster_id is not None):
             shares = [(part, numbers[group.pk][part.pk]) for part in self.parts if numbers[group.pk][part.pk]]
             most, _ = max(shares, key=lambda share: share[1], default=(self._rest, 0))
-            part = self._decided.get(group.pk) or placed.get(group.matched_cluster_id) or most
+            decided = self._decided.get(group.pk) if self.plan.done_at or len(shares) > 1 else None
+            part = decided or placed.get(group.matched_cluster_id) or most
             placed[group.pk] = group.part = part
             part.its_groups.append(group)
             if len(shares) > 1 and group.matched_cluster_id not in placed:

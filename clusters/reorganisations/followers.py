@@ -8,11 +8,15 @@ from clusters.permissions.table import Permission
 
 
 def followers(authority):
-    """The authorities that took over what `authority` had, and others after them."""
-    found = LocalAuthority.objects.filter(
-        parts__reorganisation__authority=authority, parts__reorganisation__done_at__isnull=False
-    )
-    return [last for each in found.exclude(pk=authority.pk) for last in (followers(each) if each.ended_on else [each])]
+    """The authorities that took over what `authority` had, and others after them, each once."""
+    met, ended = [authority], [authority]
+    while ended:
+        found = LocalAuthority.objects.filter(
+            parts__reorganisation__authority__in=ended, parts__reorganisation__done_at__isnull=False
+        )
+        new = [each for each in found.distinct() if each not in met]
+        met, ended = [*met, *new], [each for each in new if each.ended_on]
+    return [each for each in met[1:] if not each.ended_on]
 
 
 def lead_on(request, authority):
@@ -33,4 +37,7 @@ def codes_now():
     columns = ("school__urn", "school__register_number", *then_and_now)
     schools = {(str(urn or number), then): now for urn, number, then, now in moved.values_list(*columns)}
     rests = ReorganisationPart.objects.filter(is_own=False, takes_rest=True, reorganisation__done_at__isnull=False)
-    return schools, dict(rests.values_list("reorganisation__authority__code", "authority__code"))
+    latest_first, ended = rests.order_by("-reorganisation__done_at"), {}
+    for then, after in latest_first.values_list("reorganisation__authority__code", "authority__code"):
+        ended[then] = ended.get(after, after)
+    return schools, ended

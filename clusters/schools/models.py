@@ -10,6 +10,7 @@ from django.db import models
 from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, When
 from django.db.models.functions import Lower
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
@@ -32,6 +33,12 @@ def _has_cluster():
     return Exists(memberships.filter(group__kind="cluster", group__closed_at=None))
 
 
+def _is_followed():
+    """Whether someone has confirmed that another school follows a school."""
+    links = apps.get_model("clusters", "Succession").objects.filter(predecessor=OuterRef("pk"))
+    return Exists(links.exclude(confirmed_at=None))
+
+
 class SchoolQuerySet(ScopedQuerySet):
     def schools(self):
         """Without colleges, council teams and other partners."""
@@ -51,12 +58,14 @@ class SchoolQuerySet(ScopedQuerySet):
         """Schools that take part: open, or open but proposed to close."""
         return self.schools().filter(status__in=[School.Status.OPEN, School.Status.PROPOSED_TO_CLOSE])
 
+    def still_open(self):
+        """Open schools, without those whose successor has taken over while the register is late."""
+        return self.open().exclude(_is_followed(), closes_on__lt=timezone.localdate())
+
     def gone(self):
         """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor
         counts too; a proposal alone doesn't."""
-        followed = apps.get_model("clusters", "Succession").objects.filter(predecessor=OuterRef("pk"))
-        is_sure = Q(status=School.Status.CLOSED) | Exists(followed.exclude(confirmed_at=None))
-        return self.filter(is_sure, closes_on__isnull=False)
+        return self.filter(Q(status=School.Status.CLOSED) | _is_followed(), closes_on__isnull=False)
 
     def with_clusters(self):
         """With `cluster_memberships`: the clusters that each school is in today, that of its own phase before one of
@@ -71,7 +80,7 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def without_cluster(self):
         """Open schools that are in no cluster today and will join none later, by name."""
-        return self.open().filter(~_has_cluster())
+        return self.still_open().filter(~_has_cluster())
 
     def with_whether_led(self):
         """With `is_led`: whether someone is head teacher today."""
@@ -82,12 +91,12 @@ class SchoolQuerySet(ScopedQuerySet):
         later."""
         posts_ahead = _posts_of_heads().not_ended().select_related("user").order_by("starts_on")
         heads = Prefetch("posts", posts_ahead, to_attr="heads")
-        return self.open().filter(~_has_head()).prefetch_related(heads)
+        return self.still_open().filter(~_has_head()).prefetch_related(heads)
 
     def progress(self):
         """(has a head teacher, has invited one, is in a cluster) for each open school."""
         is_invited = Exists(_posts_of_heads().offered().filter(school=OuterRef("pk")))
-        return self.open().values_list(_has_head(), is_invited, _has_cluster())
+        return self.still_open().values_list(_has_head(), is_invited, _has_cluster())
 
     def that_could_join(self, group):
         """Open schools of the group's authority that are not in it; for a cluster only those that are in no cluster."""

@@ -10,12 +10,13 @@ from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from clusters import actions as groups
-from clusters import emails, history
+from clusters import emails, history, members
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.roles import BUDGET_HOLDERS
 from common.dates import short_day
 from common.wording import listed
+from outbox import actions as outbox
 
 ONE_DAY = timedelta(days=1)
 LONG_BEFORE = timedelta(days=365)
@@ -108,11 +109,8 @@ def confirm(succession, *, on=None, people=(), by):
     _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
     if school.closes_on:
         _leave_time_to_finish(school, max(first, school.closes_on))
-    others = school.successions.undecided().exclude(successor=None).exclude(pk=succession.pk)
-    others.update(confirmed_at=timezone.now(), decided_by=by)
-    _decide(
-        succession, "confirmed_at", f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by
-    )
+    school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
+    history.record(f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by, school=school)
 
 
 @transaction.atomic
@@ -122,10 +120,13 @@ def dismiss(succession, *, by):
     succession = _locked(succession)
     school = succession.predecessor
     text = f"dismissed that {succession.successor or succession.successor_urn} follows {school}"
-    _decide(succession, "dismissed_at", text, by=by)
+    succession.dismissed_at, succession.decided_by = timezone.now(), by
+    succession.save(update_fields=["dismissed_at", "decided_by"])
+    history.record(text, by=by, school=school)
     if school.is_closed and school.closes_on and not _awaited_successors([school]):
-        for membership in school.memberships.not_ended().select_related("group"):
+        for membership in school.memberships.not_ended().select_related("group").order_by("pk"):
             _end(membership, max(school.closes_on + ONE_DAY, membership.starts_on), by=by)
+            emails.school_closed(membership, by=by)
 
 
 def _locked(succession):
@@ -136,13 +137,6 @@ def _locked(succession):
         raise ValidationError("Someone else has already decided this. Nothing was changed.")
     _lock_groups_of([succession.predecessor])
     return succession
-
-
-def _decide(succession, moment, text, *, by):
-    setattr(succession, moment, timezone.now())
-    succession.decided_by = by
-    succession.save(update_fields=[moment, "decided_by"])
-    history.record(text, by=by, school=succession.predecessor)
 
 
 def _join(successor, old, day, *, by):
@@ -179,8 +173,8 @@ def _invite(held, days, *, by):
             continue
         for school, day in days.items():
             has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
-            if not has_it:
-                term = {"starts_on": max(day, post.starts_on), "ends_on": None if is_finishing else post.ends_on}
+            term = {"starts_on": max(day, post.starts_on), "ends_on": None if is_finishing else post.ends_on}
+            if not has_it and not (term["ends_on"] and term["ends_on"] <= day):
                 person = {"email": post.user.email, "name": post.user.name}
                 posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
         if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
@@ -213,9 +207,72 @@ def end_memberships(closed, *, report, by):
             continue
         report.add("membership", f"{school} leaves {group} after {short_day(school.closes_on)}", urn=school.urn)
         ends_on = max(school.closes_on + ONE_DAY, membership.starts_on)
-        if membership.ends_on != ends_on:
+        planned = membership.would_end_on if membership.ended_with_school else membership.ends_on
+        if membership.ends_on != ends_on and not (planned and planned < ends_on):
             membership.school = school
             _end(membership, ends_on, by=by)
+            if not school.successions.not_dismissed().exists():
+                emails.school_closed(membership, by=by)
+
+
+def follow_changes(before, *, report, by):
+    """Let memberships follow where a file says something new of the day on which a school opens or closes. `before` is
+    {school's id: the school as it was}."""
+    _lock_groups_of(list(before))
+    confirmed = Succession.objects.exclude(confirmed_at=None).exclude(successor=None)
+    reopened = School.objects.open().filter(pk__in=[pk for pk, was in before.items() if was.is_closed])
+    _put_back(reopened.exclude(successions__in=confirmed), report=report, by=by)
+    links = confirmed.filter(Q(predecessor__in=before) | Q(successor__in=before))
+    for link in links.exclude(predecessor__status=School.Status.CLOSED).for_listing():
+        school, successor = link.predecessor, link.successor
+        was = _day_of_move(before.get(school.pk, school), before.get(successor.pk, successor))
+        if was and (day := _day_of_move(school, successor)) not in (None, was):
+            _move(link, was, day, by=by)
+            text = (
+                f"{successor} now takes the place of {school} on {short_day(day)}, not on {short_day(was)}. Their "
+                "groups follow the new day. People’s roles don’t: please check them at both schools"
+            )
+            report.add("note", text, urn=school.urn)
+            to = [*members.officers_of(school.authority), *members.leaders_of(school)]
+            outbox.tell(text, to=to, about=school, by=by)
+
+
+def _put_back(schools, *, report, by):
+    """Put `schools` back into the groups that they left in the last year because the register had them as closed."""
+    ended = Membership.objects.filter(school__in=schools, ended_with_school=True, group__closed_at=None)
+    ended = ended.filter(ends_on__gt=timezone.localdate() - LONG_BEFORE)
+    for membership in ended.select_related("school", "group").order_by("pk"):
+        text = f"{membership.school} is back in {membership.group}, because it isn’t closed after all"
+        if _change(membership, ends_on=membership.would_end_on, ended_with_school=False):
+            report.add("note", text, urn=membership.school.urn)
+            history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
+            outbox.tell(text, to=members.organisers(membership.group), about=membership.group, by=by)
+
+
+def _move(link, was, day, *, by):
+    """Let the two schools of `link` change places in their groups on `day`, where they did on the day `was`."""
+    school, successor = link.predecessor, link.successor
+    others = school.successions.exclude(confirmed_at=None).exclude(successor=None).for_listing()
+    first = min(_day_of_move(school, each.successor) or was for each in others)
+    ended = school.memberships.filter(ended_with_school=True).select_related("group").order_by("pk")
+    for old in ended:
+        _change(old, ends_on=max(min(first, old.would_end_on or first), old.starts_on))
+        for new in successor.memberships.filter(group=old.group, starts_on=max(was, old.starts_on)):
+            _change(new, starts_on=min(max(day, old.starts_on), new.ends_on or date.max))
+        text = f"noted that {successor} now takes the place of {school} on {short_day(day)}"
+        history.record(text, by=by, group=old.group, school=school)
+
+
+def _change(membership, **days):
+    """Save `days`, unless the school has joined the group again meanwhile; return whether they were saved."""
+    for name, value in days.items():
+        setattr(membership, name, value)
+    try:
+        membership.validate_constraints()
+    except ValidationError:
+        return False
+    membership.save(update_fields=days)
+    return True
 
 
 def resume_memberships(schools, *, report, by):

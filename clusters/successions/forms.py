@@ -17,9 +17,10 @@ class SuccessionForm(forms.Form):
     people = forms.ModelMultipleChoiceField(
         Post.objects.none(),
         required=False,
-        label="Who will also work at the new school?",
+        label="Who moves to the new school?",
         widget=forms.CheckboxSelectMultiple({"class": "govuk-checkboxes--small"}),
-        help_text="Each person you tick is invited to the same role there. If there are several, they choose",
+        help_text="Each person you tick is invited to the same role there, and leaves the old school. If there are "
+        "several new schools, they choose",
     )
 
     def __init__(self, *args, plan, **kwargs):

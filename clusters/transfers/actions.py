@@ -67,4 +67,7 @@ def _decide(transfer, moment, *, by):
     line = f"It {moves} {transfer.to_authority}: {by} decided"
     if transfer.agreed_at and transfer.school.establishment_number:
         line += ". Import the register again to get its new DfE number"
-    outbox.tell(line, to=[transfer.asked_by], about=transfer.school, by=by)
+    officers = members.officers_of(transfer.to_authority)
+    outbox.tell(
+        line, to=[transfer.asked_by] if transfer.asked_by in officers else officers, about=transfer.school, by=by
+    )

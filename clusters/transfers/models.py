@@ -22,7 +22,7 @@ class TransferQuerySet(ScopedQuerySet):
 
     def open(self):
         """Those that can still be agreed."""
-        recent = self.undecided().filter(asked_at__gt=timezone.now() - TIME_TO_ACCEPT)
+        recent = self.undecided().filter(asked_at__date__gt=timezone.localdate() - TIME_TO_ACCEPT)
         return recent.filter(school__authority=models.F("from_authority"))
 
     def undecided(self):
@@ -74,7 +74,7 @@ class Transfer(models.Model):
     @property
     def last_day(self):
         """The last day on which it can be agreed."""
-        return timezone.localdate(self.asked_at + TIME_TO_ACCEPT - timedelta(days=1))
+        return timezone.localdate(self.asked_at) + TIME_TO_ACCEPT - timedelta(days=1)
 
     @property
     def problem(self):

@@ -21,7 +21,9 @@ def take_effect(plan):
     parts = division.moving
     there_now = [part.authority for part in parts]
     terms.copy_terms(plan.authority, to=there_now)
-    questions.copy_questions(plan.authority, to=there_now)
+    # A council that had groups before has its own form, which its schools know.
+    new = [part.authority for part in parts if part.authority.groups.count() == len(part.its_groups)]
+    questions.copy_questions(plan.authority, to=new)
     if division.ends:
         rest = next(part.authority for part in parts if part.takes_rest)
         notices.follow_groups(plan.authority, otherwise=rest)

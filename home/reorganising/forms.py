@@ -247,12 +247,6 @@ def _telling_cell(cells):
     return urn or next((cell for cell in cells if any(map(str.isalpha, cell))), "".join(cells[:1]))
 
 
-class AgreeForm(forms.Form):
-    """Agreeing to the plan as it was when the page was opened."""
-
-    seen = forms.CharField(widget=forms.HiddenInput)
-
-
 class GroupsForm(forms.Form):
     """Where each group goes whose schools part, as `division` found."""
 

@@ -16,9 +16,9 @@ from clusters.permissions.table import Permission
 from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
 from common import dates
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.wording import count, listed
-from home.reorganising.forms import AgreeForm, CouncilForm, DayForm, GroupsForm
+from home.reorganising.forms import CouncilForm, DayForm, GroupsForm
 from partnerships.models import Notice
 
 
@@ -54,6 +54,8 @@ def reorganisation(request, plan):
     refusal = plan.why_closed
     if not refusal and not division.moving:
         refusal = "Add the first council next."
+    elif not refusal and (ended := [part.authority for part in division.moving if part.authority.ended_on]):
+        refusal = f"{ended[0]} no longer exists. Leave it out, and choose another council."
     elif not refusal and plan.has_come:
         refusal = "Not everyone agreed in time. Choose another day."
     elif not refusal and plan.asked_at and waiting:
@@ -134,7 +136,10 @@ def change_council(request, part):
     plan = part.reorganisation
     leave_out = lambda _: actions.leave_out(part, by=request.user)  # noqa: E731
     leaving = ("Leave it out", leave_out, f"{part.authority} is no longer in the plan.")
-    return _council(request, plan, part=part, title=f"What {part.authority} takes over", instead=leaving)
+    shown = checksum(part.takes_rest, *part.schools.order_by("pk").values_list("pk", flat=True))
+    warning = "Someone else has changed which schools this council takes over. Your list would replace theirs."
+    title = f"What {part.authority} takes over"
+    return _council(request, plan, part=part, title=title, instead=leaving, shows=(shown, warning))
 
 
 def _council(request, plan, *, part=None, **page):
@@ -227,10 +232,12 @@ def reorganisation_part(request, part):
         refusal = f"{plan.planned_by} is still planning this. You’ll be asked to agree once it’s ready."
     elif not refusal and plan.has_come:
         refusal = f"The day has passed. {plan.planned_by} can choose another one."
+    seen = plan.asked_at.isoformat() if plan.asked_at else ""
     return form_page(
         request,
-        AgreeForm(request.POST or None, initial={"seen": plan.asked_at and plan.asked_at.isoformat()}),
-        lambda form: actions.agree(part, **form.cleaned_data, by=request.user),
+        None,
+        lambda _: actions.agree(part, seen=seen, by=request.user),
+        shows=(seen, actions.HAS_CHANGED),
         title=f"What {authority} {'took' if plan.done_at else 'takes'} over from {plan.authority}",
         about="home/reorganising/_part.html",
         part=next(each for each in division.parts if each.pk == part.pk),

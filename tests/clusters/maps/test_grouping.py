@@ -6,11 +6,12 @@ import io
 import pytest
 from django.utils import timezone
 
+from clusters import actions
 from clusters.maps import grouping
 from clusters.models import Group
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import queries, text
+from tests.pages import queries, text, words
 
 PAGE, DOWNLOAD = "/grouping-model/", "/grouping-model-801.csv"
 
@@ -110,3 +111,23 @@ def test_it_takes_few_queries(cast, client, count):
         factories.post(head, cluster)
 
     assert [queries(client, page) for page in (PAGE, DOWNLOAD)] == [7, 7]
+
+
+def test_the_public_list_names_no_governor_group_that_is_closed(cast, sign_in, client):
+    actions.close(cast.governors, reason="Nobody comes", by=cast.officer)
+
+    assert str(cast.governors) not in text(client.get("/grouping-model-801.csv"))
+
+
+def test_the_public_page_names_no_governor_group_that_is_closed(cast, sign_in):
+    actions.close(cast.governors, reason="Nobody comes", by=cast.officer)
+
+    assert str(cast.governors) not in words(sign_in(cast.member).get("/grouping-model/"))
+
+
+def test_the_public_list_names_no_closed_partnership_as_manager(cast, sign_in):
+    cast.cluster.managed_by = cast.partnership
+    cast.cluster.save()
+    actions.close(cast.partnership, reason="Over", by=cast.officer)
+
+    assert "Managed by" not in words(sign_in(cast.member).get("/grouping-model/"))

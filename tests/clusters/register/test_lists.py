@@ -1,15 +1,17 @@
 """Schools outside England, nurseries and colleges come from a plain list, and a second one doubles nothing."""
 
+from datetime import date
 from io import StringIO
 
 import pytest
+import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
 
 from clusters import tasks
 from clusters.models import ImportRun, LocalAuthority, Membership, School, Transfer
 from tests import factories
-from tests.pages import press, text
+from tests.pages import press, send, text
 from tests.register_files import said
 
 SCOTTISH = """Seed Code,School Name,LA Name,Phase,Address 1,Town,Post Code,Phone Number,Web,Roll,Status
@@ -20,6 +22,8 @@ SCOTTISH = """Seed Code,School Name,LA Name,Phase,Address 1,Town,Post Code,Phone
 5239999,Little Stars,Ashworth Council,Nursery,,Ullapool,IV26 2UE,,,24,Open
 ,No Number School,Ashworth Council,Primary,,,,,,,Open
 """
+OPEN = "Name,Number,Status\nUllapool Primary School,5239133,Open\n"
+CLOSED = OPEN.replace("Open", "Closed")
 
 
 @pytest.fixture
@@ -141,3 +145,68 @@ def test_the_report_says_what_is_a_college_only_by_its_name_and_no_list_makes_it
     assert "by its name, East College is a college" in str(said(first, "note"))
     assert School.objects.get(register_number="1").is_partner
     assert "changed" not in last.counts
+
+
+def test_a_reopened_school_of_a_list_closes_again_on_the_new_day(cast, bring_in):
+    bring_in(CLOSED)
+    bring_in(OPEN)
+    found = School.objects.get(register_number="5239133")
+    membership = factories.membership(cast.cluster, found, starts_on="2026-12-01")
+    with time_machine.travel("2028-07-01 10:00Z"):
+        run = bring_in(CLOSED)
+
+    membership.refresh_from_db()
+    assert membership.ends_on == date(2028, 7, 2), run.report
+
+
+def test_an_empty_status_reopens_no_school(cast, bring_in):
+    bring_in(CLOSED)
+    bring_in(OPEN.replace("Open", ""))
+
+    assert School.objects.get(register_number="5239133").is_closed
+
+
+@pytest.mark.parametrize("case", ["two campuses", "typed as a trainer", "renumbered"])
+def test_a_college_whose_name_is_taken_does_not_stop_the_whole_list(bring_in, case):
+    rows = "Name,Number,Phase\nUllapool Primary School,5239133,Primary\nWest College,10007114,College\n"
+    if case == "two campuses":
+        rows += "West College,10007115,College\n"
+    elif case == "renumbered":
+        bring_in("Name,Number,Phase\nWest College,77,College\n")
+    else:
+        factories.partner("West College", kind="trainer")
+
+    run = bring_in(rows)
+
+    assert "another organisation is called West College" in str(run.report)
+    assert School.objects.filter(register_number="5239133").exists()
+
+
+def test_a_college_typed_with_a_plain_apostrophe_is_not_doubled(bring_in):
+    factories.partner("St Mary's College")
+    bring_in("Name,Number,Phase\nSt Mary's College,10007114,College\n")
+
+    assert School.objects.partners().count() == 1
+
+
+@pytest.mark.parametrize("phase", ["Nursery, Infants & Juniors", "Primary with nursery"])
+def test_a_primary_school_with_a_nursery_is_primary(bring_in, phase):
+    bring_in(f'Name,Number,School Type\nYsgol y Bryn,6602130,"{phase}"\n')
+
+    assert School.objects.get(register_number="6602130").phase == "Primary"
+
+
+@pytest.mark.parametrize(
+    "content", [b"\xef\xbb\xbf", b'"Name,Number\n' + b"A School,1\n" * 20_000], ids=["bom", "quote"]
+)
+def test_a_file_whose_first_line_cannot_be_read_is_refused_by_a_sentence(cast, sign_in, content):
+    page = send(sign_in(cast.officer), "/area/801/register/", file=SimpleUploadedFile("list.csv", content))
+
+    assert "The first line can’t be read" in text(page)
+
+
+def test_a_quotation_mark_left_open_in_a_list_loses_no_school_unsaid(bring_in):
+    run = bring_in('Number,Name\n4,Near Primary\n1,"Little Stars\n2,Ullapool Primary\n3,Far Primary\n')
+
+    assert not School.objects.filter(name__contains="2,Ullapool").exists()
+    assert "quotation mark" in str(run.report)

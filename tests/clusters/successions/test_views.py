@@ -1,11 +1,13 @@
 """The pages on which an officer decides which school follows which."""
 
+from datetime import date
+
 import pytest
 
 from clusters.models import Post, Succession
 from tests import factories
 from tests.clusters.conftest import AUTUMN, SUMMER
-from tests.pages import queries, send, text
+from tests.pages import queries, send, submit, text, words
 
 LIST = "/area/801/successions/"
 
@@ -65,3 +67,22 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
     assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 8]
+
+
+def follows(successor, old):
+    return Succession.objects.create(predecessor=old, successor=successor, successor_urn=successor.urn)
+
+
+def test_a_school_of_a_split_that_is_not_in_the_portal_can_still_be_confirmed_later(old, academy, cast, sign_in):
+    missing = Succession.objects.create(predecessor=old, successor_urn=140_000)
+    follows(academy, old)
+    assert "Confirmed." in text(submit(sign_in(cast.officer), "clusters:succession", missing.pk))
+    assert missing in Succession.objects.undecided()
+
+
+def test_a_term_that_ends_between_the_days_of_a_split_does_not_stop_it(old, academy, cast, sign_in):
+    cast.governor.posts.update(ends_on=date(2027, 4, 1))
+    link = follows(academy, old)
+    follows(factories.school("Juniors", opened_on=date(2027, 9, 1)), old)
+    page = submit(sign_in(cast.officer), "clusters:succession", link.pk, people=[cast.governor.posts.get().pk])
+    assert "Confirmed." in words(page), page.context["form"].errors

@@ -1,13 +1,18 @@
 """A register file says that a school moved to another authority: the one that holds it here decides."""
 
+from datetime import timedelta
+
 import pytest
+import time_machine
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import School, Transfer
 from clusters.transfers import actions
+from clusters.transfers import actions as transfers
 from outbox.models import Email
 from tests import factories
-from tests.pages import press, send, text
+from tests.pages import press, send, submit, text
 
 
 @pytest.fixture
@@ -72,3 +77,20 @@ def test_a_school_that_has_moved_is_not_given_away_again(cast, sign_in, transfer
     assert "has moved to another council" in text(press(officer, opened))
     assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.elsewhere
     assert not Transfer.objects.open().exists()
+
+
+def test_an_officer_who_has_left_is_not_told_about_a_transfer(cast, sign_in, news_to):
+    transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+    colleague = factories.person()
+    factories.post(colleague, cast.elsewhere)
+    cast.outsider.posts.update(ends_on=timezone.localdate())
+    submit(sign_in(cast.officer), "clusters:transfer", Transfer.objects.get().pk)
+    assert (bool(news_to(cast.outsider)), bool(news_to(colleague))) == (False, True)
+
+
+def test_a_transfer_that_expired_yesterday_is_asked_again(cast):
+    transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+    with time_machine.travel(timezone.now() + timedelta(days=28, hours=-1)):
+        assert "A newer register file asks again" in Transfer.objects.get().problem
+        transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+        assert not Transfer.objects.latest("pk").problem

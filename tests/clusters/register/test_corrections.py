@@ -1,0 +1,89 @@
+"""A later file says something else than an earlier one: a school isn't closed after all, or converts on another day."""
+
+from datetime import date
+
+import pytest
+
+from clusters import members
+from clusters.models import School, Succession
+from clusters.successions import actions as successions
+from tests import factories
+from tests.register_files import closed, school
+
+LATER = "edubasealldata20261120.csv"
+
+
+@pytest.fixture
+def convert(cast, bring_in):
+    """Import that Moss Bank is to close and its academy to open; confirm it the first time. Gives back the academy."""
+
+    def said(closes, opens, **file):
+        old = {"EstablishmentStatus (name)": "Open, but proposed to close", "CloseDate": closes}
+        bring_in(school(cast.moss_bank.urn, "Moss Bank", **old), school(7, "Moss Bank Academy", OpenDate=opens), **file)
+        academy = School.objects.get(urn=7)
+        link, is_new = Succession.objects.get_or_create(predecessor=cast.moss_bank, successor=academy, successor_urn=7)
+        if is_new:
+            successions.confirm(Succession.objects.get(pk=link.pk), by=cast.officer)
+        return academy
+
+    return said
+
+
+def test_groups_follow_a_conversion_that_is_put_off(cast, convert, news_to):
+    convert("31-12-2026", "01-01-2027")
+
+    academy = convert("31-08-2027", "01-09-2027", name=LATER)
+
+    assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2027, 9, 1)}
+    assert {each.starts_on for each in academy.memberships.all()} == {date(2027, 9, 1)}
+    for person in (cast.officer, cast.member):
+        assert "on 1 September 2027, not on 1 January 2027" in news_to(person)[-1]
+
+
+def test_a_school_that_was_put_in_again_by_hand_stops_no_import(cast, convert):
+    convert("31-12-2026", "01-01-2027")
+    factories.membership(cast.cluster, cast.moss_bank, starts_on="2027-01-01")
+
+    academy = convert("31-08-2027", "01-09-2027", name=LATER)
+
+    assert academy.opened_on == date(2027, 9, 1)
+    assert cast.moss_bank.memberships.on(date(2027, 6, 1)).filter(group=cast.cluster).count() == 1
+
+
+def test_a_school_that_an_academy_has_followed_is_not_said_to_lack_a_cluster(cast, convert):
+    convert("31-10-2026", "01-11-2026")
+
+    assert cast.moss_bank not in School.objects.without_cluster()
+
+
+def test_a_school_that_was_closed_by_mistake_is_back_in_its_groups(cast, bring_in):
+    bring_in(closed(cast.moss_bank.urn))
+    assert cast.moss_bank not in members.member_schools(cast.cluster)
+
+    run = bring_in(school(cast.moss_bank.urn), name=LATER)
+
+    assert cast.moss_bank in members.member_schools(cast.cluster)
+    assert "is back in North cluster" in str(run.report)
+
+
+def test_officers_are_told_once_who_of_a_closed_school_still_has_a_role_in_its_group(cast, bring_in, news_to):
+    for name in ("edubasealldata20261101.csv", LATER):
+        bring_in(closed(cast.brook_lane.urn, "Brook Lane"), name=name)
+
+    (line,) = [line for line in news_to(cast.officer) if line.startswith("North cluster")]
+    assert f"Please check who has a role in the group: {cast.organiser} worked there" in line
+
+
+def test_a_school_that_takes_its_old_name_back_was_not_formerly_called_so(db, bring_in):
+    for day, name in enumerate(["Alder School", "Birch School", "Alder School"], 1):
+        bring_in(school(1, name), name=f"edubasealldata2026110{day}.csv")
+
+    assert School.objects.get(urn=1).former_names == ["Birch School"]
+
+
+def test_only_the_first_of_two_councils_has_a_link_to_their_import(cast, bring_in, sign_in):
+    run = bring_in(school(1), school(2, **{"LA (code)": "802"}), authority=["801", "802"])
+
+    pages = [sign_in(cast.officer).get("/area/801/register/"), sign_in(cast.outsider).get("/area/802/register/")]
+
+    assert [f'href="{run.get_absolute_url()}"' in page.text for page in pages] == [True, False]

@@ -1,0 +1,143 @@
+"""Plans wait for months, while schools convert, officers leave and colleagues change them."""
+
+from datetime import timedelta
+
+from django.urls import reverse
+from django.utils import timezone
+
+from clusters.models import Group, Reorganisation, School, Succession
+from clusters.reorganisations import actions
+from clusters.reorganisations.followers import codes_now
+from config.tasks import reorganise
+from funding.models import Question
+from outbox.models import Email
+from tests import factories
+from tests.pages import press, submit, text, words
+
+
+def midnight(**which):
+    Reorganisation.objects.open().filter(**which).update(takes_effect_on=timezone.localdate())
+    reorganise()
+
+
+def agreed(own, by, other, agrees, **takes):
+    plan = actions.plan(own, takes_effect_on=timezone.localdate() + timedelta(days=30), by=by)
+    plan = actions.ask(actions.give(plan, other, **takes, by=by), by=by)
+    if agrees:
+        actions.agree(plan.parts.get(is_own=False), seen=plan.asked_at.isoformat(), by=agrees)
+    return plan
+
+
+def test_a_group_whose_schools_no_longer_part_goes_with_them(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    officer, part, own = sign_in(cast.officer), plan.parts.get(is_own=False), plan.parts.get(is_own=True)
+    submit(officer, "place_groups", plan.pk, **{f"group-{cast.cluster.pk}": own.pk})
+    press(officer, submit(officer, "change_council", part.pk, text=f"{cast.moss_bank.urn}\n{cast.brook_lane.urn}"))
+    assert "The schools of every group stay together" in text(officer.get(reverse("place_groups", args=[plan.pk])))
+    client = sign_in(cast.outsider)
+    assert "You agreed" in text(submit(client, "reorganisation_part", part.pk))
+    midnight()
+    assert Group.objects.get(pk=cast.cluster.pk).authority == cast.elsewhere
+
+
+def test_an_academy_goes_where_the_school_that_it_follows_was_to_go(cast, sign_in):
+    agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank, cast.brook_lane])
+    today = timezone.localdate()
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=today - timedelta(days=1))
+    new = factories.school("Moss Bank Academy", opened_on=today)
+    link = Succession.objects.create(predecessor=cast.moss_bank, successor=new, successor_urn=new.urn)
+    assert "Confirmed." in text(submit(sign_in(cast.officer), "clusters:succession", link.pk))
+    midnight()
+    new.refresh_from_db()
+    assert School.objects.get(pk=cast.moss_bank.pk).authority == cast.elsewhere
+    assert new.authority == cast.elsewhere
+
+
+def test_an_officer_can_agree_after_reading_the_changed_plan(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    client = sign_in(cast.outsider)
+    opened = client.get(plan.parts.get(is_own=False).get_absolute_url())
+    actions.give(plan, cast.elsewhere, schools=[cast.moss_bank, cast.brook_lane], by=cast.officer)
+    again = press(client, opened)
+    assert "Check it again, then agree" in text(again)
+    assert "Brook Lane" in text(again)
+    assert "You agreed for" in words(press(client, again))
+
+
+def test_a_council_that_agreed_is_told_when_it_is_left_out(cast, sign_in, told):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    third = factories.authority("803", "Third")
+    factories.post(factories.person(), third)
+    actions.give(plan, third, schools=[cast.brook_lane], by=cast.officer)
+    part = plan.parts.get(authority=cast.elsewhere)
+    told()
+    assert "no longer in the plan" in text(submit(sign_in(cast.officer), "change_council", part.pk, instead="yes"))
+    assert cast.outsider.email in told()
+
+
+def test_a_council_that_took_over_in_two_steps_is_named_once(cast, sign_in):
+    for takes in ({"schools": [cast.moss_bank]}, {"takes_rest": True}):
+        agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, **takes)
+        midnight()
+    page = sign_in(cast.outsider).get(reverse("clusters:area", args=["801"]))
+    assert page.url == reverse("clusters:area", args=["802"])
+
+
+def test_afterwards_the_plan_does_not_say_that_the_council_keeps_nothing(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    midnight()
+    shown = words(sign_in(cast.officer).get(plan.get_absolute_url()))
+    assert "Elsewhere" in shown
+    assert "Ashworth keeps" not in shown
+
+
+def test_a_plan_that_cannot_take_effect_does_not_say_that_it_will(cast, sign_in):
+    third, theirs = factories.authority("803", "Third"), factories.person()
+    factories.post(theirs, third)
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    agreed(cast.elsewhere, cast.outsider, third, theirs, takes_rest=True)
+    midnight(authority=cast.elsewhere)
+    assert "Elsewhere no longer exists" in words(sign_in(cast.officer).get(plan.get_absolute_url()))
+
+
+def test_old_links_work_where_schools_went_there_and_back(cast, client):
+    third, theirs = factories.authority("803", "Third"), factories.person()
+    factories.post(theirs, third)
+    agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    midnight()
+    agreed(cast.elsewhere, cast.outsider, cast.ashworth, cast.officer, takes_rest=True)
+    midnight()
+    agreed(cast.ashworth, cast.officer, third, theirs, takes_rest=True)
+    midnight()
+    assert client.get(reverse("clusters:reorganised", args=["801"])).status_code == 200
+    assert codes_now()[1] == {"801": "803", "802": "803"}
+
+
+def test_a_colleagues_change_to_a_council_is_kept(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    client, part, ferndale = sign_in(cast.officer), plan.parts.get(is_own=False), cast.ferndale
+    opened = client.get(reverse("change_council", args=[part.pk]))
+    actions.give(plan, cast.elsewhere, schools=[cast.moss_bank, cast.brook_lane], by=cast.officer)
+    assert "Your list would replace theirs" in text(press(client, opened, text=f"{cast.moss_bank.urn}\n{ferndale.urn}"))
+    assert cast.brook_lane in part.schools.all()
+
+
+def test_replies_do_not_go_to_a_planner_who_has_left(cast):
+    third, theirs, next_one = factories.authority("803", "Third"), factories.person(), factories.person()
+    factories.post(theirs, third)
+    factories.post(next_one, cast.elsewhere)
+    agreed(cast.elsewhere, cast.outsider, third, theirs, takes_rest=True)
+    cast.outsider.posts.filter(authority=cast.elsewhere).update(ends_on=timezone.localdate())
+    agreed(cast.ashworth, cast.officer, cast.elsewhere, next_one, schools=[cast.moss_bank])
+    midnight(authority=cast.ashworth)
+    email = Email.objects.to(theirs).latest("pk")
+    assert "agree again" in email.subject
+    assert email.reply_to == next_one.email
+
+
+def test_a_council_that_has_groups_keeps_its_own_funding_form(cast):
+    Question.objects.create(authority=cast.ashworth, text="Ashworth cost centre", kind="text", is_needed=True)
+    factories.cluster("Hill cluster", area=cast.elsewhere)
+    agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, takes_rest=True)
+    midnight()
+    assert not Question.objects.of_authority(cast.elsewhere).exists()
