@@ -40,7 +40,7 @@ class TermsForm(forms.Form):
             raise ValidationError("This file is too big for term dates. Choose one of up to 1 MB")
         try:
             return file and TermDates("\n".join(events_in(file)), near=timezone.localdate())
-        except ValueError as problem:
+        except (ValueError, OverflowError, OSError) as problem:  # the last for a time zone that can't be looked up
             raise ValidationError("This isn’t a calendar file. Choose one that ends in .ics") from problem
 
     def clean(self):

@@ -40,6 +40,11 @@ WITHOUT_MONTH = re.compile(
     (?=(?: (?:\s*[,&-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )
+# The "3" of "INSET day 3 - 12 February" and the "2" of "Spring 2 - 22 February", which count things.
+COUNTED = re.compile(
+    rf"\b(?:day\ \d | (?:autumn|spring|summer)\ [12] | inset\ \d(?=\ *-\ *{WEEKDAY}))(?=\ *-)",
+    re.IGNORECASE | re.VERBOSE,
+)
 # What is left of a line where a day was misspelt: "Monday 12 Febuary".
 MISSPELT = re.compile(rf"\b{WEEKDAY} +{NUMBER}\b(?: +[a-z]+)?", re.IGNORECASE)
 NUMBER_AND_WORD = re.compile(rf"\b{NUMBER} +([a-z]+)", re.IGNORECASE)
@@ -58,29 +63,31 @@ class Days:
     words: str
 
 
-def days_in(line, *, near, to=TO):
-    """The Days in a `line`, and what it says after the last. Years that are left out are those `near` a day. Two days
-    with one of the words `to` between them are a range.
+def days_in(line, *, near, to=TO, in_order=True):
+    """The Days in a `line`, and what it says after the last. Years that are left out are those `near` a day or, where
+    the days are `in_order` or one has its year, near the day before. Two days with one of the words `to` between them
+    are a range.
 
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
-    line = WITHOUT_MONTH.sub(r"\1 \2", re.sub("[–—−]", "-", line.replace("\xa0", " ")))
+    line = re.sub("[–—−]", "-", line.replace("\xa0", " "))
+    line = WITHOUT_MONTH.sub(r"\1 \2", COUNTED.sub(r"\g<0>:", line))
     matches = list(DAY.finditer(line))
     if misspelt := _misspelt_in(DAY.sub("|", line)):
         raise ValueError(f"We can’t read “{misspelt[0]}”")
     for match in matches:
         if match["year"] or match["figures"]:
-            near = _date(match, near)
+            near, in_order = _date(match, near), True
             break
     found, end = [], 0
     for match in matches:
-        near, words = _date(match, near), line[end : match.start()]
+        day, words = _date(match, near), line[end : match.start()]
         before = found[-1] if found else None
-        if before and before.first == before.last < near and words.strip(" \t|*").lower() in to:
-            found[-1] = Days(before.first, near, before.words)
+        if before and before.first == before.last < day and words.strip(" \t|*").lower() in to:
+            found[-1] = Days(before.first, day, before.words)
         else:
-            found.append(Days(near, near, words))
-        end = match.end()
+            found.append(Days(day, day, words))
+        near, end = day if in_order else near, match.end()
     return found, line[end:]
 
 
@@ -123,7 +130,7 @@ def closed_days_in(text, *, today):
     sentence, for a line that isn't clear."""
     closed = {}
     for line in filter(None, map(str.strip, text.splitlines())):
-        found, rest = days_in(line, near=today + HALF_A_YEAR)
+        found, rest = days_in(line, near=today + A_YEAR / 2, in_order=False)
         if not found:
             raise ValueError(f"We can’t read the day in “{line}”. Write it like 4 January")
         why, *between = (_bare(words) for words in (f"{found[0].words}{rest}", *(days.words for days in found[1:])))
@@ -160,15 +167,15 @@ MEANING = re.compile(
     r"""\b(?:
       (?P<known>bank\ holiday|may\ day|good\ friday|easter\ (?:sunday|monday))
     | (?P<inset>inset|in-?service|(?:staff\ |teacher\ )?(?:training|development)|non-?pupil|pd\ day)
-    | (?P<holidays_start>(?:holidays?|half[ -]?term|break)\ (?:starts?|begins?))
-    | (?P<holidays_end>(?:holidays?|half[ -]?term|break)\ (?:ends?|finish))
+    | (?P<holidays_start>(?:holidays?|(?:half|mid)[ -]?term|break)\ (?:starts?|begins?))
+    | (?P<holidays_end>(?:holidays?|(?:half|mid)[ -]?term|break)\ (?:ends?|finish))
     | (?P<starts>start|begin|opens?\b|re-?open|return|resume|first\ day)
     | (?P<ends>ends?\b|finish|closes?\b|break(?:s|ing)?\ up|last\ day)
-    | (?P<closed>closed|closure|holiday|half[ -]?term|break)
+    | (?P<closed>closed|closure|holiday|(?:half|mid)[ -]?term|break)
     )""",
     re.IGNORECASE | re.VERBOSE,
 )
-TERM = re.compile(r"(?<!half[ -])\bterm\W*$", re.IGNORECASE)
+TERM = re.compile(r"(?<!half[ -])(?<!mid[ -])\bterm\W*$", re.IGNORECASE)
 # The head of a table whose days are the last and the first at school, not those of the holidays between them.
 CLOSES_AND_REOPENS = re.compile(r"\bclos.*\bre-? ?open", re.IGNORECASE)
 
@@ -216,8 +223,7 @@ class TermDates:
     def _add(self, first, last, meaning=None):
         if last - first > A_YEAR:
             raise ValueError("That’s more than a year. Check the weekdays and the years")
-        is_summer = first <= date(last.year, 8, 1) <= last and last - first < ELEVEN_WEEKS
-        if meaning == "term" or (last - first >= THREE_WEEKS and not is_summer):
+        if meaning == "term" or (last - first >= THREE_WEEKS and not _is_summer(first, last)):
             self._terms = [term for term in self._terms if term[1] < first or last < term[0]] + [(first, last)]
         elif meaning == "inset":
             raise ValueError("Each school adds its own INSET days")
@@ -227,7 +233,9 @@ class TermDates:
             self._holidays.append((first, last))
 
     def _add_day(self, day, meaning):
-        if meaning in ("starts", "holidays_end"):
+        if meaning == "holidays_end" and self._over and timedelta() <= day - self._over[-1] < THREE_WEEKS:
+            self._holidays.append((self._over.pop(), day))
+        elif meaning in ("starts", "holidays_end"):
             self._started.append(day if meaning == "starts" else day + ONE_DAY)
         elif meaning in ("ends", "holidays_start"):
             last = day if meaning == "ends" else day - ONE_DAY
@@ -248,11 +256,15 @@ class TermDates:
         closed += [(day - ONE_DAY, day - ONE_DAY) for day in self._started]
         for (_, before), (after, _) in pairwise(sorted(closed)):
             is_told = any(first < after and before < last for first, last in self._terms)
-            if THREE_WEEKS < after - before < FIVE_MONTHS and not is_told:
+            if THREE_WEEKS < after - before < FIVE_MONTHS and not is_told and not _is_summer(before, after):
                 self._terms.append((before + ONE_DAY, after - ONE_DAY))
         days = {day for term in self._terms for day in weekdays(*term)}
         days.difference_update(*(weekdays(*each) for each in self._holidays))
         return [Term(first_day=first, last_day=last) for first, last in in_a_row(days)]
+
+
+def _is_summer(first, last):
+    return first <= date(last.year, 8, 1) <= last and last - first < ELEVEN_WEEKS
 
 
 def events_in(file):
@@ -261,7 +273,7 @@ def events_in(file):
     for event in Calendar.from_ical(file.read()).walk("VEVENT"):
         first, last = dates.in_london(event.start), dates.in_london(event.end)
         if isinstance(first, datetime):
-            first, last = first.date(), last.date()
+            first, last = first.date(), max(first, last - timedelta(seconds=1)).date()  # midnight ends the day before
         else:
             last -= ONE_DAY  # such an event ends as the next day begins
         name = " ".join(str(event.get("summary", "")).split())

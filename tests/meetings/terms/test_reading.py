@@ -221,3 +221,38 @@ def test_closed_days_that_are_not_clear_are_refused(text, problem):
     with pytest.raises(ValueError, match=re.escape(problem)) as refusal:
         closed_days_in(text, today=TODAY)
     assert str(refusal.value) == problem
+
+
+@pytest.mark.parametrize(
+    ("line", "days"),
+    [
+        ("23 November, no heating", ["2026-11-23"]),
+        ("4 January, 21 July INSET", ["2027-01-04", "2027-07-21"]),
+        ("21 July, 4 January INSET", ["2027-01-04", "2027-07-21"]),
+        ("INSET day 3 - Friday 12 February 2027", ["2027-02-12"]),
+        ("INSET 3 – Friday 12 February", ["2027-02-12"]),
+        ("INSET 4 - 5 January", ["2027-01-04", "2027-01-05"]),
+        ("Monday 4 - 5 January", ["2027-01-04", "2027-01-05"]),
+    ],
+)
+def test_closed_days_are_the_next_of_that_name_and_no_number_that_counts_them(line, days):
+    assert sorted(map(str, closed_days_in(line, today=date(2026, 11, 23)))) == days
+
+
+@pytest.mark.parametrize(
+    ("pasted", "terms"),
+    [
+        (f"{WHOLE_TERMS}Summer Holiday Ends: Tuesday 31 August 2027", YEAR),
+        (f"{WHOLE_TERMS}Autumn term starts: Wednesday 1 September 2027", YEAR),
+        ("Autumn term: 1 September to 18 December 2026\nMid-term: 26 to 30 October 2026", AUTUMN),
+        (
+            "Term starts: 1 September 2026\nTerm ends: 18 December 2026\n"
+            "Half term starts: 26 October 2026\nHalf term ends: 30 October 2026",
+            AUTUMN,
+        ),
+        ("Spring 1 - 4 January to 12 February 2027\nSpring 2 - 22 February to 25 March 2027", YEAR[2:4]),
+    ],
+    ids=["summer ends", "autumn starts", "mid-term", "half term below", "numbered halves"],
+)
+def test_holidays_are_never_taken_for_a_term(pasted, terms):
+    assert [short(term) for term in TermDates(pasted, near=date(2026, 11, 23)).terms] == terms

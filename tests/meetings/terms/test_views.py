@@ -162,3 +162,22 @@ def test_a_closed_day_far_ahead_has_its_year_once(cast, closed_days_page, sign_i
     cast.moss_bank.closed_days.create(day=date(2027, 10, 22), reason="INSET")
 
     assert "Friday 22 October 2027, INSET</textarea>" in text(sign_in(cast.member).get(closed_days_page))
+
+
+def upload_event(client, authority, event):
+    content = f"BEGIN:VCALENDAR\nBEGIN:VEVENT\n{event}\nSUMMARY:Summer term\nEND:VEVENT\nEND:VCALENDAR"
+    file = SimpleUploadedFile("terms.ics", content.encode())
+    return text(send(client, reverse("meetings:terms", args=[authority.code]), text="", file=file))
+
+
+def test_an_event_that_ends_at_midnight_ends_the_day_before(cast, sign_in):
+    event = "DTSTART;TZID=Europe/London:20270607T000000\nDTEND;TZID=Europe/London:20270721T000000"
+
+    assert "Tuesday 20 July" in upload_event(sign_in(cast.officer), cast.ashworth, event)
+
+
+@pytest.mark.parametrize(
+    "event", ["DTSTART;TZID=Europe:20270607T090000", "DTSTART;VALUE=DATE:00010101\nDTEND;VALUE=DATE:00010101"]
+)
+def test_a_calendar_file_with_impossible_times_gets_a_sentence(cast, sign_in, event):
+    assert "This isn’t a calendar file" in upload_event(sign_in(cast.officer), cast.ashworth, event)
