@@ -17,6 +17,6 @@ def save_settings(settings, codes, *, by):
     OwnCode.objects.filter(school=settings.school).delete()
     OwnCode.objects.bulk_create(codes)
     history.record("changed the finance settings", by=by, school=settings.school)
-    if settings.pay_to != before:
+    if settings.pay_to.splitlines() != before.splitlines():
         history.record(f"changed how others pay the school to “{settings.pay_to}”", by=by, school=settings.school)
         emails.school_pay_to_changed(settings, before, by=by)

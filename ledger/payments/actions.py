@@ -158,7 +158,7 @@ def why_not_payable(recharge):
     """Why no payment can be recorded of `recharge`; empty if one can."""
     if recharge.cancelled_at:
         return f"{recharge.invoice} was cancelled, so there is nothing to pay."
-    if recharge.included_in_id:
+    if recharge.included_in_id and not recharge.left_pence:
         return f"This is paid with {recharge.included_in.reference}."
     if not recharge.left_pence:
         return f"{recharge.payer} has paid for {recharge.invoice}."

@@ -34,14 +34,15 @@ def recorded(payments, sides, *, by):
 def _managers_to_ask(payment):
     """Those who manage the group's money and may confirm `payment`. If none may, they read that somebody is needed."""
     managers = list(people_with(MONEY_MANAGERS, on=payment.recharge.invoice))
-    people = [person for person in managers if manages_for_others(payment.recharge, person)]
+    others = [person for person in managers if person != payment.recorded_by]
+    people = [person for person in others if manages_for_others(payment.recharge, person)]
     if not people:
         outbox.tell(_nobody_can(payment), to=managers, about=payment.recharge.invoice)
     return people
 
 
 def _nobody_can(payment):
-    needed = f"the group needs someone who manages its money and doesn’t work at {payment.payer}"
+    needed = f"the group needs someone else who manages its money and doesn’t work at {payment.payer}"
     return f"{payment.amount} from {payment.payer}, reference {payment.reference}, can’t be confirmed: {needed}"
 
 

@@ -22,6 +22,8 @@ NEAR = timedelta(days=14)
 ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "community", "england", "federation"}
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""
+PHASES = {"high", "infant", "junior", "nursery", "primary"}
+"""Those of them that tell two schools of one name apart."""
 
 
 @dataclass(frozen=True)
@@ -58,12 +60,16 @@ def match(lines, recharges, *, own=(), payments=()):
     is among the `payments` already is left out, and what may be is in doubt. `own`: the schools whose account it is.
     """
     open_, today = _Open(recharges, own), timezone.localdate()
-    said, recorded, others = {(line.day, line.reference) for line in lines}, Counter(), defaultdict(list)
+    said, recorded = {(line.day, line.reference) for line in lines}, Counter()
+    others, together = defaultdict(list), defaultdict(list)
     for payment in payments:
         if (payment.paid_on, payment.reference) in said:
             recorded[payment.paid_on, payment.reference] += abs(payment.amount_pence)
         else:  # someone typed it, or took it from another file
             others[abs(payment.amount_pence)].append(payment)
+            together[(*_parties(payment.recharge), payment.paid_on, payment.reference)].append(payment)
+    for parts in together.values():  # one transfer for several recharges
+        others[abs(sum(part.amount_pence for part in parts))] += parts[:1]
     went = {}
     for line in lines:
         went[line.pence] = max(line.day, went.get(line.pence, line.day))
@@ -138,8 +144,18 @@ class _Open:
         named = self._named(line)
         same = [recharge for recharge in named if self.left[recharge] == pence]
         if not same and pence == self._total(named):
-            return named, ""
-        return same[:1], "Another recharge also matches" if len(same) > 1 else ""
+            return named, self._why_not_by_name(line, named)
+        return same[:1], "Another recharge also matches" if len(same) > 1 else self._why_not_by_name(line, same)
+
+    def _why_not_by_name(self, line, recharges):
+        """Why `line` may not pay the `recharges` although it has their school's name; empty otherwise."""
+        said = _phases(_words(line.text))
+        for recharge in recharges:
+            if said and (own := _phases(self.names[recharge])) and not said & own:
+                return "It may be from another school of that name"
+            if line.pence < 0 and not {recharge.payer, recharge.payee} & self.own:
+                return "Money went out, but this school is to pay"
+        return ""
 
     def by_amount(self, line, pence):
         """The only one of this amount, unless the line names a school."""
@@ -183,6 +199,10 @@ class _Open:
 
     def _total(self, recharges):
         return sum(self.left[recharge] for recharge in recharges)
+
+
+def _phases(words):
+    return {word.removesuffix("s") for word in words} & PHASES
 
 
 def _codes(line):

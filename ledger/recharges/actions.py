@@ -132,7 +132,7 @@ def set_terms(terms, *, by):
     before = PaymentTerms.of_group(terms.group)
     constraints.save(terms)
     history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)
-    if terms.pay_to != before.pay_to:
+    if terms.pay_to.splitlines() != before.pay_to.splitlines():
         text = f"changed how members pay into the group’s funds to “{terms.pay_to}”"
         history.record(text, by=by, group=terms.group, about=terms.group)
         emails.group_pay_to_changed(terms, before.pay_to, by=by)

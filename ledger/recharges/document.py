@@ -33,7 +33,7 @@ def draw(recharge):
     amounts.append(("Without VAT", recharge.net_pence))
     if not is_journal:
         amounts.append(("VAT", recharge.vat_pence))
-    included = [each for each in recharge.includes.all() if each.is_in_other_total]
+    included = recharge.others_in_total()
     total = sum(each.payable_pence for each in [recharge, *included])
     amounts += [(f"From {each.reference}", each.payable_pence) for each in included]
     earlier = earlier_of([recharge]).get(recharge)
@@ -69,11 +69,17 @@ def _what_is_left(recharge, total):
         day = dates.day(recharge.cancelled_at)
         return f"This was cancelled on {day}. Nothing is to be paid, and anything that was paid is refunded."
     if recharge.invoice.is_cancelled:
-        return "This has been cancelled and credited. Anything that was paid is refunded."
+        rest = f" {recharge.left} from earlier recharges is left to pay." if _carries_others(recharge) else ""
+        return f"This has been cancelled and credited. Anything that was paid is refunded.{rest}"
     if recharge.included_in_id or recharge.left_pence == total:
         return ""
     today = dates.short_day(timezone.localdate())
     return f"After credits and payments, {pounds(abs(recharge.left_pence))} is left to pay on {today}."
+
+
+def _carries_others(recharge):
+    """Whether small amounts that were to be paid with a cancelled `recharge` are still owed."""
+    return recharge.unrecorded_pence and recharge.others_in_total()
 
 
 def _how_to_move(journal):
@@ -102,7 +108,7 @@ def _total_label(recharge):
 
 
 def _when_paid(recharge):
-    if recharge.cancelled_at or recharge.invoice.is_cancelled:
+    if recharge.cancelled_at or (recharge.invoice.is_cancelled and not _carries_others(recharge)):
         return "Status", "Cancelled"
     if recharge.included_in:
         return recharge.how_included, recharge.included_in.reference

@@ -323,6 +323,11 @@ class Recharge(models.Model):
         a later credit note isn't."""
         return bool(self.included_in_id) and (self.route == self.Route.JOURNAL or self.pk < self.included_in_id)
 
+    def others_in_total(self):
+        """The recharges that its sheet has in its total, also those that these include in turn."""
+        included = [each for each in self.includes.all() if each.is_in_other_total]
+        return [row for each in included for row in (*each.others_in_total(), each)]
+
     @property
     def paid_with(self):
         """The recharge with which it is paid: itself, unless it is included in another."""

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.text import capfirst
 
+from clusters import members
 from clusters.models import Group, School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -150,7 +151,11 @@ def _may_record(user, recharges):
 def _who_is_reminded(recharges):
     if not recharges:
         return "They were reminded in the last day, or have nothing to pay."
-    return f"We’re reminding {listed(dict.fromkeys(str(recharge.payer) for recharge in recharges))}."
+    payers = dict.fromkeys(recharge.payer for recharge in recharges)
+    leaders = dict(members.budget_holders_by_school([payer for payer in payers if is_member(payer)]))
+    if missed := [str(payer) for payer in payers if not leaders.get(payer)]:
+        return f"There’s nobody to email for {listed(missed)}. Please contact them."
+    return f"We’re reminding {listed([str(payer) for payer in payers])}."
 
 
 @requires(Permission.RECHARGE_VIEW, on=Recharge)
@@ -173,11 +178,11 @@ def recharge_pdf(request, recharge):
 
 @requires(Permission.RECHARGE_VIEW, on=Recharge)
 def recharge_csv(request, recharge):
-    """The recharge as a journal of the school that pays, or for a fund of the one that is paid."""
-    school, rows = recharge.debtor_school or recharge.creditor_school, Recharge.objects.for_statement()
-    is_own = request.user.has_perm(Permission.STATEMENT_VIEW, school)
-    ids = [recharge.pk, *(each.pk for each in recharge.includes.all() if each.is_in_other_total)]  # as on its PDF
-    header, rows = file_of(school, rows.these(ids), layout="journal", has_own_codes=is_own)
+    """The recharge as a journal of the reader's school; for others, of the school that pays."""
+    schools = [school for school in (recharge.debtor_school, recharge.creditor_school) if school]
+    own = [school for school in schools if request.user.has_perm(Permission.STATEMENT_VIEW, school)]
+    rows = Recharge.objects.for_statement().these([each.pk for each in (recharge, *recharge.others_in_total())])
+    header, rows = file_of((own or schools)[0], rows, layout="journal", has_own_codes=bool(own))
     return csv_response(recharge.reference, header, rows)
 
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from django.db.models.functions import Coalesce
 from django.utils.functional import cached_property
 
-from clusters.models import School
+from clusters.models import LocalAuthority, School
 from clusters.schools.models import school_names
 from ledger.models import PaidLine, Recharge, Share
 from ledger.recharges.models import PARTIES
@@ -42,7 +42,8 @@ class Year:
 
 def years(school, today):
     """The latest financial years of `school` that have begun by `today`, the latest first."""
-    months = {School.Kind.SCHOOL: APRIL if is_maintained(school) else SEPTEMBER, School.Kind.COLLEGE: AUGUST}
+    is_councils = is_maintained(school) or school.authority.nation != LocalAuthority.Nation.ENGLAND
+    months = {School.Kind.SCHOOL: APRIL if is_councils else SEPTEMBER, School.Kind.COLLEGE: AUGUST}
     month = months.get(school.kind, APRIL)
     latest = today.year if today >= date(today.year, month, 1) else today.year - 1
     return [Year(date(latest - back, month, 1)) for back in range(YEARS_BACK)]

@@ -245,7 +245,7 @@ def test_a_manager_who_may_not_confirm_a_fee_is_not_asked_to(seven, told):
     record(fee, reference="J1", by=seven.heads[0])
 
     (line,) = told()[seven.organiser.email]
-    assert line.endswith("the group needs someone who manages its money and doesn’t work at School 101")
+    assert line.endswith("the group needs someone else who manages its money and doesn’t work at School 101")
 
 
 def test_the_only_manager_reads_that_their_own_fee_cannot_be_confirmed_until_it_is_undone(seven):

@@ -8,11 +8,12 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import School
 from ledger.models import Payment, Recharge
 from ledger.payments.actions import confirm, record, undo
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
-from tests.pages import queries, text, words
+from tests.pages import press, queries, text, words
 
 
 @pytest.fixture
@@ -184,3 +185,56 @@ def test_a_date_that_stands_for_none_spoils_no_other_line(seven, recharges, sign
     lines = [f"{day},Brought forward,10.00", f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference},178.58"]
 
     assert len(upload(sign_in(seven.organiser), lines)[1]) == 1
+
+
+def today():
+    return f"{timezone.localdate():%d/%m/%Y}"
+
+
+def of(invoice, school):
+    return invoice.recharges.get(debtor_school=school)
+
+
+def test_the_infant_schools_payment_does_not_pay_for_the_junior_school(seven, sign_in):
+    for school, name in zip(seven.schools[1:3], ("Moss Bank Infant School", "Moss Bank Junior School"), strict=True):
+        School.objects.filter(pk=school.pk).update(name=name)
+    invoice = seven.issued(net_pence=70_000, vat_pence=0)
+    record(of(invoice, seven.schools[1]), reference="BACS 1", by=seven.heads[1])
+
+    shown, ticked = upload(sign_in(seven.heads[0]), [f"{today()},MOSS BANK INFANT SCHOOL,100.00"])
+
+    assert not ticked
+    assert [bool(each.doubt) for each in shown.context["matches"]] == [True]
+
+
+def test_money_that_went_out_to_a_school_is_not_ticked_as_its_fee(seven, steward, sign_in):
+    seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
+
+    shown, ticked = upload(sign_in(steward), [f"{today()},REFUND TO SCHOOL 103,-100.00"])
+
+    assert not ticked
+    assert [bool(each.doubt) for each in shown.context["matches"]] == [True]
+
+
+def test_a_line_of_ones_own_schools_account_is_not_ticked_for_two_other_schools(seven, sign_in):
+    seven.issued(net_pence=70_000, vat_pence=0, payers={seven.schools[4]: (70_000, 0)})
+
+    shown, ticked = upload(sign_in(seven.organiser), [f"{today()},SCHOOL 103 MINIBUS,-100.00"])
+
+    assert not ticked
+    assert [bool(each.doubt) for each in shown.context["matches"]] == [True]
+
+
+def test_a_transfer_that_was_typed_in_for_two_recharges_pays_no_third(seven, sign_in):
+    """One transfer pays two recharges; the payer marked both, and a third of the same sum is open."""
+    school = seven.schools[1]
+    both = [of(seven.issued(net_pence=35_000, vat_pence=0), school) for _ in range(2)]
+    seven.issued(title="Spring", net_pence=70_000, vat_pence=0)
+    payer = sign_in(seven.heads[1])
+    press(payer, payer.get(reverse("ledger:owed")), recharge=[each.pk for each in both], reference="BACS 1")
+    assert Payment.objects.count() == 2
+
+    shown, ticked = upload(sign_in(seven.heads[0]), [f"{today()},SCHOOL 102,100.00"])
+
+    assert not ticked
+    assert [bool(each.doubt) for each in shown.context["matches"]] == [True]

@@ -11,7 +11,7 @@ import time_machine
 from django.template.loader import render_to_string
 from django.utils import timezone
 
-from clusters.models import School
+from clusters.models import LocalAuthority, School
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.finance.files import file_of
@@ -87,7 +87,7 @@ def test_a_statement_holds_the_days_of_its_own_year_and_what_belongs_to_it(seven
     ],
 )
 def test_a_school_has_the_year_of_its_kind(kind, today, latest):
-    assert years(School(type=kind), today)[0].key == latest
+    assert years(School(type=kind, authority=LocalAuthority()), today)[0].key == latest
 
 
 def test_files_have_the_schools_own_columns_and_codes_and_no_formula(seven, sign_in):
