@@ -13,7 +13,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from accounts.models import Invitation, User
-from outbox.models import label_of
+from outbox.models import Email, label_of
 
 TOKEN_BYTES = 32
 NO_LONGER_OPEN = "This invitation can no longer be used."
@@ -99,6 +99,7 @@ def correct_address(user, email):
     """Give `user` another email address that support was told. They are signed out everywhere, and invitations sent to
     the earlier one stop working."""
     user = _locked(user.pk)
+    Email.objects.filter(address=user.email, recipient=None).withdraw()
     user.email = User.objects.normalize_email(email)
     user.save(update_fields=["email"])
     user.emailaddress_set.all().delete()
@@ -116,7 +117,7 @@ def close_account(user, *, by):
     user = _locked(user.pk)
     user.is_active = False
     user.save(update_fields=["is_active"])
-    user.invitations.open().update(withdrawn_at=timezone.now())
+    user.invitations.filter(accepted_at=None, withdrawn_at=None).update(withdrawn_at=timezone.now())
     sign_out_everywhere(user)
 
 

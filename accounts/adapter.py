@@ -166,7 +166,7 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         if sociallogin.state.get("process") == AuthProcess.CONNECT:
             return None
         if not user.has_joined:
-            invitation = user.invitations.open().first()
+            invitation = user.invitations.open().filter(email=address).first()
             if invitation is None:
                 return None
             name = user.name or organisations.name_of(sociallogin)

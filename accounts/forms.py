@@ -9,7 +9,7 @@ from django.contrib.auth.password_validation import validate_password
 
 from accounts import attempts
 from accounts.models import User
-from common.validators import refuse_links
+from common.validators import refuse_invisible, refuse_links
 
 WRONG_FIRST_CODE = (
     "The code is wrong. Check that your app has the key on this page and that your phone’s clock is right, then enter "
@@ -23,7 +23,7 @@ class JoinForm(forms.Form):
     """The name and the first password of someone who was invited."""
 
     name = forms.CharField(
-        validators=[refuse_links],
+        validators=[refuse_links, refuse_invisible],
         label="Your full name",
         max_length=120,
         widget=FULL_NAME,

@@ -94,7 +94,7 @@ def change(meeting, *, seen, by):
     if is_asked_again:
         meeting.reminders.waiting().delete()
         _plan_reminders(meeting)
-        outbox.withdraw(about=meeting)
+        outbox.withdraw(about=meeting, only_news_at=meeting.answers_url)
         _count_in(meeting, by)
     _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
     emails.changed(meeting, changed, by=by)
@@ -118,7 +118,10 @@ def name_room(meeting, room, *, by):
 def differences(before, after):
     """What differs between the meeting `before` and `after`: {name: Change}."""
     changed = {"title": Change("Title", before.title, after.title)} if before.title != after.title else {}
-    return changed | changes(before, after)
+    changed |= changes(before, after)
+    if before.host_school and after.where == before.where_with_postcode:  # its host has left: the form wrote that out
+        changed.pop("where", None)
+    return changed
 
 
 def asks_again(changed):

@@ -264,6 +264,15 @@ class Meeting(models.Model):
         return ", ".join(filter(None, [self.place, str(self.host_school or "")]))
 
     @property
+    def where_with_postcode(self):
+        """ "Hall, Brook Lane Primary School, BL6 5DJ"."""
+        return ", ".join(filter(None, [self.where, self.host_school and self.host_school.postcode]))
+
+    @property
+    def answers_url(self):
+        return f"{self.get_absolute_url()}#coming"
+
+    @property
     def where_or_online(self):
         """ "Hall, Brook Lane Primary School, and online" or "online"."""
         return ", ".join(filter(None, [self.where, "and online" if self.join_link else ""])).removeprefix("and ")

@@ -116,11 +116,13 @@ def take_back(line, *, about):
     return removed > 0
 
 
-def withdraw(*, about):
-    """Cancel the emails, texts and news about the row `about` that have not gone out."""
+def withdraw(*, about, only_news_at=""):
+    """Cancel the emails, texts and news about the row `about` that have not gone out. With `only_news_at`, news that
+    links to another address stays."""
     Email.objects.about(about).withdraw()
     Text.objects.about(about).withdraw()
-    News.objects.filter(about=label_of(about)).delete()
+    news = News.objects.filter(about=label_of(about))
+    (news.filter(url=only_news_at) if only_news_at else news).delete()
 
 
 def replace(text, new, *, pattern_of, about):
@@ -133,8 +135,11 @@ def replace(text, new, *, pattern_of, about):
 
 @transaction.atomic
 def send_again(email):
-    """Queue an email that failed once more. Raises ValidationError if it can't be sent again."""
+    """Queue an email that failed once more. Raises ValidationError if it can't be sent again, also if its reader has
+    left a job since: it may no longer be meant for them."""
     queued = Email.objects.failed().filter(pk=email.pk, sent_at=None).exclude(recipient__is_active=False)
+    since = (timezone.localdate(email.created_at), timezone.localdate())
+    queued = queued.exclude(recipient__posts__ends_on__range=since)
     if not queued.update(state=Email.State.QUEUED, attempts=0, next_try_at=timezone.now(), last_error=""):
         raise ValidationError(f"The email to {email.reader} can’t be sent again. Please contact them.")
     transaction.on_commit(lambda: tasks.soon(deliver))

@@ -5,6 +5,7 @@ Message-ID: a rare second copy is better than a lost email.
 """
 
 import logging
+import re
 import time
 from datetime import timedelta
 from smtplib import SMTPDataError, SMTPRecipientsRefused
@@ -36,6 +37,8 @@ LONGEST_WAIT = timedelta(minutes=3)
 """Beat asks for emails to be sent every 15 seconds; one that is due for so long means that none goes out."""
 AWAY = "mail-server-away"
 """Where the cache keeps why the mail server couldn't be reached just now."""
+WRONGLY_SET_UP = re.compile(r"relay(?! recipient)|authenticat", re.IGNORECASE)
+"""A refusal that is about the portal, not about the reader, such as "550 5.7.1 Unable to relay"."""
 
 
 @shared_task(expires=15, time_limit=1800)
@@ -113,7 +116,10 @@ def _is_final(error):
     if isinstance(error, AnymailRequestsAPIError):
         return error.status_code in (400, 422)
     if isinstance(error, SMTPRecipientsRefused):
-        return all(code >= 500 for code, _ in error.recipients.values())
+        return all(
+            code >= 500 and not WRONGLY_SET_UP.search(re.sub(r"\S+@\S+", "", str(why)))
+            for code, why in error.recipients.values()
+        )
     return isinstance(error, SMTPDataError) and error.smtp_code >= 500
 
 

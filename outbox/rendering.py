@@ -21,7 +21,7 @@ register = template.Library()
 
 VALUE = re.compile(r"{{(.+?)}}")
 PUNCTUATION = re.compile(r"([!-/:-@\[-`{-~])")
-LINK = re.compile(r"\[((?:\\.|[^\\\]])*)\]\(((?:\\.|[^\\)])*)\)")
+LINK = re.compile(r"(?<!\\)\[((?:\\.|[^\\\]])*)\]\(((?:\\.|[^\\)])*)\)")
 
 BUTTON = (
     "display:inline-block;margin:0 10px 10px 0;padding:10px 16px;border:2px solid {};border-radius:6px;background:{};"

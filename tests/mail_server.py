@@ -34,6 +34,8 @@ class Script:
         local = address.partition("@")[0]
         if local == "hangs-up-at-rcpt":
             return self._hang_up(server)
+        if local == "no-relay":
+            return "550 5.7.1 Unable to relay"
         if local.isdecimal():
             return f"{local} The mailbox answers {local}"
         if local == "greylisted" and address not in self.greylisted:

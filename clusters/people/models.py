@@ -5,11 +5,12 @@ from datetime import timedelta
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import F, Q
-from django.db.models.functions import Coalesce, Greatest
+from django.db.models import Exists, F, OuterRef, Q, Value
+from django.db.models.functions import Coalesce, Concat, Greatest
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.models import Invitation
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, TIME_TO_ACCEPT, Dated, DatedQuerySet, ends_after_it_starts
 from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import (
@@ -84,8 +85,13 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return offers.select_related("school", "group", "authority", "offered_by").order_by("pk")
 
     def unanswered(self):
-        """Those that their person can still answer, because support hasn't closed their account."""
-        return self.offered().exclude(user__joined_at__isnull=False, user__is_active=False)
+        """Those that their person can still answer, because support has neither closed their account nor withdrawn the
+        link."""
+        label = Concat(Value("clusters.post:"), OuterRef("pk"), output_field=models.CharField())
+        withdrawn = Invitation.objects.filter(
+            user=OuterRef("user"), about=label, withdrawn_at__gt=OuterRef("offered_at")
+        )
+        return self.offered().exclude(user__joined_at__isnull=False, user__is_active=False).exclude(Exists(withdrawn))
 
     def to_remind(self):
         """Offers that nobody answered for a week, and two weeks after a first reminder."""

@@ -125,7 +125,7 @@ class MeetingForm(forms.ModelForm):
         self.fields["time"].choices = [*words.items(), (OTHER, "Another time")]
         self.initial["where"] = ("both" if meeting.where else "online") if meeting.join_link else "school"
         if meeting.host_school and meeting.host_school not in schools:  # it has left the group, or closed
-            self.initial["place"] = ", ".join(filter(None, [meeting.where, meeting.host_school.postcode]))
+            self.initial["place"] = meeting.where_with_postcode
         host = self.fields["host_school"]
         host.queryset = School.objects.filter(pk__in=[school.pk for school in schools])
         host.choices = [("", "Somewhere else"), *((school.pk, school.short_name) for school in schools)]

@@ -28,4 +28,4 @@ def suggested(question, starts_at):
 
 
 def _tell(line, meeting, *, by):
-    outbox.tell(line, to=who_booked(meeting), about=meeting, by=by)
+    outbox.tell(line, to=who_booked(meeting), about=meeting, url=meeting.answers_url, by=by)

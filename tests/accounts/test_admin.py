@@ -1,14 +1,22 @@
 """What support staff can do with people and invitations."""
 
+from datetime import timedelta
+
 import pytest
+import time_machine
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from django.contrib.auth.models import Permission
 from django.core import mail
+from django.utils import timezone
 
 from accounts import actions
 from accounts.models import Invitation, User
+from clusters.models import Post
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from outbox.models import Email
 from tests import factories
 from tests.factories import PASSWORD
 
@@ -146,3 +154,27 @@ def test_an_invitation_is_withdrawn_and_never_shows_its_token(sign_in, superuser
 
     assert invitation.token_hash not in page
     assert Invitation.objects.get().problem == "withdrawn"
+
+
+def invited_head(cast, email):
+    return people.offer(cast.brook_lane, job=Job.HEAD, email=email, name="New head", by=cast.officer)
+
+
+@pytest.mark.parametrize(("page", "action"), [("user", "close_accounts"), ("invitation", "withdraw")])
+def test_no_reminder_lets_in_someone_whom_support_has_shut_out(cast, sign_in, support, page, action):
+    post, other = invited_head(cast, "stranger@else.example"), invited_head(cast, "next@brooklane.example")
+    chosen = post.user if page == "user" else post.user.invitations.get()
+
+    sign_in(support).post(f"/admin/accounts/{page}/", {"action": action, "_selected_action": [chosen.pk]})
+
+    with time_machine.travel(timezone.now() + timedelta(days=8)):
+        assert list(Post.objects.to_remind()) == list(Post.objects.unanswered_heads_of(cast.ashworth)) == [other]
+
+
+def test_an_invitation_is_not_sent_again_to_an_address_that_support_corrected(cast, sign_in, support):
+    post = invited_head(cast, "nwe@brooklane.example")
+    Email.objects.update(state="failed")
+
+    sign_in(support).post(page_of(post.user), {"email": "new@brooklane.example", "name": "New head"})
+
+    assert not Email.objects.failed().exists()

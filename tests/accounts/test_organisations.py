@@ -11,6 +11,7 @@ from oidc_provider_mock import User as Account
 from oidc_provider_mock import run_server_in_thread
 
 from accounts import actions, organisations
+from accounts.models import User
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
@@ -168,3 +169,15 @@ def test_someone_without_a_password_can_still_change_their_account(client, provi
 
     for page in ("/account/email/", "/account/password/set/", "/account/2fa/totp/activate/"):
         assert client.get(page, follow=True).request["PATH_INFO"] == page
+
+
+@pytest.mark.parametrize("is_invited_again", [False, True])
+def test_a_corrected_address_needs_its_own_invitation(db, client, provider, is_invited_again):
+    user, _ = actions.invite("nwe@brooklane.example", "New teacher", purpose="teacher", by=None)
+    actions.correct_address(user, "new@brooklane.example")
+    if is_invited_again:
+        actions.invite("new@brooklane.example", "New teacher", purpose="teacher", by=None)
+    provider(email="new@brooklane.example", **VOUCHED_FOR)
+
+    assert press(client).status_code == 200
+    assert User.objects.get(pk=user.pk).has_joined == is_invited_again

@@ -5,10 +5,16 @@ from datetime import UTC, datetime
 
 import icalendar
 import pytest
+from django.core import mail
+from django.urls import reverse
+from django.utils import timezone
 
 from meetings import actions, tasks
+from meetings import actions as meetings
 from meetings.answers.actions import answer
 from meetings.models import Answer
+from outbox.delivery import deliver
+from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
 from tests.meetings.changing import change, move
@@ -128,3 +134,24 @@ def test_no_name_adds_a_line_to_a_calendar(cast, draft, emails_to, name):
     (email,) = emails_to(cast.member)
     assert event(email)[1]["ATTENDEE"] == f"mailto:{cast.member.email}"
     assert email.attachments[0][2].count("\r\nATTENDEE") == 1
+
+
+def test_square_brackets_stay_in_the_copy_of_an_email(cast, draft, sign_in):
+    meetings.schedule(draft(title="Budget [draft] review"), agenda=[], by=cast.organiser)
+    deliver()
+    email = Email.objects.to(cast.member).get()
+    assert email.text.splitlines()[0] == "Budget [draft] review", email.text
+
+
+def test_an_email_is_not_sent_again_to_someone_who_has_left(cast, draft, sign_in):
+    meetings.schedule(
+        draft(join_link="https://meet.example/secret"), agenda=["Complaint about a head"], by=cast.organiser
+    )
+    email = Email.objects.to(cast.member).get()
+    Email.objects.filter(pk=email.pk).update(state="failed")
+    deliver()
+    mail.outbox.clear()
+    cast.member.posts.update(ends_on=timezone.localdate())
+    sign_in(cast.organiser).post(reverse("outbox:send_again", args=[email.pk]))
+    deliver()
+    assert [m.to for m in mail.outbox] == []

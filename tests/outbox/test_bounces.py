@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from meetings.calendars import replies
-from outbox.delivery import deliver
+from outbox.delivery import deliver, trouble
 from outbox.models import Email
 from tests.pages import text
 
@@ -82,3 +82,13 @@ def test_one_that_came_back_is_never_said_not_to_have_been_sent_in_time(sent):
     deliver()
 
     assert Email.objects.get().state == Email.State.FAILED
+
+
+def test_emails_that_came_back_are_no_sign_that_the_mail_server_refuses_them(db):
+    emails = [Email.objects.create(address=f"{name}@typo.example", subject="Join", body="Hello") for name in "abcde"]
+    deliver()
+
+    for email in emails:
+        replies.take(REPORT.format(email=email, action="failed").encode())
+
+    assert (Email.objects.refused().count(), trouble()) == (5, "")

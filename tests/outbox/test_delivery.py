@@ -111,6 +111,7 @@ def test_an_email_that_is_too_late_is_not_sent(send, reader):
         ("550", "failed", "550"),
         ("data-554", "failed", "554"),
         ("450", "queued", "450"),
+        ("no-relay", "queued", "550"),
         ("hangs-up-after-data", "queued", ""),
     ],
 )

@@ -9,6 +9,7 @@ import pytest
 from django.db import transaction
 from django.urls import reverse
 
+from clusters.models import School
 from clusters.permissions.table import Job
 from meetings.models import ClosedDay, Meeting
 from meetings.series import actions as series
@@ -395,3 +396,16 @@ def test_whoever_moves_a_meeting_reads_whether_their_school_counts_as_coming(cas
 
     assert "Brook Lane counts as coming. Every other school will be asked to reply again." in own
     assert "Every school will be asked to reply again." in other
+
+
+def test_a_new_title_leaves_the_answers_where_the_host_has_left(cast, sign_in, meeting):
+    School.objects.filter(pk=cast.ferndale.pk).update(postcode="BL6 5DJ")
+    Meeting.objects.update(host_school=cast.ferndale, place="Hall")
+    cast.ferndale.memberships.update(ends_on="2026-11-01")
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(moving(meeting)), "save", title="Another title")
+
+    saved = Meeting.objects.get()
+    assert (saved.title, saved.schedule_version) == ("Another title", meeting.schedule_version)
+    assert saved.where == "Hall, Ferndale Primary School, BL6 5DJ"

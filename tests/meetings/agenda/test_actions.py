@@ -10,7 +10,7 @@ from meetings.agenda import actions
 from meetings.models import AgendaItem, View
 from outbox.models import News
 from tests import factories
-from tests.meetings.changing import lines, move
+from tests.meetings.changing import change, lines, move
 from tests.pages import press, send, text
 from tests.together import at_once
 
@@ -229,3 +229,11 @@ def test_once_the_meeting_has_begun_nothing_changes(cast, begun):
     for attempt in attempts:
         with pytest.raises(ValidationError, match="has begun"):
             attempt()
+
+
+def test_a_suggestion_stays_in_the_summary_when_the_meeting_moves(cast, meeting, news_to):
+    actions.add(AgendaItem(meeting=meeting, text="Shared minibus"), by=cast.member)
+
+    change(meeting, by=cast.officer, place="Library")
+
+    assert any("Shared minibus" in line for line in news_to(cast.organiser))
