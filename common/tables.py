@@ -37,11 +37,19 @@ def _sheets(content):
         sheets = load_workbook(io.BytesIO(content), read_only=True, data_only=True).worksheets
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
-        return [list(islice(sheet.values, MOST_ROWS)) for sheet in sheets]
+        return [_rows_in(sheet) for sheet in sheets]
     except ValidationError:
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
         raise ValidationError(CHOOSE) from broken
+
+
+def _rows_in(sheet):
+    rows = sheet.values
+    first = list(islice(rows, MOST_ROWS))
+    if any(any(row) for row in islice(rows, MOST_ROWS)):  # some programs write empty rows up to the millionth
+        raise ValidationError("The file has more than 5,000 rows. Choose a shorter one")
+    return first
 
 
 def _text_of(content):

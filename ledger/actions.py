@@ -17,7 +17,7 @@ from ledger import emails
 from ledger.allocation import allocate
 from ledger.funds.actions import move, promise
 from ledger.models import Agreement, Fund, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
-from ledger.parties import manages_for_others, manages_money, speaks_for
+from ledger.parties import is_deserted, manages_for_others, manages_money, speaks_for
 from ledger.recharges.actions import issue as issue_recharges
 from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
@@ -395,7 +395,7 @@ def _may_end(recharge, by):
     if isinstance(payee, Fund):
         return manages_money(recharge.invoice.group_id, by)
     is_paid = recharge.paid_pence or (recharge.included_in_id and recharge.paid_with.is_paid)
-    return speaks_for(payee, by) or (not is_paid and manages_for_others(recharge, by))
+    return speaks_for(payee, by) or ((not is_paid or is_deserted(payee)) and manages_for_others(recharge, by))
 
 
 def _make_final(invoice, recharges, *, by, posting_on=None):

@@ -13,7 +13,7 @@ from common import dates
 from common.money import pounds
 from common.wording import listed
 from ledger.corrections.actions import shares_now
-from ledger.models import Share
+from ledger.models import Recharge, Share
 from ledger.parties import manages_money, speaks_for
 from ledger.payments.actions import asked_to_confirm
 from ledger.shares.models import with_silence
@@ -51,13 +51,20 @@ class Overview:
         tell_apart(share.school for share in self.shares)
         self.paid = list(invoice.paid_lines.by_member())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
-        self.recharges = [each for each in recharges if self.sees_all or user.has_perm(Permission.RECHARGE_VIEW, each)]
-        invoice.is_unpaid = any(recharge.left_pence for recharge in recharges)
+        related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
+        unpaid = [each for each in related if each.left_pence or (each.payable_pence > 0 and each.paid_with.left_pence)]
+        self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
+        invoice.is_unpaid = bool(unpaid)
+
+    def _seen(self, recharges):
+        return [each for each in recharges if self.sees_all or self.user.has_perm(Permission.RECHARGE_VIEW, each)]
 
     @cached_property
     def lines(self):
         """The shares of all schools, for who sees them, or else those of one's own."""
-        owed, found = {recharge.debtor_school_id: recharge for recharge in self.recharges}, []
+        # What is left counts before what was paid, and what can be paid by itself before what is paid with another.
+        unpaid = sorted(self.unpaid, key=lambda recharge: bool(recharge.left_pence))
+        owed, found = {recharge.debtor_school_id: recharge for recharge in [*self.recharges, *unpaid]}, []
         for share in self.shares:
             is_own = self.user.has_perm(Permission.SHARE_AGREE, share)
             if not self.sees_all and not is_own:
@@ -184,7 +191,7 @@ class Overview:
         )
         if invoice.is_asked and not invoice.is_issued:
             agreed += f", by {dates.short_day(invoice.answer_by)}"
-        left = len({recharge.debtor for recharge in self.recharges if recharge.left_pence})
+        left = len({recharge.debtor for recharge in self.unpaid})
         if invoice.is_payout:
             paid = f"{left} still to be paid" if left else "All paid"
             day = dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"

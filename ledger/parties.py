@@ -1,5 +1,6 @@
 """Who owes and is owed: schools, partners and funds, and who speaks for them."""
 
+from clusters import members
 from clusters.models import School
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Role
@@ -26,6 +27,11 @@ def side_of(party):
 def speaks_for(party, user):
     """Whether `user` leads the school or partner `party`, or looks after its money."""
     return is_member(party) and party.pk in roles_of(user).places_with("school", {Role.HEAD, Role.SBM})
+
+
+def is_deserted(party):
+    """Whether `party` is a school that has closed, and whose leaders have left. Nobody can be given a role there."""
+    return is_member(party) and party.is_closed and not members.budget_holders([party])
 
 
 def manages_money(group_id, user):

@@ -5,6 +5,7 @@ that would pay more are asked.
 """
 
 import copy
+from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
 
@@ -15,8 +16,9 @@ from clusters import history
 from clusters.models import Group, School
 from common.money import pounds
 from ledger.actions import ask, follow_up
-from ledger.allocation import allocate, place_of
+from ledger.allocation import allocate
 from ledger.models import PaidLine, Share, SharedInvoice
+from ledger.parties import is_deserted
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.lines import new_shares, save_lines
 from ledger.vat import cost_of
@@ -110,6 +112,10 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
     lines = [line for line in differences(invoice, totals, parts, before) if _is_change(line, before)]
     if not reason.strip():
         raise ValidationError("Enter a reason for the correction. The schools will see it.")
+    if closed := [line.school for line in lines if line.gross_pence > 0 and is_deserted(line.school)]:
+        raise ValidationError(
+            f"{closed[0]} has closed, so nobody there can agree to pay more. Keep its share as it is."
+        )
     net, vat = (new - old for new, old in zip(totals, now, strict=True))
     correction = follow_up(invoice, reason=reason, by=by, corrects=invoice, net_pence=net, vat_pence=vat)
     for line in lines:
@@ -146,15 +152,18 @@ def why_not_corrected(invoice):
 
 def _paid_differences(correction):
     """The PaidLines, not saved, by which those who paid the supplier pay the difference or get it back, in proportion
-    to what each paid."""
+    to what each paid: of the net amount, and of the VAT."""
     if correction.is_fee or not (correction.net_pence or correction.vat_pence):
         return []
-    paid = {}
+    places, net, vat = {}, Counter(), Counter()
     for line in PaidLine.objects.with_corrections(correction.corrects).by_member():
-        paid[line.school] = paid.get(line.school, 0) + line.gross_pence
-    places = {place_of(school): school for school in paid}
-    weights = {place: abs(paid[school]) for place, school in places.items()}
-    nets, vats = (allocate(pence, weights) for pence in (correction.net_pence, correction.vat_pence))
+        places[line.place] = line.school
+        net[line.place] += line.net_pence
+        vat[line.place] += line.vat_pence
+    nets, vats = (
+        allocate(pence, {place: abs(paid[place] if paid.total() else net[place] + vat[place]) for place in places})
+        for pence, paid in ((correction.net_pence, net), (correction.vat_pence, vat))
+    )
     return [
         PaidLine(invoice=correction, school=school, net_pence=nets[place], vat_pence=vats[place])
         for place, school in places.items()

@@ -10,7 +10,7 @@ from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates
 from common.money import pounds
 from ledger.models import Payment, Recharge, SharedInvoice
-from ledger.parties import is_member, manages_for_others, manages_money, speaks_for
+from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for
 from ledger.payments import emails
 
 
@@ -143,13 +143,15 @@ def why_not_undone_by(user, payment):
     if payment.undone_at:
         return f"This payment was undone: {payment.undo_reason}"
     payer, payee = payment.payer, payment.payee
-    if payment.confirmed_at and is_member(payer) and not speaks_for(payer, user):
+    has_leaders = is_member(payer) and not is_deserted(payer)
+    if payment.confirmed_at and has_leaders and not speaks_for(payer, user):
         return f"This payment is confirmed. Ask the business manager of {payer} to undo it."
     manages = manages_money(payment.recharge.invoice.group_id, user)
-    if payment.confirmed_at and not is_member(payer) and (not manages or payee.pk in roles_of(user).jobs):
-        who = f"Someone who manages the group’s money, and doesn’t work at {payee},"
-        return f"This payment is confirmed. {who} must undo it."
-    if SharedInvoice.objects.filter(cancels=payment.recharge.invoice).exists():
+    is_paid_by_it = is_member(payee) and payee.pk in roles_of(user).jobs
+    if payment.confirmed_at and not has_leaders and (not manages or is_paid_by_it):
+        other = f", and doesn’t work at {payee}," if is_member(payee) else ""
+        return f"This payment is confirmed. Someone who manages the group’s money{other} must undo it."
+    if SharedInvoice.objects.filter(cancels=payment.recharge.invoice, issued_at__gte=payment.recorded_at).exists():
         return "This was cancelled, so anything already paid must be refunded. Record that payment."
     return ""
 

@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from common import dates
 from ledger.models import Payment, Recharge
+from ledger.parties import is_member
 from ledger.payments.bank_file import BankLine
 from ledger.recharges.models import PARTIES
 
@@ -153,7 +154,7 @@ class _Open:
         for recharge in recharges:
             if said and (own := _phases(self.names[recharge])) and not said & own:
                 return "It may be from another school of that name"
-            if line.pence < 0 and not {recharge.payer, recharge.payee} & self.own:
+            if line.pence < 0 and not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
                 return "Money went out, but this school is to pay"
         return ""
 
@@ -176,6 +177,8 @@ class _Open:
         pays, gets = recharge.payer in self.own, recharge.payee in self.own
         if gets and not pays and line.pence < 0:
             return "Money went out, but this is owed to you"
+        if not is_member(recharge.payee) and not pays and line.pence < 0:
+            return "Money went out, but this is owed to the fund"
         if pays and not gets and line.pence > 0:
             return "Money came in, but you owe this"
         return "It was paid before this was issued" if line.day < recharge.invoice.posting_on else ""

@@ -50,6 +50,7 @@ def issue(invoice, recharges, terms):
                 _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
+        _carry_used_up(recharge, earlier)
         changed += [recharge, *earlier] if earlier else []
     Recharge.objects.bulk_update(changed, CHANGING)
 
@@ -75,10 +76,11 @@ def _recharges_to_credit(invoice):
 def _open_between(recharges, ids):
     """{pair: unpaid recharges, locked} that the new `recharges` change: those with `ids`, and small ones that wait for
     the next."""
-    debtors = {recharge.debtor_school_id for recharge in recharges}
+    debtors = Q(debtor_school__in={recharge.debtor_school_id for recharge in recharges})
+    debtors |= Q(debtor_fund__in={recharge.debtor_fund_id for recharge in recharges})
     open_ones = Q(due_on=None, to_confirm_pence=0) | Q(pk__in=ids)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
-    rows = Recharge.objects.unpaid().filter(open_ones, debtor_school__in=debtors)
+    rows = Recharge.objects.unpaid().filter(open_ones, debtors)
     rows = rows.annotate(is_part_paid=Exists(paid)).order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):
@@ -98,6 +100,16 @@ def _take_off(credit, earlier):
         earlier.cancelled_at = timezone.now()
     if not credit.left_pence:
         credit.included_in = earlier
+
+
+def _carry_used_up(credit, earlier):
+    """Where a `credit` by journal used up some of the `earlier` recharges and a part of another, put those into the
+    total of that one too. Its sheet has the whole credit, and would otherwise move too little."""
+    carrier = credit.included_in
+    if carrier and carrier.left_pence and credit.route == Recharge.Route.JOURNAL and credit.invoice.corrects_id:
+        for row in earlier:
+            if row.cancelled_at:
+                row.cancelled_at, row.included_in = None, carrier
 
 
 def _include(small, recharge, terms):

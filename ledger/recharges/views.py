@@ -111,7 +111,7 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
     form = PaidForm(request.POST or None, recharges=chosen)
     here = f"{url}?show={tab.name}" + (f"&page={page.number}" if page.has_previous() else "")
     if "remind" in request.POST:
-        press(request, lambda: actions.remind(chosen, by=request.user), _who_is_reminded)
+        press(request, lambda: _remind(chosen, by=request.user), _who_is_reminded)
         return redirect(here)
     may_act, ticks_all = _may_record(request.user, page), request.GET.get("all") == str(page.number)
     at_first = [str(row.pk) for row in may_act if ticks_all or row.invoice_id == invoice]
@@ -148,14 +148,18 @@ def _may_record(user, recharges):
     return {each for each in recharges if each.unrecorded_pence and user.has_perm(Permission.RECHARGE_RECORD, each)}
 
 
+def _remind(recharges, *, by):
+    payers = {recharge.payer for recharge in recharges}
+    leaders = dict(members.budget_holders_by_school([payer for payer in payers if is_member(payer)]))
+    if missed := sorted(str(payer) for payer in payers if not leaders.get(payer)):
+        raise ValidationError(f"There’s nobody to email for {listed(missed)}. Please contact them.")
+    return actions.remind(recharges, by=by)
+
+
 def _who_is_reminded(recharges):
     if not recharges:
         return "They were reminded in the last day, or have nothing to pay."
-    payers = dict.fromkeys(recharge.payer for recharge in recharges)
-    leaders = dict(members.budget_holders_by_school([payer for payer in payers if is_member(payer)]))
-    if missed := [str(payer) for payer in payers if not leaders.get(payer)]:
-        return f"There’s nobody to email for {listed(missed)}. Please contact them."
-    return f"We’re reminding {listed([str(payer) for payer in payers])}."
+    return f"We’re reminding {listed(dict.fromkeys(str(recharge.payer) for recharge in recharges))}."
 
 
 @requires(Permission.RECHARGE_VIEW, on=Recharge)

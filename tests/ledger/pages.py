@@ -26,3 +26,8 @@ def let_the_day_pass():
     SharedInvoice.objects.filter(asked_at__isnull=False, issued_at=None).update(
         answer_by=timezone.localdate() - timedelta(days=1)
     )
+
+
+def of(invoice, school):
+    """The recharge that `school` owes for `invoice`."""
+    return invoice.recharges.for_guard().get(debtor_school=school)

@@ -165,7 +165,7 @@ class Run:
             return
         self.plain.count += 1
         self.seven.issued(correct(invoice, totals=(new, vat), parts=self.members(weights), **details))
-        payers = {school: sum(pair) for school, pair in paid.items()}
+        payers = {school: net for school, (net, _) in paid.items()}
         back = {} if entry.is_fee or new == net else split((new - net, 0), payers, 0)
         total = (new - net, 0)
         change = Entry(self.plain.count, total, difference, of_something(back), entry.is_fee, corrects=entry.number)

@@ -214,3 +214,10 @@ council's ledger, which are guesses."""
 @pytest.mark.parametrize("maker", LAYOUTS)
 def test_money_in_and_out_in_the_layouts_that_schools_meet(maker):
     assert read("\n".join(LAYOUTS[maker])) == [(DAY, 186_00, "Whinfield"), (DAY, -75_50, "Bus")]
+
+
+def test_a_workbook_is_not_cut_short_without_a_word():
+    rows = [["Date", "Amount", "Reference"], *[["14/01/2026", 10, "R1"], [None, None, "Cost centre 12"]] * 3000]
+
+    with pytest.raises(ValidationError, match="more than 5,000 rows"):
+        read(workbook(*rows))

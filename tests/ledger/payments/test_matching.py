@@ -13,6 +13,7 @@ from ledger.models import Payment, Recharge
 from ledger.payments.actions import confirm, record, undo
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
+from tests.ledger.pages import of
 from tests.pages import press, queries, text, words
 
 
@@ -191,10 +192,6 @@ def today():
     return f"{timezone.localdate():%d/%m/%Y}"
 
 
-def of(invoice, school):
-    return invoice.recharges.get(debtor_school=school)
-
-
 def test_the_infant_schools_payment_does_not_pay_for_the_junior_school(seven, sign_in):
     for school, name in zip(seven.schools[1:3], ("Moss Bank Infant School", "Moss Bank Junior School"), strict=True):
         School.objects.filter(pk=school.pk).update(name=name)
@@ -238,3 +235,9 @@ def test_a_transfer_that_was_typed_in_for_two_recharges_pays_no_third(seven, sig
 
     assert not ticked
     assert [bool(each.doubt) for each in shown.context["matches"]] == [True]
+
+
+def test_money_that_went_out_with_the_reference_of_a_fee_is_not_ticked(seven, steward, sign_in):
+    fee = of(seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0), seven.schools[2])
+    _, ticked = upload(sign_in(steward), [f"{today()},REFUND {fee.reference},-100.00"])
+    assert not ticked

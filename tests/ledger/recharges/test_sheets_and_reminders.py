@@ -15,13 +15,9 @@ from ledger.payments.actions import confirm, record
 from ledger.recharges.actions import set_terms
 from outbox.models import Email
 from tests import factories
-from tests.ledger.pages import page
+from tests.ledger.pages import of, page
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
 from tests.pages import press, text, words
-
-
-def of(invoice, school):
-    return invoice.recharges.get(debtor_school=school)
 
 
 def small_amounts_wait(seven):
@@ -101,6 +97,7 @@ def test_the_page_says_so_where_nobody_can_be_reminded(seven, sign_in, payer):
 
     assert "There’s nobody to email for" in answer
     assert Email.objects.count() == before
+    assert not Recharge.objects.get(pk=recharge.pk).reminded_at
 
 
 def test_the_school_that_is_paid_gets_a_credit_for_its_finance_system(seven, sign_in):

@@ -1,0 +1,136 @@
+"""Corrections, credits and small amounts one after the other, and schools that close with money open."""
+
+from datetime import timedelta
+from decimal import Decimal
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from clusters.models import School
+from ledger import actions
+from ledger.corrections.actions import correct
+from ledger.funds.actions import enter
+from ledger.models import Payment, Recharge
+from ledger.payments.actions import undo
+from tests.ledger.pages import of, row_of
+from tests.ledger.recharges.test_sheets_and_reminders import journal, small_amounts_wait
+from tests.ledger.test_histories import Run
+from tests.pages import confirm, submit, words
+
+
+def for_one_school(seven, pence, **more):
+    return seven.issued(net_pence=pence, vat_pence=0, parts={seven.schools[1]: 1}, **more)
+
+
+def corrected(seven, invoice, pence):
+    return seven.issued(
+        correct(invoice, totals=(pence, 0), parts={seven.schools[1]: 1}, reason="Misprint", by=seven.organiser)
+    )
+
+
+def close(school):
+    today = timezone.localdate()
+    School.objects.filter(pk=school.pk).update(status=School.Status.CLOSED, closes_on=today - timedelta(days=130))
+    school.memberships.update(ends_on=today - timedelta(days=129))
+    school.posts.update(ends_on=today - timedelta(days=9))
+
+
+def test_cancelling_ends_what_a_fund_has_not_paid_yet(seven, sign_in):
+    fund = seven.fund()
+    enter(fund, pence=100_000, text="Opening", by=seven.organiser)
+    invoice = seven.issued(from_fund=fund, subsidy_net_pence=50_000)
+    done = submit(sign_in(seven.organiser), "ledger:cancel", invoice.pk, reason="Wrong")
+    assert "been cancelled" in words(done)
+    assert not Recharge.objects.unpaid().exists()
+
+
+def test_vat_can_be_corrected_where_only_one_of_two_payers_paid_any(seven, sign_in):
+    a, b = seven.schools[:2]
+    invoice = seven.issued(vat_pence=20_000, payers={a: (100_000, 20_000), b: (25_000, 0)})
+    client = sign_in(seven.organiser)
+    checked = submit(client, "ledger:correct", invoice.pk, vat="0", reason="Exempt")
+    assert "Check each difference" in words(checked)
+    assert "The correction is saved" in words(confirm(client, checked))
+
+
+def test_a_school_that_paid_no_vat_gets_none_back_from_the_supplier(seven):
+    a, b = seven.schools[:2]
+    invoice = seven.issued(vat_pence=20_000, payers={a: (100_000, 20_000), b: (25_000, 0)})
+    change = correct(invoice, totals=(125_000, 19_000), parts=seven.parts, reason="Less VAT", by=seven.organiser)
+    assert {line.school.urn: line.vat_pence for line in change.paid_lines.by_member()} == {101: -1000}
+
+
+def test_a_corrected_invoice_is_not_paid_while_the_difference_is_owed(seven, sign_in):
+    invoice = for_one_school(seven, 10_000)
+    seven.pay(of(invoice, seven.schools[1]))
+    corrected(seven, invoice, 25_000)
+    shown = sign_in(seven.heads[1]).get(invoice.get_absolute_url())
+    assert "Paid £250.00" not in row_of(shown, "School 102").replace("Why ", "")
+    assert "All paid" not in words(shown)
+
+
+def test_an_invoice_is_not_paid_while_the_recharge_that_carries_it_is_not(seven, sign_in):
+    small_amounts_wait(seven)
+    small = for_one_school(seven, 300)
+    for_one_school(seven, 10_000)
+    assert "All paid" not in words(sign_in(seven.organiser).get(small.get_absolute_url()))
+
+
+def test_a_share_is_not_cancelled_once_its_correction_is(seven, sign_in):
+    invoice = seven.issued(vat_pence=0)
+    change = seven.issued(
+        correct(invoice, parts=dict.fromkeys(seven.schools[:6], 2), reason="Left", by=seven.organiser)
+    )
+    actions.cancel(change, reason="It did come", by=Run(seven, None).everyones)
+    assert Recharge.objects.left_for([seven.schools[6]]) == (0, 17_857)
+    assert "Cancelled" not in row_of(sign_in(seven.heads[6]).get(invoice.get_absolute_url()), "School 107")
+
+
+def test_a_wrong_payment_of_a_small_amount_on_a_cancelled_recharge_can_be_undone(seven, sign_in):
+    small_amounts_wait(seven)
+    for_one_school(seven, 300)
+    large = for_one_school(seven, 10_000)
+    actions.cancel(large, reason="Wrong", by=seven.organiser)
+    recharge = of(large, seven.schools[1])
+    assert recharge.left_pence == 300
+    submit(sign_in(seven.heads[1]), "ledger:pay", recharge.pk, reference="J1")
+    assert undo(Payment.objects.get(), reason="Nothing came", by=seven.heads[0]).undone_at
+
+
+def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(seven, sign_in):
+    invoice = for_one_school(seven, 10_000)
+    corrected(seven, invoice, 15_000)
+    corrected(seven, invoice, 4_000)
+    (left,) = Recharge.objects.unpaid()
+
+    rows = journal(sign_in(seven.heads[1]), left)
+
+    assert left.left_pence == 4_000
+    assert sum(Decimal(row["Debit"] or 0) - Decimal(row["Credit"] or 0) for row in rows) == 40
+
+
+def test_no_correction_asks_a_closed_school_for_more(seven, steward):
+    invoice = seven.issued()
+    close(seven.schools[6])
+    parts = dict.fromkeys(School.objects.filter(pk__in=[school.pk for school in seven.schools]), 1)
+
+    with pytest.raises(ValidationError, match="School 107 has closed"):
+        correct(invoice, totals=(140_000, 28_000), parts=parts, reason="More", by=steward)
+
+
+def test_a_manager_elsewhere_undoes_the_payment_of_a_closed_school(seven, steward):
+    payment = seven.pay(of(seven.issued(), seven.schools[6]))
+    close(seven.schools[6])
+
+    with pytest.raises(ValidationError, match="doesn’t work at School 101"):
+        undo(payment, reason="Returned", by=seven.organiser)
+    assert undo(payment, reason="Returned", by=steward).undone_at
+
+
+def test_a_manager_cancels_an_invoice_that_was_paid_to_a_closed_school(seven, steward):
+    invoice = seven.issued()
+    seven.pay(of(invoice, seven.schools[6]))
+    close(seven.schools[0])
+
+    assert actions.cancel(invoice, reason="Twice", by=steward).is_credit_note
