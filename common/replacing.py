@@ -2,9 +2,7 @@
 
 import re
 
-from django.db import models
-from django.db.models import Func, Value
-from django.db.models.functions import Cast, Left
+from django.db import IntegrityError, models, transaction
 
 TEXTS = (models.CharField, models.TextField, models.JSONField)
 WORD_BEGINS = r"(?:(?<!\w)(?!(?<=\\)[nrt])|(?<=\\[nrt]))"
@@ -12,9 +10,9 @@ WORD_BEGINS = r"(?:(?<!\w)(?!(?<=\\)[nrt])|(?<=\\[nrt]))"
 
 
 def text_fields(model):
-    """The columns of `model` that hold what people typed."""
-    fields = (field for field in model._meta.concrete_fields if isinstance(field, TEXTS))
-    return [field for field in fields if not (field.choices or field.unique)]
+    """The columns of `model` that hold what people typed, also in lists."""
+    kinds = {field: getattr(field, "base_field", field) for field in model._meta.concrete_fields}
+    return [field for field, kind in kinds.items() if isinstance(kind, TEXTS) and not (kind.choices or field.unique)]
 
 
 def by_itself(text):
@@ -25,9 +23,32 @@ def by_itself(text):
     return rf"(?i)(?<![\w.+-]){re.escape(text)}(?!\.?[\w-])"
 
 
-def replaced(field, pattern, new):
-    """The expression `field` with `new` wherever `pattern` matches."""
-    said = Func(Cast(field.name, models.TextField()), Value(pattern), Value(new), Value("g"), function="REGEXP_REPLACE")
-    if isinstance(field, models.JSONField):
-        return Cast(said, models.JSONField())
-    return Left(said, field.max_length) if field.max_length else said
+def replace(rows, field, pattern, new):
+    """Write `new` wherever `pattern` matches in the column `field` of `rows`; return in how many it did.
+
+    Nothing else is lost by it: a text that would get too long has "…" instead, and a title that another row has by now
+    gets a number."""
+    number = 0
+    for pk, before in rows.values_list("pk", field.name):
+        row = field.model.objects.filter(pk=pk)
+        longest = getattr(field, "base_field", field).max_length
+        after = _replaced(before, pattern, new, longest)
+        if after == before:
+            continue
+        try:
+            with transaction.atomic():
+                number += row.update(**{field.name: after})
+        except IntegrityError:
+            number += row.update(**{field.name: _replaced(before, pattern, new, longest, behind=f" ({pk})")})
+    return number
+
+
+def _replaced(value, pattern, new, longest, behind=""):
+    if isinstance(value, list):
+        return [_replaced(each, pattern, new, longest) for each in value]
+    if isinstance(value, dict):
+        return {key: _replaced(each, pattern, new, longest) for key, each in value.items()}
+    if not isinstance(value, str):
+        return value
+    said = re.sub(pattern, lambda _: new + behind, value)
+    return re.sub(pattern, f"…{behind}", value)[:longest] if longest and len(said) > longest else said

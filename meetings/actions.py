@@ -94,7 +94,7 @@ def change(meeting, *, seen, by):
     if is_asked_again:
         meeting.reminders.waiting().delete()
         _plan_reminders(meeting)
-        outbox.withdraw(about=meeting, only_news_at=meeting.answers_url)
+        outbox.withdraw(about=meeting, news_url=meeting.answers_url)
         _count_in(meeting, by)
     _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
     emails.changed(meeting, changed, by=by)

@@ -11,8 +11,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from common import tasks
-from common.replacing import replaced
+from common import replacing, tasks
 from outbox import rendering
 from outbox.delivery import deliver
 from outbox.models import SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
@@ -116,21 +115,20 @@ def take_back(line, *, about):
     return removed > 0
 
 
-def withdraw(*, about, only_news_at=""):
-    """Cancel the emails, texts and news about the row `about` that have not gone out. With `only_news_at`, news that
+def withdraw(*, about, news_url=""):
+    """Cancel the emails, texts and news about the row `about` that have not gone out. With `news_url`, news that
     links to another address stays."""
     Email.objects.about(about).withdraw()
     Text.objects.about(about).withdraw()
     news = News.objects.filter(about=label_of(about))
-    (news.filter(url=only_news_at) if only_news_at else news).delete()
+    (news.filter(url=news_url) if news_url else news).delete()
 
 
 def replace(text, new, *, pattern_of, about):
     """Write `new` wherever `pattern_of(text)` matches in the emails about the rows `about`, those that were sent
     already too. What has reached someone's mailbox stays there. The caller opens the transaction."""
-    body, subject = (Email._meta.get_field(name) for name in ("body", "subject"))
-    plain, marked = pattern_of(text), pattern_of(str(rendering.as_typed(text)))
-    Email.objects.about(*about).update(subject=replaced(subject, plain, new), body=replaced(body, marked, new))
+    for name, written in (("subject", text), ("body", str(rendering.as_typed(text)))):
+        replacing.replace(Email.objects.about(*about), Email._meta.get_field(name), pattern_of(written), new)
 
 
 @transaction.atomic
@@ -138,11 +136,17 @@ def send_again(email):
     """Queue an email that failed once more. Raises ValidationError if it can't be sent again, also if its reader has
     left a job since: it may no longer be meant for them."""
     queued = Email.objects.failed().filter(pk=email.pk, sent_at=None).exclude(recipient__is_active=False)
-    since = (timezone.localdate(email.created_at), timezone.localdate())
-    queued = queued.exclude(recipient__posts__ends_on__range=since)
-    if not queued.update(state=Email.State.QUEUED, attempts=0, next_try_at=timezone.now(), last_error=""):
+    again = {"state": Email.State.QUEUED, "attempts": 0, "next_try_at": timezone.now(), "last_error": ""}
+    if _has_left_since(email) or not queued.update(**again):
         raise ValidationError(f"The email to {email.reader} can’t be sent again. Please contact them.")
     transaction.on_commit(lambda: tasks.soon(deliver))
+
+
+def _has_left_since(email):
+    """Whether its reader has left a job since `email` was written, other than the one that it's about."""
+    since = (timezone.localdate(email.created_at), timezone.localdate())
+    ended = email.recipient.posts.filter(ends_on__range=since).exclude(accepted_at=None) if email.recipient else ()
+    return any(label_of(post) != email.about for post in ended)
 
 
 @transaction.atomic

@@ -4,7 +4,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from clusters import history
-from common.replacing import replaced, text_fields
+from common.replacing import replace, text_fields
 from funding.models import CostLine, Disagreement, FundingRequest, Remark, Review, Vote
 from funding.requests.names import INSTEAD, pattern_of
 from outbox import actions as outbox
@@ -17,12 +17,12 @@ def remove(text, *, group, by):
     requests = FundingRequest.objects.filter(budget__group=group)
     places = [requests, *(model.objects.filter(request__in=requests) for model in (CostLine, Vote, Remark, Review))]
     places.append(Disagreement.objects.filter(request__in=requests))
+    requests.filter(~Q(not_names=[])).update(not_names=[])
     number = 0
     for rows in places:
         for field in text_fields(rows.model):
             found = rows.filter(**{f"{field.name}__regex": pattern_of(text)})
-            number += found.update(**{field.name: replaced(field, pattern_of(text), INSTEAD)})
-    requests.filter(~Q(not_names=[])).update(not_names=[])
+            number += replace(found, field, pattern_of(text), INSTEAD)
     outbox.replace(text, INSTEAD, pattern_of=pattern_of, about=requests)
     history.record("removed a name from what schools asked for", by=by, group=group)
     return number

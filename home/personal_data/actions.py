@@ -10,13 +10,16 @@ from django.db.models import F, Q
 from accounts.models import User
 from clusters.models import Group, HistoryLine, LocalAuthority, Post, School
 from clusters.permissions.table import Job
-from common.replacing import by_itself, replaced, text_fields
+from common.replacing import by_itself, replace, text_fields
 from home.personal_data.export import relations
-from outbox.models import label_of
+from outbox.models import Email, label_of
+from outbox.rendering import as_typed
 from training.qualifications import actions as qualifications
 
 ERASED = "@erased.invalid"
 """How the addresses of people end who were erased."""
+NO_NAMES = {"job", "jobs", "added_jobs", "seats", "former_names"}
+"""Columns that name jobs and schools, whatever a person is called."""
 
 
 @transaction.atomic
@@ -42,9 +45,9 @@ def erase(user):
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
     for post, name in typed.items():  # as whoever invited them typed it, which elsewhere may mean anyone
-        number += HistoryLine.objects.filter(about=post, text__icontains=name).update(
-            text=replaced(HistoryLine._meta.get_field("text"), by_itself(name), instead[user.name])
-        )
+        lines = HistoryLine.objects.filter(about=post, text__icontains=name)
+        number += replace(lines, HistoryLine._meta.get_field("text"), by_itself(name), instead[user.name])
+    number += HistoryLine.objects.filter(actor=user).update(actor_name=instead[user.name])  # also under a former name
     user.posts.update(name="")
     for model in apps.get_models():
         number += _replace(model, user, instead, means_others=means_others)
@@ -98,11 +101,14 @@ def _replace(model, user, instead, *, means_others):
     to_user = [(field.name, user) for field in model._meta.concrete_fields if field.related_model is User]
     theirs = rows.filter(Q(*to_user, _connector=Q.OR)) if to_user else rows.none()
     number = 0
-    for field in text_fields(model):
-        same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(user.name)})
-        named = theirs if means_others else theirs | same_capitals
-        for text, found in [(user.name, named), (user.email, rows)]:
-            if text:
-                found = found.filter(**{f"{field.name}__icontains": text})
-                number += found.update(**{field.name: replaced(field, by_itself(text), instead[text])})
+    for field in [field for field in text_fields(model) if field.name not in NO_NAMES]:
+        for text, new in instead.items():
+            # The text of an email is Markdown, in which "O'Neil" has a backslash.
+            for written in {text, str(as_typed(text)) if field == Email._meta.get_field("body") else text} - {""}:
+                found = rows
+                if text == user.name:
+                    same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(written)})
+                    found = theirs if means_others else theirs | same_capitals
+                found = found.filter(**{f"{field.name}__icontains": written})
+                number += replace(found, field, by_itself(written), new)
     return number

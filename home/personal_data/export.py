@@ -6,7 +6,7 @@ from django.db import models
 from accounts.models import Invitation, User
 from clusters.models import GroupRequest, RequestMessage
 from outbox.rendering import without_secrets
-from training.models import Certificate
+from training.models import Certificate, Choice, Feedback
 
 SECRET = {"password", "token_hash", "session_key", "data", "attachments", "encrypted", "answer_url"}
 """Columns with which someone could sign in as the person or read their calendar, or that hold files."""
@@ -46,6 +46,12 @@ def data_of(user):
     written = RequestMessage.objects.filter(author=user, request__asked_by=user)
     if messages := written.select_related("request__cluster"):
         found["request message: author"] = [_values(each, but=SECRET) for each in messages]
+    for name, rows in [
+        ("feedback", Feedback.objects.filter(place__person=user).select_related("place")),
+        ("choice at an event", Choice.objects.filter(ticket__user=user).select_related("ticket", "item")),
+    ]:
+        if rows:
+            found[name] = [_values(each, but=SECRET) for each in rows]
     if certificates := Certificate.objects.filter(qualification__user=user).order_by("pk"):
         found["certificate files"] = [{"name": each.file_name, "address": each.link} for each in certificates]
     return found

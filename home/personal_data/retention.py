@@ -81,7 +81,7 @@ PERIODS = [
         "Emails about events to people without an account",
         days=28,
         older_than=lambda moment: Email.objects.older_than(moment).filter(
-            recipient=None, template__startswith="training/tickets/"
+            recipient=None, template__startswith="training/"
         ),
         forget=lambda email: email.delete(),
     ),

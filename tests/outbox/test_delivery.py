@@ -9,14 +9,18 @@ from django.core import mail
 from django.core.cache import caches
 from django.core.exceptions import ValidationError
 from django.db import connection
+from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
+from clusters.people import actions as people
+from clusters.permissions.table import Job
 from common import calendars
 from outbox import actions as outbox
 from outbox.delivery import AWAY, TRIES, deliver, trouble
 from outbox.models import Email
 from tests import factories
+from tests.pages import words
 
 SECRET = "/answer/1:a-Secret/"
 
@@ -201,3 +205,23 @@ def test_workers_at_once_send_each_email_once(template, reader):
         worker.join()
 
     assert sorted(message.subject for message in mail.outbox) == sorted(f"Number {number}" for number in range(40))
+
+
+def test_an_email_can_be_sent_again_to_someone_whose_offer_of_another_job_was_withdrawn(cast, sign_in):
+    who = {"email": cast.member.email, "name": cast.member.name, "by": cast.officer}
+    people.withdraw(people.offer(cast.brook_lane, job=Job.SBM, **who), by=cast.officer)
+    Email.objects.create(
+        recipient=cast.member, address=cast.member.email, sender=cast.officer, subject="Meeting", body="x"
+    )
+    email = Email.objects.to(cast.member).latest("pk")
+    Email.objects.filter(pk=email.pk).update(state="failed")
+    page = sign_in(cast.officer).post(reverse("outbox:send_again", args=[email.pk]), follow=True)
+    assert "can’t be sent again" not in words(page)
+
+
+def test_the_email_that_a_job_has_ended_can_be_sent_again(cast, sign_in):
+    people.end(cast.member.posts.get(school=cast.moss_bank), by=cast.officer)
+    email = Email.objects.to(cast.member).latest("pk")
+    Email.objects.filter(pk=email.pk).update(state="failed")
+    page = sign_in(cast.officer).post(reverse("outbox:send_again", args=[email.pk]), follow=True)
+    assert "can’t be sent again" not in words(page)

@@ -1,11 +1,16 @@
 """Show what is kept for how long and what is due, and with --apply delete or erase that."""
 
+import logging
 from datetime import timedelta
 
-from django.core.management.base import BaseCommand
+from django.core.exceptions import ValidationError
+from django.core.management.base import BaseCommand, CommandError
+from django.db import DatabaseError, transaction
 from django.utils import timezone
 
 from home.personal_data.retention import PERIODS
+
+logger = logging.getLogger(__name__)
 
 
 class Command(BaseCommand):
@@ -15,13 +20,26 @@ class Command(BaseCommand):
         parser.add_argument("--apply", action="store_true", help="as the owner of the tables")
 
     def handle(self, *, apply, **options):
-        next_month = timezone.now() + timedelta(days=30)
+        next_month, failed = timezone.now() + timedelta(days=30), 0
         for period in PERIODS:
             due = list(period.due())
             if apply:
-                for row in due:
-                    period.forget(row)
-                self.stdout.write(f"{period}. Deleted or erased: {len(due)}")
+                done = sum(_forget(period, row) for row in due)
+                failed += len(due) - done
+                self.stdout.write(f"{period}. Deleted or erased: {done}")
             else:
                 later = len(period.due(next_month)) - len(due)
                 self.stdout.write(f"{period}. Due now: {len(due)}, in the next 30 days: {later}")
+        if failed:
+            raise CommandError(f"{failed} could not be deleted or erased. The log says why.")
+
+
+def _forget(period, row):
+    """Whether `row` could be forgotten. One that can't must not keep all others."""
+    try:
+        with transaction.atomic():
+            period.forget(row)
+    except (DatabaseError, ValidationError):
+        logger.exception("%s %s was not forgotten", row._meta.label, row.pk)
+        return False
+    return True

@@ -2,8 +2,10 @@
 
 import re
 from datetime import timedelta
+from io import StringIO
 
 import pytest
+from django.core.management import call_command
 
 from outbox.models import Email
 from tests.pages import press, text
@@ -69,3 +71,24 @@ def test_guests_of_an_event_are_asked_too(cast, asked, client):
     assert client.get(link).status_code == 200
     ticket.delete()
     assert client.get(link).status_code == 404
+
+
+def test_a_guests_address_is_gone_28_days_after_the_event(cast, asked, now):
+    event = publish(cast.cluster, by=cast.organiser, is_public="on")
+    tickets.confirm(tickets.ask(event, [], name="Pat Rowe", email="pat@parents.example"))
+    assert asked(event.session.ends_at + timedelta(hours=18))
+    Email.objects.update(state="withdrawn")
+    now.move_to(event.session.ends_at + timedelta(days=60))
+
+    call_command("retention", "--apply", stdout=StringIO())
+
+    assert not list(Email.objects.filter(address="pat@parents.example").values_list("template", flat=True))
+
+
+def test_people_download_their_feedback(cast, asked, client, sign_in):
+    event = publish(cast.cluster, by=cast.organiser)
+    tickets.book(event, [], by=cast.member)
+    email = asked(event.session.ends_at + timedelta(hours=18))[cast.member.email]
+    assert "Thank you" in text(press(client, client.get(link_in(email)), worth="yes", useful="The checklist"))
+
+    assert "The checklist" in sign_in(cast.member).get("/your-data.json").content.decode()

@@ -1,0 +1,139 @@
+"""A name goes from every kind of column, and nothing else is lost by that."""
+
+from datetime import timedelta
+from io import StringIO
+
+import pytest
+from django.core.management import call_command
+from django.urls import reverse
+from django.utils import timezone
+
+from accounts.models import User
+from clusters import history
+from clusters.models import HistoryLine
+from clusters.permissions.table import Job
+from home.personal_data.actions import erase
+from meetings import actions as meetings
+from meetings.models import Meeting
+from outbox.models import Email
+from tests import factories
+from tests.home.personal_data.test_erasing import whole_database
+from tests.pages import press, text
+from tests.training.events.typed import publish
+
+LONG_AGO = {"starts_on": "2020-09-01", "ends_on": "2023-08-31"}
+
+
+def left(cast, name, email=None, job=Job.GOVERNOR):
+    person = factories.person(email, name)
+    factories.post(person, cast.moss_bank, job, **LONG_AGO)
+    return person
+
+
+def night():
+    call_command("retention", "--apply", stdout=StringIO())
+
+
+def test_two_former_governors_with_like_documents_do_not_stop_the_nightly_erasure(cast):
+    leavers = [left(cast, name) for name in ("Ann Lee", "Bob Ray", "Cy Dale")]
+    for each in leavers[:2]:
+        factories.document(cast.cluster, cast.organiser, title=f"Pen portrait: {each.name}")
+
+    night()
+
+    assert not User.objects.filter(name__in=["Ann Lee", "Bob Ray", "Cy Dale"]).exists()
+
+
+def test_a_decision_keeps_its_end_when_a_name_in_it_is_replaced(cast):
+    leaver = left(cast, "Ann Lee", job=Job.HEAD)
+    said = (
+        "Ann Lee will ask three speech and language therapists for quotes, and Ann Lee will sign with the cheapest for"
+        " one day a week from January, shared between the schools by pupil numbers and reviewed in July, but only if"
+        " it costs less than £12,000 a year."
+    )
+    made = factories.decision(cast.cluster, cast.organiser, text=said)
+
+    erase(leaver)
+
+    made.refresh_from_db()
+    assert made.text.endswith("less than £12,000 a year.")
+
+
+@pytest.mark.parametrize("name", ["Ann Quibble-Jones", "Ann O'Quibble"])
+def test_a_name_with_a_hyphen_or_an_apostrophe_goes_from_emails_to_others(cast, name):
+    leaver = left(cast, name)
+    start = timezone.now() + timedelta(days=20)
+    meeting = Meeting(
+        group=cast.cluster,
+        title="Spring",
+        starts_at=start,
+        ends_at=start + timedelta(hours=1),
+        host_school=cast.brook_lane,
+    )
+    meetings.schedule(meeting, agenda=[f"Thanks to {name}"], by=cast.organiser)
+    assert Email.objects.filter(body__contains="Quibble").exists()
+
+    erase(leaver)
+
+    assert not Email.objects.filter(body__contains="Quibble").exists()
+
+
+def test_a_name_goes_from_the_agenda_of_a_poll(cast):
+    leaver = left(cast, "Zelda Quibble")
+    poll = factories.poll(cast.cluster, cast.organiser, "2099-01-14")
+    poll.agenda = ["Farewell to Zelda Quibble"]
+    poll.save()
+
+    erase(leaver)
+
+    assert not [row for row in whole_database() if "Quibble" in row]
+
+
+def test_an_address_goes_from_emails_to_others(cast):
+    leaver = left(cast, "Ann Lee", "quibble@schools.example")
+    start = timezone.now() + timedelta(days=20)
+    meeting = Meeting(
+        group=cast.cluster,
+        title="Spring",
+        starts_at=start,
+        ends_at=start + timedelta(hours=1),
+        host_school=cast.brook_lane,
+    )
+    meetings.schedule(meeting, agenda=[f"Send ideas to {leaver.email} first"], by=cast.organiser)
+
+    erase(leaver)
+
+    assert not Email.objects.filter(body__contains="quibble").exists()
+
+
+def test_a_speaker_who_was_erased_goes_from_the_public_page_of_the_event(cast, client):
+    leaver = left(cast, "Zelda Quibble")
+    event = publish(cast.cluster, by=cast.organiser, is_public="on", speakers="Zelda Quibble, Governor at Moss Bank")
+    assert "Zelda Quibble" in text(client.get(event.get_absolute_url()))
+
+    erase(leaver)
+
+    assert "Quibble" not in text(client.get(event.get_absolute_url()))
+
+
+def test_history_forgets_the_name_that_someone_had_before(cast, sign_in):
+    leaver = left(cast, "Zelda Quibble")
+    history.record("booked the hall", by=leaver, group=cast.cluster)
+    client = sign_in(leaver)
+    press(client, client.get(reverse("accounts:name")), name="Zelda Married")
+    leaver.refresh_from_db()
+    assert leaver.name == "Zelda Married"
+
+    erase(leaver)
+
+    assert HistoryLine.objects.get(text="booked the hall").actor_name == leaver.name
+
+
+def test_erasing_someone_called_governor_takes_no_job_from_a_colleague(cast):
+    leaver = left(cast, "Governor", job=Job.CHAIR_OF_GOVERNORS)
+    post = factories.post(factories.person(), cast.moss_bank, Job.GOVERNOR, offered_by=leaver)
+
+    erase(leaver)
+
+    post.refresh_from_db()
+    assert post.job == Job.GOVERNOR
