@@ -56,7 +56,7 @@ def school_closed(membership, *, by):
     """Those who organise the group hear that one of its schools has closed. If its people still have roles in the
     group, the officers hear it too: they may have moved to another school, so a person decides."""
     school, group = membership.school, membership.group
-    line, to = f"{school} has closed: its last day is {dates.day(membership.last_day)}", members.organisers(group)
+    line, to = f"{school} has closed: its last day was {dates.day(membership.last_day)}", members.organisers(group)
     staff = school.posts.not_ended().values("user")
     if offices := group.posts.not_ended().accepted().filter(user__in=staff).select_related("user"):
         names = listed(sorted({str(office.user) for office in offices}))

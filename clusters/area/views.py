@@ -40,7 +40,7 @@ def area(request, authority):
         group.joined_organisers = sum(post.is_held and post.has_holder for post in group.organisers)
     context = {
         "authority": authority,
-        "open_schools": schools.open().count(),
+        "open_schools": schools.still_open().count(),
         "without_head": list(schools.without_head()),
         "without_cluster": list(schools.without_cluster()),
         "page": page_of(groups, request),

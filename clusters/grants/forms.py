@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clusters.models import Grant
 from common.forms import Choice, DateField
-from common.validators import refuse_links, refuse_unlikely
+from common.validators import refuse_invisible, refuse_links, refuse_unlikely
 
 
 class GrantForm(forms.ModelForm):
@@ -17,7 +17,9 @@ class GrantForm(forms.ModelForm):
     marks_optional = False
 
     reader = forms.ChoiceField(label="Who can read it?", widget=forms.RadioSelect)
-    name = forms.CharField(label="Their full name", max_length=120, required=False, validators=[refuse_links])
+    name = forms.CharField(
+        label="Their full name", max_length=120, required=False, validators=[refuse_links, refuse_invisible]
+    )
     email = forms.EmailField(
         label="Their email address",
         required=False,

@@ -20,9 +20,13 @@ class InterestsForm(forms.Form):
         error_messages={"required": "Enter your interests, or press “Nothing to declare”"},
     )
 
+    def __init__(self, *args, are_kept, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.are_kept = are_kept
+
     def clean_interests(self):
         lines = self.cleaned_data["interests"]
         for line in lines:
-            if not HAS_YEAR.search(line):
+            if self.are_kept and not HAS_YEAR.search(line):
                 raise ValidationError(f"Say since when, such as “since 2019”: {line}")
         return lines

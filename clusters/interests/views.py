@@ -20,17 +20,21 @@ NOTHING = "You have nothing to declare. Thank you."
 def declare(request):
     """Declare one's interests as a governor. The home page has a button for those who have none."""
     schools = actions.schools_governed_by(request.user)
-    if schools and "press" in request.POST:
-        press(request, lambda: actions.declare([], by=request.user), NOTHING)
-        return redirect("home")
     earlier = list(Declaration.objects.of_person(request.user).select_related("school"))
     last = earlier[0] if earlier else None
+    if schools and "press" in request.POST:
+        if last and last.interests:  # declared since the home page was opened
+            return redirect("clusters:declare")
+        press(request, lambda: actions.declare([], by=request.user), NOTHING)
+        return redirect("home")
     nothing = ("Nothing to declare", lambda _: actions.declare([], by=request.user), NOTHING)
     would_delete = "instead" in request.POST and request.POST.get("interests", "").strip()
     asks_first = would_delete and request.POST.get("step") != "save"
     return form_page(
         request,
-        InterestsForm(request.POST or None, initial={"interests": last.interests if last else []}),
+        InterestsForm(
+            request.POST or None, initial={"interests": last.interests if last else []}, are_kept=not asks_first
+        ),
         lambda form: actions.declare(form.cleaned_data["interests"], by=request.user),
         title="Your interests as a governor",
         lead=f"For {listed([str(school) for school in schools])}, {school_days.year_in_words()}." if schools else "",
@@ -60,4 +64,6 @@ def interests(request, school):
     """What the governors of a school have declared, to be printed or copied to its website."""
     rows = register_of(school)
     earlier = [(post.user, each) for post, declared in rows for each in declared[1:]]
-    return render(request, "clusters/interests/register.html", {"school": school, "rows": rows, "earlier": earlier})
+    may_invite = request.user.has_perm(Permission.SCHOOL_INVITE_PEOPLE, school)
+    context = {"school": school, "rows": rows, "earlier": earlier, "may_invite": may_invite}
+    return render(request, "clusters/interests/register.html", context)

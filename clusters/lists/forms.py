@@ -49,6 +49,7 @@ class ListForm(forms.Form):
     def _read(self, rows):
         kinds, has_headings = people.kinds_of(rows, self.HEADINGS, self.CONTENT)
         asked_first = list(self.fields)
+        self._keep_columns_with(kinds)
         for number, kind in enumerate(kinds):
             example = next((row[number] for row in rows[has_headings:] if len(row) > number and row[number]), "")
             name = f"column-{number}"
@@ -64,6 +65,15 @@ class ListForm(forms.Form):
             self.ask_about(person)
             if questions := list(self.fields)[asked_before:]:
                 self._keep_answers_with(person, questions)
+
+    def _keep_columns_with(self, kinds):
+        """Forget what was chosen for each column if the list now seems to have other `kinds` of them."""
+        recognised = ",".join(kinds)
+        if self.data.get("recognised", recognised) != recognised:
+            for name in [name for name in self.data if name.startswith("column-")]:
+                del self.data[name]
+        self.data["recognised"] = recognised
+        self.fields["recognised"] = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def _keep_answers_with(self, person, questions):
         """Answers go by the row's number. Forget them if that row is now someone else."""

@@ -14,7 +14,7 @@ from clusters.models import Group, Post
 from clusters.people.models import Category
 from clusters.permissions.table import BOARD, Job, job_name
 from common.forms import DateField, FormLayout, LinesField
-from common.validators import refuse_links, refuse_unlikely
+from common.validators import refuse_invisible, refuse_links, refuse_unlikely
 
 LONGEST_TERM = timedelta(days=10 * 366)
 
@@ -29,7 +29,9 @@ def refuse_unlikely_term(day):
 
 class NameField(forms.CharField):
     def __init__(self, **kwargs):
-        super().__init__(max_length=120, validators=[refuse_links], **{"label": "Full name", **kwargs})
+        super().__init__(
+            max_length=120, validators=[refuse_links, refuse_invisible], **{"label": "Full name", **kwargs}
+        )
 
 
 class AddressField(forms.EmailField):

@@ -68,14 +68,14 @@ class ListImport(SchoolImport):
         code = row["LA (code)"]
         is_partner = any(key[0] == code and known == number for key, (known, _) in self.partners.items())
         if is_partner or values["kind"] == School.Kind.COLLEGE:
-            self._take_name(code, values["name"], number)
+            self._take_name(code, values["name"], number, is_known=is_partner)
         return number, (values | {"register_number": number}, notes)
 
-    def _take_name(self, code, name, number):
+    def _take_name(self, code, name, number, *, is_known):
         """Keep `name` for the college with `number`. Raises BadRow if another organisation has it. A college that
-        someone typed without its number is the same one."""
-        known, kind = self.partners.get((code, _alike(name)), ("", School.Kind.COLLEGE))
-        if known != number and (known or kind != School.Kind.COLLEGE):
+        someone typed without its number is the same one, unless the number `is_known`."""
+        other, kind = self.partners.get((code, _alike(name)), (number, School.Kind.COLLEGE))
+        if other != number and (other or is_known or kind != School.Kind.COLLEGE):
             raise BadRow(f"another organisation is called {name}. Give one of them another name")
         self.partners[code, _alike(name)] = (number, kind)
 

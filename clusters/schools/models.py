@@ -101,7 +101,7 @@ class SchoolQuerySet(ScopedQuerySet):
     def that_could_join(self, group):
         """Open schools of the group's authority that are not in it; for a cluster only those that are in no cluster."""
         members = apps.get_model("clusters", "Membership").objects.not_ended().filter(group=group)
-        schools = self.without_cluster() if group.is_cluster else self.open()
+        schools = self.without_cluster() if group.is_cluster else self.still_open()
         return schools.filter(authority=group.authority_id).exclude(pk__in=members.values("school"))
 
     def in_groups(self, groups):

@@ -223,18 +223,27 @@ def follow_changes(before, *, report, by):
     reopened = School.objects.open().filter(pk__in=[pk for pk, was in before.items() if was.is_closed])
     _put_back(reopened.exclude(successions__in=confirmed), report=report, by=by)
     links = confirmed.filter(Q(predecessor__in=before) | Q(successor__in=before))
-    for link in links.exclude(predecessor__status=School.Status.CLOSED).for_listing():
-        school, successor = link.predecessor, link.successor
-        was = _day_of_move(before.get(school.pk, school), before.get(successor.pk, successor))
-        if was and (day := _day_of_move(school, successor)) not in (None, was):
-            _move(link, was, day, by=by)
-            text = (
-                f"{successor} now takes the place of {school} on {short_day(day)}, not on {short_day(was)}. Their "
-                "groups follow the new day. People’s roles don’t: please check them at both schools"
-            )
+    for link in links.for_listing():
+        school = link.predecessor
+        if text := _follow(link, before.get(school.pk, school), before.get(link.successor_id, link.successor), by=by):
             report.add("note", text, urn=school.urn)
             to = [*members.officers_of(school.authority), *members.leaders_of(school)]
             outbox.tell(text, to=to, about=school, by=by)
+
+
+def _follow(link, school_before, successor_before, *, by):
+    """Move the memberships of a confirmed `link` to its new day. Returns what people must know, if anything."""
+    school, successor = link.predecessor, link.successor
+    if school.status == School.Status.OPEN != school_before.status:
+        return f"The register no longer says that {school} closes. If it stays open, put it back into its groups"
+    was, day = _day_of_move(school_before, successor_before), _day_of_move(school, successor)
+    if school_before.is_closed or not was or day in (None, was):
+        return ""
+    _move(link, was, day, by=by)
+    return (
+        f"{successor} now takes the place of {school} on {short_day(day)}, not on {short_day(was)}. Their groups "
+        "follow the new day. People’s roles don’t: please check them at both schools"
+    )
 
 
 def _put_back(schools, *, report, by):
@@ -263,15 +272,15 @@ def _move(link, was, day, *, by):
         history.record(text, by=by, group=old.group, school=school)
 
 
-def _change(membership, **days):
-    """Save `days`, unless the school has joined the group again meanwhile; return whether they were saved."""
-    for name, value in days.items():
+def _change(membership, **values):
+    """Save `values`, unless the school has joined the group again meanwhile; return whether they were saved."""
+    for name, value in values.items():
         setattr(membership, name, value)
     try:
         membership.validate_constraints()
     except ValidationError:
         return False
-    membership.save(update_fields=days)
+    membership.save(update_fields=values)
     return True
 
 

@@ -35,11 +35,13 @@ def hold(meeting, room, *, by):
 @transaction.atomic
 def change(meeting, *, seen, by):
     """Save the values that `meeting` carries as `meetings.change` does, and move its room with it. Return what changed,
-    and the rooms that it has lost, which it no longer names."""
+    and the rooms that it has lost, which it no longer names. Nor does it name one that must be approved again."""
     before = Meeting.objects.locked(meeting)
     # The room goes first, so that one email says all that has changed.
     lost = rooms.follow(meeting, before=before, by=by)
-    if meeting.place == before.place and rooms.is_lost(meeting.place, meeting, lost):
+    held = Booking.objects.held_for(meeting) if meeting.times != before.times else ()
+    is_asked_again = any(each.is_asked and meeting.place == each.resource.name for each in held)
+    if meeting.place == before.place and (is_asked_again or rooms.is_lost(meeting.place, meeting, lost)):
         meeting.place = ""
     return meetings.change(meeting, seen=seen, by=by), lost
 

@@ -131,8 +131,10 @@ def suggest(poll, school, *, starts_at, by):
 
 @transaction.atomic
 def offer(date, *, by):
-    """Ask all schools about a `date` that one of them suggested."""
+    """Ask all schools about a `date` that one of them suggested. Raises ValidationError once it has gone."""
     poll = _locked_open(date.poll)
+    if date.has_gone:
+        raise ValidationError(f"{date} has passed.")
     if PollDate.objects.filter(pk=date.pk, offered_at=None).update(offered_at=timezone.now()):
         poll.told_at = None
         poll.save(update_fields=["told_at"])

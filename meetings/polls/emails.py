@@ -2,9 +2,9 @@
 
 from django.utils import timezone
 
-from clusters import members
 from clusters.permissions.table import Permission
 from common import dates
+from meetings.invited import who_runs
 from meetings.links import reply_link
 from meetings.polls.grid import Grid
 from outbox import actions as outbox
@@ -26,8 +26,8 @@ def please_answer(poll, *, by=None):
 
 
 def who_chooses(poll):
-    """Whoever asked, or the group's organisers if they have left."""
-    return [poll.asked_by] if poll.asked_by.has_perm(Permission.MEETING_MOVE, poll) else members.organisers(poll.group)
+    """Whoever asked, or those who run the group if they have left."""
+    return [poll.asked_by] if poll.asked_by.has_perm(Permission.MEETING_MOVE, poll) else who_runs(poll)
 
 
 def time_to_choose(poll):

@@ -80,6 +80,11 @@ class Grid:
         return len(self.posts) > MOST_MARKS
 
     @property
+    def times_differ(self):
+        """Whether the day alone doesn't say when a date is."""
+        return len({column.date.hours for column in self.columns}) > 1
+
+    @property
     def rows(self):
         """(school, [(its answer, whether the date is the best)]) for each school."""
         return [

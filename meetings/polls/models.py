@@ -175,7 +175,7 @@ class PollDate(models.Model):
             models.UniqueConstraint(
                 fields=["poll", "starts_at"],
                 name="poll_date_once",
-                violation_error_message="You’re already asking the schools about that time.",
+                violation_error_message="That time has already been suggested or offered.",
             ),
             models.CheckConstraint(
                 condition=Q(ends_at__gt=F("starts_at")),
@@ -191,6 +191,11 @@ class PollDate(models.Model):
     def day(self):
         """ "Thursday 14 January"."""
         return dates.near_day(self.starts_at)
+
+    @property
+    def clock(self):
+        """ "1:30pm"."""
+        return dates.clock(self.starts_at)
 
     @property
     def hours(self):

@@ -132,7 +132,7 @@ def choose_date(request, date):
         form_class(typed) if no or warnings else None,
         lambda form: actions.choose(date, reason=form.cleaned_data.get("reason", ""), by=request.user),
         title=f"Choose {date.day}?",
-        lead=f"{listed(no)} can’t come then." if no else "",
+        lead=f"{date.hours}. {listed(no)} can’t come then." if no else f"{date.hours}.",
         warnings=warnings,
         happens=["The meeting is booked, and the other dates are dropped"],
         told=invited.people,

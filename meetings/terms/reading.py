@@ -40,11 +40,13 @@ WITHOUT_MONTH = re.compile(
     (?=(?: (?:\s*[,&-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )
-# The "3" of "INSET day 3 - 12 February" and the "2" of "Spring 2 - 22 February", which count things.
+# The "3" of "INSET day 3 - Friday 12 February" and the "2" of "Spring 2 - 22 February", which count things.
 COUNTED = re.compile(
-    rf"\b(?:day\ \d | (?:autumn|spring|summer)\ [12] | inset\ \d(?=\ *-\ *{WEEKDAY}))(?=\ *-)",
+    rf"\b(?:(?:day|inset)\ \d(?=\ *[-,]\ *{WEEKDAY}) | (?:autumn|spring|summer)\ [12](?=\ *-))",
     re.IGNORECASE | re.VERBOSE,
 )
+# "INSET day 3 - 12 February", where the 3 may count or be a day.
+UNCLEAR = re.compile(rf"\b(?:day|inset) (\d) *[-,] *(\d\d?)(?:st|nd|rd|th)? +{MONTH}", re.IGNORECASE)
 # What is left of a line where a day was misspelt: "Monday 12 Febuary".
 MISSPELT = re.compile(rf"\b{WEEKDAY} +{NUMBER}\b(?: +[a-z]+)?", re.IGNORECASE)
 NUMBER_AND_WORD = re.compile(rf"\b{NUMBER} +([a-z]+)", re.IGNORECASE)
@@ -71,6 +73,8 @@ def days_in(line, *, near, to=TO, in_order=True):
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
     line = re.sub("[–—−]", "-", line.replace("\xa0", " "))
+    if (unclear := UNCLEAR.search(line)) and int(unclear[2]) != int(unclear[1]) + 1:
+        raise ValueError(f"We can’t tell whether {unclear[1]} is a date in “{unclear[0]}”. Add its month, or remove it")
     line = WITHOUT_MONTH.sub(r"\1 \2", COUNTED.sub(r"\g<0>:", line))
     matches = list(DAY.finditer(line))
     if misspelt := _misspelt_in(DAY.sub("|", line)):
@@ -83,7 +87,10 @@ def days_in(line, *, near, to=TO, in_order=True):
     for match in matches:
         day, words = _date(match, near), line[end : match.start()]
         before = found[-1] if found else None
-        if before and before.first == before.last < day and words.strip(" \t|*").lower() in to:
+        is_range = before and before.first == before.last and words.strip(" \t|*").lower() in to
+        if is_range and day < before.first and not in_order:
+            raise ValueError(f"Check the days up to {dates.short_day(day)}. The first must be today or later")
+        if is_range and before.last < day:
             found[-1] = Days(before.first, day, before.words)
         else:
             found.append(Days(day, day, words))

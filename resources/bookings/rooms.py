@@ -71,7 +71,9 @@ def follow(thing, *, before, by):
             if not left:
                 _give_back(booking, reason=f"“{thing}” isn’t on that day any more.", by=by)
                 continue
-            booking.starts_at, booking.ends_at = left.pop(0)
+            start, booking.ends_at = left.pop(0)
+            keeps_setting_up = start in dict(before.times) and booking.starts_at.date() == start.date()
+            booking.starts_at = min(booking.starts_at, start) if keeps_setting_up else start
         try:
             if booking.resource.owner != thing.host_school:
                 raise ValidationError("It is somewhere else now.")

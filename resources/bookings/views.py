@@ -114,6 +114,7 @@ def room_page(request, thing, act, *, schools, refusal):
         happens=[
             "If you move or cancel it, the room moves or is cancelled too",
             "If this changes the room or the school, everyone invited is told where to come",
+            "If a meeting moves to another school, the schools answer again",
         ],
         button="Book the room",
         refusal=refusal or ("" if free else "No room that you can book is free then. Ask the host school for one."),

@@ -10,7 +10,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from meetings import actions, tasks
-from meetings import actions as meetings
 from meetings.answers.actions import answer
 from meetings.models import Answer
 from outbox.delivery import deliver
@@ -137,14 +136,14 @@ def test_no_name_adds_a_line_to_a_calendar(cast, draft, emails_to, name):
 
 
 def test_square_brackets_stay_in_the_copy_of_an_email(cast, draft, sign_in):
-    meetings.schedule(draft(title="Budget [draft] review"), agenda=[], by=cast.organiser)
+    actions.schedule(draft(title="Budget [draft] review"), agenda=[], by=cast.organiser)
     deliver()
     email = Email.objects.to(cast.member).get()
     assert email.text.splitlines()[0] == "Budget [draft] review", email.text
 
 
 def test_an_email_is_not_sent_again_to_someone_who_has_left(cast, draft, sign_in):
-    meetings.schedule(
+    actions.schedule(
         draft(join_link="https://meet.example/secret"), agenda=["Complaint about a head"], by=cast.organiser
     )
     email = Email.objects.to(cast.member).get()

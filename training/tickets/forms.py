@@ -6,7 +6,7 @@ from django.utils.text import capfirst
 from accounts.models import User
 from common import dates
 from common.forms import Choice
-from common.validators import refuse_links
+from common.validators import refuse_invisible, refuse_links
 from common.wording import count
 
 
@@ -55,7 +55,7 @@ class TicketForm(forms.Form):
 class GuestForm(TicketForm):
     """The same for someone without an account."""
 
-    name = forms.CharField(label="Your name", max_length=120, validators=[refuse_links])
+    name = forms.CharField(label="Your name", max_length=120, validators=[refuse_links, refuse_invisible])
     email = forms.EmailField(
         label="Email address", max_length=254, help_text="We’ll email you a link to confirm your place"
     )

@@ -1,10 +1,12 @@
 """Governors declare their interests each school year; those who look after the school read what they declared."""
 
+import re
 from datetime import date
 
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from clusters import tasks
 from clusters.interests import actions
@@ -144,3 +146,28 @@ def test_the_governors_of_a_closed_school_are_not_asked(cast, news_to):
     tasks.ask_for_interests()
 
     assert news_to(cast.governor) == []
+
+
+def test_who_types_none_and_presses_nothing_to_declare_can_go_on(cast, sign_in):
+    client = sign_in(cast.governor)
+    shown = press(client, client.get("/your-interests/"), interests="None", instead="yes")
+    assert ("Say since when" in text(shown), 'name="instead"' in text(shown)) == (False, True)
+
+
+def test_a_home_page_left_open_does_not_wipe_declared_interests(cast, sign_in):
+    client = sign_in(cast.governor)
+    home = client.get("/")
+    form = re.search(r"<form[^>]*your-interests.*?</form>", text(home))[0]
+    sent = dict(re.findall(r'name="([^"]+)" value="([^"]*)"', form))
+    send(client, "/your-interests/", interests=FIRM)
+    client.post("/your-interests/", sent)
+    assert Declaration.objects.latest("pk").interests == [FIRM]
+
+
+def test_a_clerk_is_not_offered_an_invitation_that_is_refused(cast, sign_in):
+    clerk = factories.person()
+    factories.post(clerk, cast.brook_lane, Job.GOVERNORS_CLERK)
+    client, invite = sign_in(clerk), reverse("clusters:invite_to_school", args=[cast.brook_lane.pk])
+    shown = text(client.get(f"/schools/{cast.brook_lane.pk}/interests/"))
+    assert "None of this school’s governors" in shown
+    assert invite not in shown

@@ -54,6 +54,24 @@ def test_a_school_that_an_academy_has_followed_is_not_said_to_lack_a_cluster(cas
     convert("31-10-2026", "01-11-2026")
 
     assert cast.moss_bank not in School.objects.without_cluster()
+    assert cast.moss_bank not in School.objects.that_could_join(cast.governors)
+
+
+def test_groups_follow_a_conversion_that_has_happened_sooner(cast, convert, bring_in):
+    academy = convert("31-12-2026", "01-01-2027")
+
+    bring_in(closed(cast.moss_bank.urn, on="31-10-2026"), school(7, academy.name, OpenDate="01-11-2026"), name=LATER)
+
+    assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2026, 11, 1)}
+    assert {each.starts_on for each in academy.memberships.all()} == {date(2026, 11, 1)}
+
+
+def test_officers_are_told_of_a_conversion_that_is_called_off(cast, convert, bring_in, news_to):
+    convert("31-12-2026", "01-01-2027")
+
+    bring_in(school(cast.moss_bank.urn, "Moss Bank"), name=LATER)
+
+    assert "no longer says that Moss Bank closes" in news_to(cast.officer)[-1]
 
 
 def test_a_school_that_was_closed_by_mistake_is_back_in_its_groups(cast, bring_in):

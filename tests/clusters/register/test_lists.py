@@ -166,11 +166,14 @@ def test_an_empty_status_reopens_no_school(cast, bring_in):
     assert School.objects.get(register_number="5239133").is_closed
 
 
-@pytest.mark.parametrize("case", ["two campuses", "typed as a trainer", "renumbered"])
+@pytest.mark.parametrize("case", ["two campuses", "typed as a trainer", "renumbered", "renamed"])
 def test_a_college_whose_name_is_taken_does_not_stop_the_whole_list(bring_in, case):
     rows = "Name,Number,Phase\nUllapool Primary School,5239133,Primary\nWest College,10007114,College\n"
     if case == "two campuses":
         rows += "West College,10007115,College\n"
+    elif case == "renamed":
+        bring_in("Name,Number,Phase\nOld College,10007114,College\n")
+        factories.partner("West College")
     elif case == "renumbered":
         bring_in("Name,Number,Phase\nWest College,77,College\n")
     else:

@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from clusters.models import School, Transfer
 from clusters.transfers import actions
-from clusters.transfers import actions as transfers
 from outbox.models import Email
 from tests import factories
 from tests.pages import press, send, submit, text
@@ -80,7 +79,7 @@ def test_a_school_that_has_moved_is_not_given_away_again(cast, sign_in, transfer
 
 
 def test_an_officer_who_has_left_is_not_told_about_a_transfer(cast, sign_in, news_to):
-    transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+    actions.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
     colleague = factories.person()
     factories.post(colleague, cast.elsewhere)
     cast.outsider.posts.update(ends_on=timezone.localdate())
@@ -89,8 +88,8 @@ def test_an_officer_who_has_left_is_not_told_about_a_transfer(cast, sign_in, new
 
 
 def test_a_transfer_that_expired_yesterday_is_asked_again(cast):
-    transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+    actions.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
     with time_machine.travel(timezone.now() + timedelta(days=28, hours=-1)):
         assert "A newer register file asks again" in Transfer.objects.get().problem
-        transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+        actions.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
         assert not Transfer.objects.latest("pk").problem

@@ -13,6 +13,7 @@ from home.governors.views import HEADER
 from meetings.governors import places
 from meetings.models import Attendance, Meeting
 from tests import factories
+from tests.pages import press, text, words
 
 
 @pytest.fixture
@@ -230,3 +231,19 @@ def test_an_invitation_alone_shows_nothing_of_someones_training(cast, sign_in, p
 
     for address in (page, reverse("governor_groups_csv", args=[cast.ashworth.code])):
         assert "Safer recruitment" not in officer.get(address).content.decode()
+
+
+def test_a_heading_that_is_changed_as_the_page_says_counts(cast, sign_in):
+    client, url = sign_in(cast.officer), f"/area/{cast.ashworth.code}/governors/import/"
+    row = f"{cast.governor.email},31/8/2029"
+    refused = press(client, client.get(url), text=f"Email,Expires\n{row}")
+    assert "change the column’s heading to “Term ends”" in text(refused)
+    assert "Until 31 August 2029" in words(press(client, refused, text=f"Email,Term ends\n{row}"))
+
+
+def test_another_list_is_read_by_its_own_headings(cast, sign_in):
+    client, url = sign_in(cast.officer), f"/area/{cast.ashworth.code}/governors/import/"
+    email = cast.governor.email
+    refused = press(client, client.get(url), text=f"Email,Course,Provider,Date\n{email},Safeguarding,NGA,soon")
+    press(client, press(client, refused, text=f"Email,Provider,Course,Date\n{email},NGA,Safeguarding,1/10/2026"))
+    assert Qualification.objects.get().title == "Safeguarding"

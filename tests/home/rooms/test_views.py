@@ -275,3 +275,26 @@ def test_a_room_is_booked_for_the_school_that_is_in_the_meetings_group(cast, sig
 
     booking = Booking.objects.get()
     assert (booking.school, booking.group) == (cast.moss_bank, cast.cluster)
+
+
+def test_a_meeting_that_ends_earlier_keeps_the_time_for_setting_up(cast, meeting):
+    set_up_at = actions.hold(meeting, room(cast), by=cast.organiser).starts_at - timedelta(minutes=30)
+    Booking.objects.update(starts_at=set_up_at)
+    shorter = Meeting.objects.get()
+    shorter.ends_at -= timedelta(minutes=30)
+
+    actions.change(shorter, seen=shorter.version, by=cast.organiser)
+
+    assert (Booking.objects.get().starts_at, Booking.objects.get().ends_at) == (set_up_at, shorter.ends_at)
+
+
+def test_a_moved_meeting_does_not_name_a_room_that_must_be_approved_again(cast, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-01-14")
+    booking = actions.hold(meeting, room(cast, "Library", needs_approval=True), by=cast.member)
+    send(sign_in(cast.lender), reverse("resources:decide", args=[booking.pk]), decision="approve")
+    assert Meeting.objects.get().place == "Library"
+    client = sign_in(cast.member)
+
+    press(client, client.get(reverse("move_meeting", args=[meeting.pk])), "save", day="2027-01-21")
+
+    assert (Booking.objects.get().is_asked, Meeting.objects.get().place) == (True, "")

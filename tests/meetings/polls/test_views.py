@@ -7,6 +7,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.permissions.table import Job
+from meetings import tasks
 from meetings.actions import schedule
 from meetings.answers.links import answer_link
 from meetings.models import ClosedDay, Meeting, Poll, PollAnswer
@@ -14,7 +16,7 @@ from meetings.polls import actions, home
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
-from tests.pages import confirm, hidden, pages_in, press, queries, send, text
+from tests.pages import confirm, hidden, pages_in, press, queries, send, text, words
 
 page = pages_in("meetings")
 
@@ -259,3 +261,45 @@ def test_replies_do_not_go_to_someone_who_asked_and_left(cast, draft, times, ema
     actions.remind_schools(poll, by=cast.organiser)
 
     assert emails_to(cast.third)[-1].reply_to == cast.organiser.email
+
+
+def test_an_answer_to_a_poll_that_has_just_closed_says_why_in_place(cast, poll, sign_in):
+    client, url = sign_in(cast.member), page("answer_poll", poll)
+    assert 'hx-select="#dates"' in text(client.get(url))
+    actions.choose(poll.dates.offered()[1], by=cast.organiser)
+    sent = {"date": poll.dates.offered()[0].pk, "answer": "no"}
+    shown = client.post(url, sent, headers={"HX-Request": "true", "HX-Boosted": "true"}, follow=True)
+    assert shown.status_code == 200
+    assert 'id="dates"' in text(shown)
+
+
+def test_whoever_chooses_can_tell_two_times_on_one_day_apart(cast, poll, answer, sign_in):
+    morning = actions.suggest(poll, cast.moss_bank, starts_at=datetime(2027, 1, 14, 9, tzinfo=UTC), by=cast.member)
+    actions.offer(morning, by=cast.organiser)
+    answer(cast.ferndale, "yes", by=cast.third)
+    answer(cast.moss_bank, "yes", by=cast.member)
+    client = sign_in(cast.organiser)
+    pages = [words(client.get(url)) for url in (poll.get_absolute_url(), page("choose_date", morning))]
+    assert pages[0].count("Thu 14 Jan") == 4
+    assert ["9am" in each for each in pages] == [True, True]
+
+
+def test_a_suggested_date_that_has_gone_is_not_offered(cast, poll, sign_in, now, told):
+    soon = actions.suggest(poll, cast.moss_bank, starts_at=datetime(2026, 11, 25, 9, tzinfo=UTC), by=cast.member)
+    now.move_to("2026-11-27T10:00Z")
+    told()
+    assert "has passed" in text(sign_in(cast.organiser).post(page("offer_date", soon), follow=True))
+    assert told() == {}
+
+
+def test_the_chair_is_told_to_choose_once_whoever_asked_has_left(cast, draft, times, now, told):
+    chair = factories.person("chair@governors.example")
+    factories.post(chair, cast.governors, "chair")
+    factories.post(chair, cast.brook_lane, Job.GOVERNOR)
+    actions.ask(draft(group=cast.governors), times=times, answer_by=date(2027, 1, 6), by=cast.governor)
+    cast.governor.posts.update(ends_on="2026-12-31")
+    now.move_to("2027-01-07T10:00Z")
+    told()
+    tasks.follow_polls()
+    assert Poll.objects.get().told_at
+    assert chair.email in told()

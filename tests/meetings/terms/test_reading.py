@@ -231,6 +231,7 @@ def test_closed_days_that_are_not_clear_are_refused(text, problem):
         ("21 July, 4 January INSET", ["2027-01-04", "2027-07-21"]),
         ("INSET day 3 - Friday 12 February 2027", ["2027-02-12"]),
         ("INSET 3 – Friday 12 February", ["2027-02-12"]),
+        ("INSET day 4-5 January", ["2027-01-04", "2027-01-05"]),
         ("INSET 4 - 5 January", ["2027-01-04", "2027-01-05"]),
         ("Monday 4 - 5 January", ["2027-01-04", "2027-01-05"]),
     ],
@@ -256,3 +257,16 @@ def test_closed_days_are_the_next_of_that_name_and_no_number_that_counts_them(li
 )
 def test_holidays_are_never_taken_for_a_term(pasted, terms):
     assert [short(term) for term in TermDates(pasted, near=date(2026, 11, 23)).terms] == terms
+
+
+@pytest.mark.parametrize(
+    ("line", "sentence"),
+    [
+        ("INSET 3 - 12 February", "can’t tell whether 3 is a date"),
+        ("INSET day 3, 12 February", "can’t tell whether 3 is a date"),
+        ("22 - 25 November no heating", "The first must be today or later"),
+    ],
+)
+def test_closed_days_are_not_guessed(line, sentence):
+    with pytest.raises(ValueError, match=sentence):
+        closed_days_in(line, today=date(2026, 11, 23))
