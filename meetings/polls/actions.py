@@ -119,10 +119,11 @@ def suggest(poll, school, *, starts_at, by):
         raise ValidationError({"date": "The meeting must start in the future"})
     if starts_at > timezone.now() + LATEST:
         raise ValidationError({"date": "Suggest a date within a year"})
+    if poll.dates.filter(starts_at=starts_at).exists():
+        raise ValidationError("That time has already been suggested or offered.")
     first = poll.dates.offered().first()
     date = PollDate(poll=poll, starts_at=starts_at, ends_at=starts_at + (first.ends_at - first.starts_at))
     date.suggested_by = school
-    date.validate_constraints()
     date.save()
     PollAnswer.objects.create(date=date, school=school, choice=PollAnswer.Choice.YES, given_by=by)
     outbox.tell(f"{school.short_name} suggests {date}", to=emails.who_chooses(poll), about=poll, by=by)

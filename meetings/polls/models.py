@@ -175,7 +175,7 @@ class PollDate(models.Model):
             models.UniqueConstraint(
                 fields=["poll", "starts_at"],
                 name="poll_date_once",
-                violation_error_message="That time has already been suggested or offered.",
+                violation_error_message="You’re already asking the schools about that time.",
             ),
             models.CheckConstraint(
                 condition=Q(ends_at__gt=F("starts_at")),

@@ -198,7 +198,8 @@ class Run:
         if owed:
             recharge = owed[index % len(owed)]
             pence = max(recharge.unrecorded_pence * percent // 100, 1)
-            payment = payments.record(recharge, pence=pence, reference="J1", by=self.seven.organiser)
+            reference = f"J{Payment.objects.count()}"  # the same again would be a second press
+            payment = payments.record(recharge, pence=pence, reference=reference, by=self.seven.organiser)
             payments.confirm(payment, by=self.everyones if is_member(payment.payee) else self.steward)
             self._move(payment, -1)
 

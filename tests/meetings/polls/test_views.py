@@ -303,3 +303,12 @@ def test_the_chair_is_told_to_choose_once_whoever_asked_has_left(cast, draft, ti
     tasks.follow_polls()
     assert Poll.objects.get().told_at
     assert chair.email in told()
+
+
+def test_a_school_reads_that_another_has_suggested_its_time(cast, poll, sign_in):
+    actions.suggest(poll, cast.ferndale, starts_at=datetime(2027, 1, 21, 9, tzinfo=UTC), by=cast.third)
+    client = sign_in(cast.member)
+
+    shown = press(client, client.get(page("answer_poll", poll)), date_day=21, date_month=1, date_year=2027, start="9am")
+
+    assert "That time has already been suggested or offered" in words(shown)
