@@ -65,6 +65,13 @@ def school_closed(membership, *, by):
     outbox.tell(line, to=to, about=group, by=by)
 
 
+def school_followed(membership, *, successors, by):
+    """Those who organise the group hear which schools take the place of one of its own: {school: day}."""
+    new = listed([f"{school} from {dates.short_day(day)}" for school, day in successors.items()])
+    line = f"{membership.school} is followed by {new}. Its places on courses, bookings and awards don’t move"
+    outbox.tell(line, to=members.organisers(membership.group), about=membership.group, by=by)
+
+
 def school_left(membership, *, successors=(), by):
     """Those who organise the group hear that a school leaves it, and which schools take its place."""
     line = f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"

@@ -13,11 +13,12 @@ CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, �
 
 
 def tables_of(file):
-    """The rows of each sheet of an uploaded `file`, or of its only table."""
+    """The rows of each sheet of an uploaded `file`, or of its only table. Raises ValidationError, also on reaching a
+    sheet that is too long."""
     if file.size > MOST_BYTES:
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
-    return _sheets(content) if content.startswith(b"PK") else [rows_of(_text_of(content))]
+    return map(_whole, _sheets(content)) if content.startswith(b"PK") else [rows_of(_text_of(content))]
 
 
 def rows_of(text):
@@ -37,19 +38,17 @@ def _sheets(content):
         sheets = load_workbook(io.BytesIO(content), read_only=True, data_only=True).worksheets
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
-        return [_rows_in(sheet) for sheet in sheets]
+        return [list(islice(sheet.values, 2 * MOST_ROWS)) for sheet in sheets]
     except ValidationError:
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
         raise ValidationError(CHOOSE) from broken
 
 
-def _rows_in(sheet):
-    rows = sheet.values
-    first = list(islice(rows, MOST_ROWS))
-    if any(any(row) for row in islice(rows, MOST_ROWS)):  # some programs write empty rows up to the millionth
+def _whole(rows):
+    if any(any(row) for row in rows[MOST_ROWS:]):  # some programs write empty rows up to the millionth
         raise ValidationError("The file has more than 5,000 rows. Choose a shorter one")
-    return first
+    return rows[:MOST_ROWS]
 
 
 def _text_of(content):

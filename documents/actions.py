@@ -49,6 +49,8 @@ def change(document, *, by):
         changes.append(f"now “{document}”")
     if before.reach != document.reach:
         changes.append(f"for {document.get_reach_display().lower()}")
+        if document.reach == Document.Reach.MEMBERS:
+            outbox.take_back_all(about=document)  # governors would read its title
     _record(", ".join(changes), document, by=by)
 
 

@@ -312,6 +312,8 @@ def why_not_issued(invoice, shares):
         return f"{wording.listed(questions)} asked a question and hasn’t agreed yet."
     if not invoice.is_asked:
         return "Ask the schools to agree first."
+    if closed := [share.school for share in missing if is_deserted(share.school)]:
+        return f"{closed[0]} has closed, so nobody there can agree. Change the shared invoice, and leave it out."
     return f"Wait until {wording.listed(str(share.school) for share in missing)} agreed."
 
 
@@ -376,6 +378,8 @@ def why_not_cancelled(invoice, recharges, *, by):
     if any(recharge.to_confirm_pence for recharge in recharges):
         return "A payment hasn’t been confirmed yet. Confirm or undo it first."
     others = [recharge for recharge in recharges if not _may_end(recharge, by)]
+    if any(is_deserted(recharge.payee) for recharge in others):
+        return "The school that was paid has closed. Ask someone who manages the group’s money and pays none of this."
     if schools := dict.fromkeys(str(recharge.payee) for recharge in others if not isinstance(recharge.payee, Fund)):
         is_paid = any(recharge.paid_pence for recharge in others)
         if len(schools) > 1 and not is_paid:

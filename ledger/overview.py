@@ -52,7 +52,7 @@ class Overview:
         self.paid = list(invoice.paid_lines.by_member())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
         related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
-        unpaid = [each for each in related if each.left_pence or (each.payable_pence > 0 and each.paid_with.left_pence)]
+        unpaid = [each for each in related if each.left_pence]
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         invoice.is_unpaid = bool(unpaid)
 
@@ -62,8 +62,8 @@ class Overview:
     @cached_property
     def lines(self):
         """The shares of all schools, for who sees them, or else those of one's own."""
-        # What is left counts before what was paid, and what can be paid by itself before what is paid with another.
-        unpaid = sorted(self.unpaid, key=lambda recharge: bool(recharge.left_pence))
+        # Of a school's recharges, the last one counts: the most urgent.
+        unpaid = sorted(self.unpaid, key=lambda recharge: (bool(recharge.unrecorded_pence), recharge.days_late))
         owed, found = {recharge.debtor_school_id: recharge for recharge in [*self.recharges, *unpaid]}, []
         for share in self.shares:
             is_own = self.user.has_perm(Permission.SHARE_AGREE, share)
@@ -191,7 +191,7 @@ class Overview:
         )
         if invoice.is_asked and not invoice.is_issued:
             agreed += f", by {dates.short_day(invoice.answer_by)}"
-        left = len({recharge.debtor for recharge in self.unpaid})
+        left = len({recharge.debtor if invoice.is_payout else recharge.payer for recharge in self.unpaid})
         if invoice.is_payout:
             paid = f"{left} still to be paid" if left else "All paid"
             day = dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"

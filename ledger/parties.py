@@ -1,6 +1,5 @@
 """Who owes and is owed: schools, partners and funds, and who speaks for them."""
 
-from clusters import members
 from clusters.models import School
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Role
@@ -30,8 +29,8 @@ def speaks_for(party, user):
 
 
 def is_deserted(party):
-    """Whether `party` is a school that has closed, and whose leaders have left. Nobody can be given a role there."""
-    return is_member(party) and party.is_closed and not members.budget_holders([party])
+    """Whether `party` is a school that has closed, and whose leaders have left."""
+    return is_member(party) and party.is_closed and School.objects.deserted().filter(pk=party.pk).exists()
 
 
 def manages_money(group_id, user):

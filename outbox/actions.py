@@ -115,6 +115,11 @@ def take_back(line, *, about):
     return removed > 0
 
 
+def take_back_all(*, about):
+    """Remove all lines about the row `about` from the summaries that haven't gone out. Its emails still go."""
+    News.objects.filter(about=label_of(about)).delete()
+
+
 def withdraw(*, about, news_url=""):
     """Cancel the emails, texts and news about the row `about` that have not gone out. With `news_url`, news that
     links to another address stays."""

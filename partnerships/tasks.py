@@ -12,5 +12,6 @@ from partnerships.models import NeedsAudit
 def remind_and_close_audits():
     """Remind schools a week before the last day to answer, and close audits that have run out."""
     due = NeedsAudit.objects.due_for_reminder(timezone.localdate() + audits.REMIND_AHEAD)
-    tasks.for_each(due.for_guard(), audits.remind)
+    if tasks.is_daytime():
+        tasks.for_each(due.for_guard(), audits.remind)
     tasks.for_each(NeedsAudit.objects.run_out().for_guard(), audits.close)

@@ -5,10 +5,11 @@ from celery import shared_task
 from clusters.models import School
 from common import tasks
 from resources.actions import take_out_of_former_groups, withdraw_with_school
+from resources.bookings import actions as bookings
 from resources.contracts import actions
-from resources.cover.actions import widen
+from resources.cover import actions as cover
 from resources.models import Booking, Contract, ContractMember, CoverRequest, Resource, SharedPerson
-from resources.staff.actions import charge as charge_for_staff
+from resources.staff import actions as staff
 from resources.uses.actions import charge
 
 
@@ -29,9 +30,12 @@ def invoice_contracts():
 
 @shared_task(expires=3600)
 def withdraw_from_closed_schools():
-    """Stop sharing what belonged to a school that has closed."""
+    """Stop sharing what belonged to a school that has closed, and free what it had booked once nobody is left there."""
     if tasks.is_daytime():
         tasks.for_each(Resource.objects.of_closed_schools().for_guard(), withdraw_with_school)
+        tasks.for_each(SharedPerson.objects.of_closed_schools(), staff.stop_with_school)
+        tasks.for_each(CoverRequest.objects.lent_by_closed_schools(), cover.withdraw_with_school)
+        tasks.for_each(Booking.objects.of_deserted_schools().for_guard(), bookings.cancel_with_school)
 
 
 @shared_task(expires=3600)
@@ -45,7 +49,7 @@ def withdraw_from_former_groups():
 def widen_cover():
     """Ask all schools of a group for cover that none of the nearest gave within an hour."""
     if tasks.is_daytime():
-        tasks.for_each(CoverRequest.objects.to_widen().for_guard(), widen)
+        tasks.for_each(CoverRequest.objects.to_widen().for_guard(), cover.widen)
 
 
 @shared_task(expires=3600)
@@ -61,4 +65,4 @@ def charge_for_the_month(after=0):
 def charge_for_shared_staff(after=0):
     """Issue the recharges for the staff that schools shared before this month."""
     if tasks.is_daytime():
-        tasks.in_batches(SharedPerson.objects.to_charge(), charge_for_staff, task=charge_for_shared_staff, after=after)
+        tasks.in_batches(SharedPerson.objects.to_charge(), staff.charge, task=charge_for_shared_staff, after=after)

@@ -5,7 +5,8 @@ from celery import shared_task
 from common import tasks
 from training import actions
 from training.feedback import actions as feedback
-from training.models import Course, RenewalReminder, Session
+from training.models import Course, Place, RenewalReminder, Session
+from training.places import actions as places
 from training.qualifications import actions as qualifications
 
 
@@ -17,3 +18,10 @@ def remind():
         tasks.for_each(RenewalReminder.objects.due(), qualifications.remind)
         tasks.for_each(Session.objects.to_ask_how_it_was(), feedback.ask_how_it_was)
         tasks.for_each(Session.objects.to_ask_what_changed(), feedback.ask_what_changed)
+
+
+@shared_task(expires=3600)
+def free_places_of_closed_schools():
+    """Give up places that nobody is left to use or to cancel, so that schools that wait get them."""
+    if tasks.is_daytime():
+        tasks.for_each(Place.objects.of_deserted_schools().for_guard(), places.cancel_with_school)

@@ -33,6 +33,10 @@ class NameField(forms.CharField):
             max_length=120, validators=[refuse_links, refuse_invisible], **{"label": "Full name", **kwargs}
         )
 
+    def to_python(self, value):
+        """With plain spaces, whichever kind was pasted."""
+        return " ".join(super().to_python(value).split())
+
 
 class AddressField(forms.EmailField):
     def __init__(self, **kwargs):

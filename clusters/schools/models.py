@@ -67,6 +67,12 @@ class SchoolQuerySet(ScopedQuerySet):
         counts too; a proposal alone doesn't."""
         return self.filter(Q(status=School.Status.CLOSED) | _is_followed(), closes_on__isnull=False)
 
+    def deserted(self):
+        """Closed ones whose head teacher and business manager have left. Nobody can be given a role there."""
+        posts = apps.get_model("clusters", "Post").objects.current().accepted()
+        leaders = posts.filter(school=OuterRef("pk"), job__in=[Job.HEAD, Job.SBM])
+        return self.filter(~Exists(leaders), status=School.Status.CLOSED)
+
     def with_clusters(self):
         """With `cluster_memberships`: the clusters that each school is in today, that of its own phase before one of
         all phases."""

@@ -41,7 +41,8 @@ def succession(request, succession):
             "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
             "manager keep their roles there for about 4 months, to finish its business",
             "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
-            "Places on courses and panels, and awards, don’t move. Please tell the groups’ organisers",
+            "Places on courses and panels, bookings and awards don’t move. The groups’ organisers are told. Places and "
+            "bookings that are still to come when the old school’s leaders have left are cancelled",
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
             if len(plan.successors) < 2
             else f"If you dismiss it, only {succession.successor or succession.successor_urn} is left out",

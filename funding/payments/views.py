@@ -26,6 +26,10 @@ def pay(request, budget):
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead=f"{budget.held_by} holds the money.",
+        warnings=[
+            f"{school} has closed. To pay another school instead, open its award and move it first."
+            for school in dict.fromkeys(each.school for each in due if each.school.is_closed)
+        ],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",

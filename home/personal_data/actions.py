@@ -18,7 +18,7 @@ from training.qualifications import actions as qualifications
 
 ERASED = "@erased.invalid"
 """How the addresses of people end who were erased."""
-NO_NAMES = {"job", "jobs", "added_jobs", "seats", "former_names"}
+NO_NAMES = {"Post.job", "Event.jobs", "LocalAuthority.added_jobs", "Group.seats", "School.former_names"}
 """Columns that name jobs and schools, whatever a person is called."""
 
 
@@ -101,7 +101,7 @@ def _replace(model, user, instead, *, means_others):
     to_user = [(field.name, user) for field in model._meta.concrete_fields if field.related_model is User]
     theirs = rows.filter(Q(*to_user, _connector=Q.OR)) if to_user else rows.none()
     number = 0
-    for field in [field for field in text_fields(model) if field.name not in NO_NAMES]:
+    for field in [field for field in text_fields(model) if f"{field.model.__name__}.{field.name}" not in NO_NAMES]:
         for text, new in instead.items():
             # The text of an email is Markdown, in which "O'Neil" has a backslash.
             for written in {text, str(as_typed(text)) if field == Email._meta.get_field("body") else text} - {""}:

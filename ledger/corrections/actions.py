@@ -112,10 +112,6 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
     lines = [line for line in differences(invoice, totals, parts, before) if _is_change(line, before)]
     if not reason.strip():
         raise ValidationError("Enter a reason for the correction. The schools will see it.")
-    if closed := [line.school for line in lines if line.gross_pence > 0 and is_deserted(line.school)]:
-        raise ValidationError(
-            f"{closed[0]} has closed, so nobody there can agree to pay more. Keep its share as it is."
-        )
     net, vat = (new - old for new, old in zip(totals, now, strict=True))
     correction = follow_up(invoice, reason=reason, by=by, corrects=invoice, net_pence=net, vat_pence=vat)
     for line in lines:
@@ -124,6 +120,9 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
     if any(recharge.debtor_fund for recharge in new_recharges(correction, lines, paid)):
         raise ValidationError(f"This would change whom {invoice.from_fund} pays. {ADD_AGAIN}")
     save_lines(correction, lines, paid)
+    asked = [share.school for share in correction.shares.needing_agreement().by_member()]
+    if closed := [school for school in asked if is_deserted(school)]:
+        raise ValidationError(f"{closed[0]} has closed, so nobody there can agree. Settle this outside the portal.")
     text = f"drafted a correction of “{invoice}”: {correction.reason}"
     history.record(text, by=by, about=correction)
     return correction

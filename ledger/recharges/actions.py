@@ -50,7 +50,6 @@ def issue(invoice, recharges, terms):
                 _take_off(recharge, row)
             elif recharge.left_pence:
                 _include(row, recharge, terms)
-        _carry_used_up(recharge, earlier)
         changed += [recharge, *earlier] if earlier else []
     Recharge.objects.bulk_update(changed, CHANGING)
 
@@ -100,16 +99,6 @@ def _take_off(credit, earlier):
         earlier.cancelled_at = timezone.now()
     if not credit.left_pence:
         credit.included_in = earlier
-
-
-def _carry_used_up(credit, earlier):
-    """Where a `credit` by journal used up some of the `earlier` recharges and a part of another, put those into the
-    total of that one too. Its sheet has the whole credit, and would otherwise move too little."""
-    carrier = credit.included_in
-    if carrier and carrier.left_pence and credit.route == Recharge.Route.JOURNAL and credit.invoice.corrects_id:
-        for row in earlier:
-            if row.cancelled_at:
-                row.cancelled_at, row.included_in = None, carrier
 
 
 def _include(small, recharge, terms):

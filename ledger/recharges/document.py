@@ -12,6 +12,16 @@ from ledger.recharges.calculation import earlier_of
 
 BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
 GOES_BACK = "The minus sign means that the money goes back the other way."
+SET_AGAINST = "Set against other recharges"
+
+
+def set_against_others(recharge):
+    """The pence by which an open journal differs from all that is on its sheet, because a credit came off several
+    recharges. With them, its sheet and its file move what is left and what was paid of it."""
+    if recharge.route != Recharge.Route.JOURNAL or not recharge.left_pence:
+        return 0
+    paid = Recharge.objects.with_paid().get(pk=recharge.pk).paid_pence
+    return recharge.left_pence + paid - sum(each.payable_pence for each in [recharge, *recharge.others_in_total()])
 
 
 def title_of(recharge):
@@ -34,8 +44,10 @@ def draw(recharge):
     if not is_journal:
         amounts.append(("VAT", recharge.vat_pence))
     included = recharge.others_in_total()
-    total = sum(each.payable_pence for each in [recharge, *included])
+    elsewhere = set_against_others(recharge)
+    total = sum(each.payable_pence for each in [recharge, *included]) + elsewhere
     amounts += [(f"From {each.reference}", each.payable_pence) for each in included]
+    amounts += [(SET_AGAINST, elsewhere)] if elsewhere else []
     earlier = earlier_of([recharge]).get(recharge)
     facts = [
         ("Number", recharge.reference),

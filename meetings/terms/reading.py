@@ -73,7 +73,8 @@ def days_in(line, *, near, to=TO, in_order=True):
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
     line = re.sub("[–—−]", "-", line.replace("\xa0", " "))
-    if (unclear := UNCLEAR.search(line)) and int(unclear[2]) != int(unclear[1]) + 1:
+    unclear = UNCLEAR.search(line)
+    if unclear and (int(unclear[2]) != int(unclear[1]) + 1 or re.match(r"day \d(?: |,)", unclear[0], re.IGNORECASE)):
         raise ValueError(f"We can’t tell whether {unclear[1]} is a date in “{unclear[0]}”. Add its month, or remove it")
     line = WITHOUT_MONTH.sub(r"\1 \2", COUNTED.sub(r"\g<0>:", line))
     matches = list(DAY.finditer(line))

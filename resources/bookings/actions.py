@@ -100,6 +100,12 @@ def cancel(booking, *, reason, later_too=False, by):
     return _decide(booking, State.CANCELLED, "Cancelled", reason=reason, later_too=later_too, by=by)
 
 
+def cancel_with_school(booking):
+    """Cancel what a school that has closed had booked, with the following weeks. A second run does nothing."""
+    if Booking.objects.live().filter(pk=booking.pk).exists():
+        cancel(booking, reason=f"{booking.school} has closed", later_too=True, by=None)
+
+
 def warn_of_closed_days(school, closed, *, by):
     """Tell the schools that have booked something of `school` for a day on which it's closed now: {day: why}."""
     for booking in Booking.objects.of_others_on(closed, school):

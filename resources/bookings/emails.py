@@ -64,7 +64,7 @@ def send(booking, news, *, weeks=(), before="", by):
         weeks=weeks,
         before=before,
         kind=without_room and without_room._meta.verbose_name,
-        another=_elsewhere(booking) if booking.resource.withdrawn_at else booking.resource.get_absolute_url(),
+        another=_elsewhere(booking) if _is_out_of_reach(booking) else booking.resource.get_absolute_url(),
     )
     others = [user for user in lending if user not in to]
     more = f", and {count(len(weeks), 'more week')} up to {dates.near_day(weeks[-1].starts_at)}" if weeks else ""
@@ -81,6 +81,12 @@ def in_doubt(booking, why, *, by):
 def open_after_all(booking, *, by):
     """Take back that the owner is closed on the day of `booking`."""
     outbox.tell(f"{booking.resource.owner} is open that day after all", to=borrowers(booking), about=booking, by=by)
+
+
+def _is_out_of_reach(booking):
+    """Whether what was booked is no longer shared with whoever booked it."""
+    resource = booking.resource
+    return resource.withdrawn_at or (booking.is_off and not booking.booked_by.has_perm(resource.MAY_SEE, resource))
 
 
 def _elsewhere(booking):

@@ -12,6 +12,7 @@ from django.db.models import Exists, F, Func, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import School
 from clusters.permissions.scope import Scope
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
@@ -87,6 +88,11 @@ class BookingQuerySet(UsedQuerySet):
     def to_cancel_with(self, resource):
         """Live bookings of `resource` that haven't begun."""
         return self.live().filter(resource=resource, starts_at__gt=timezone.now())
+
+    def of_deserted_schools(self):
+        """Live bookings that haven't begun, by closed schools where nobody is left."""
+        deserted = School.objects.deserted().filter(pk=OuterRef("school"))
+        return self.live().filter(Exists(deserted), starts_at__gt=timezone.now())
 
     def of_others_on(self, days, school):
         """Live bookings on `days` to come that other schools have made of what `school` lends."""

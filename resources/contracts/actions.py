@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Max
 from django.utils import timezone
 
-from clusters import history
+from clusters import history, members
 from clusters.members import refuse_outsiders
 from clusters.models import Group, School
 from clusters.permissions.people import people_with
@@ -20,7 +20,7 @@ from outbox import actions as outbox
 from outbox.models import label_of
 from resources.contracts import emails
 from resources.contracts.models import DAY, a_year_after
-from resources.models import Contract, ContractMember
+from resources.models import Contract, ContractMember, TrainedUser
 
 
 @transaction.atomic
@@ -110,6 +110,10 @@ def ask_trained_user(entry, *, by):
     """Ask the person of `entry` whether neighbours may ask them for help with its contract. Whoever adds themselves is
     listed at once."""
     refuse_outsiders(entry.contract.group, [entry.school])
+    # An entry by a school where they no longer work shows nowhere, so nobody could remove it.
+    theirs = TrainedUser.objects.filter(contract=entry.contract, person=entry.person)
+    for former in theirs.exclude(school__in=entry.person.posts.current().exclude(school=None).values("school")):
+        remove_trained_user(former)
     entry.asked_by, entry.agreed_at = by, timezone.now() if entry.person == by else None
     constraints.save(entry)
     if not entry.agreed_at:
@@ -123,7 +127,8 @@ def agree_to_help(entry, *, by):
     if not entry.agreed_at:
         entry.agreed_at = timezone.now()
         entry.save()
-        outbox.tell(f"{by} can help others with it", to=[entry.asked_by], about=entry.contract, by=by)
+        if entry.asked_by.has_perm(entry.MAY_SEE, entry):  # they may have left
+            outbox.tell(f"{by} can help others with it", to=[entry.asked_by], about=entry.contract, by=by)
 
 
 @transaction.atomic
@@ -167,7 +172,10 @@ def invoice(contract):
         return None
     parts = {school: (net, _vat_on(net, contract)) for school, net in nets.items()}
     total = nets.total(), sum(vat for _, vat in parts.values())
-    managers = list(people_with(MONEY_MANAGERS, on=contract)) or [contract.recorded_by]
+    managers = list(people_with(MONEY_MANAGERS, on=contract))
+    if not managers:
+        is_there = contract.recorded_by.has_perm(contract.MAY_SEE, contract)
+        managers = [contract.recorded_by] if is_there else members.budget_holders([contract.payer])
     shared = SharedInvoice(
         group=contract.group,
         title=f"{contract.title}, {dates.short_day(first)} to {dates.short_day(after - DAY)}"[:150],
@@ -179,7 +187,7 @@ def invoice(contract):
         delivered_on=first,
         about=label_of(contract),
     )
-    by = contract.recorded_by if contract.recorded_by in managers else managers[0]
+    by = contract.recorded_by if contract.recorded_by in managers or not managers else managers[0]
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
     if School.objects.gone().filter(pk=contract.payer_id, closes_on__lt=timezone.localdate()).exists():
         why = f"{contract.payer} has closed. Change who pays the supplier, here and in the contract."

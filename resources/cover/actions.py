@@ -60,6 +60,8 @@ def accept(cover, *, school, person=None, name="", by):
     cover = CoverRequest.objects.locked(cover)
     if cover.why_closed:
         raise ValidationError(cover.why_closed)
+    if cover.school.is_closed:
+        raise ValidationError(f"{cover.school} has closed.")
     refuse_outsiders(cover.group, [school])
     if cover.qualification:
         able = [(each.user, "" if each.user else each.name) for each in candidates(cover, [school])]
@@ -90,6 +92,11 @@ def withdraw(cover, *, reason, by):
     cover.save()
     emails.asked(cover, [school for school in asked(cover) if school != lender], reason=reason, by=by)
     return cover
+
+
+def withdraw_with_school(cover):
+    """Ask the other schools again, because the one that was to send someone has closed."""
+    withdraw(cover, reason=f"{cover.lender} has closed", by=None)
 
 
 @transaction.atomic

@@ -39,13 +39,13 @@ def asked(cover, schools, *, reason="", by):
 def accepted(cover, *, by):
     """Say who comes, when and where; and to the other schools that nobody else is needed."""
     told = who_is_told(cover)
-    others = {"pk__in": [person.pk for person in told]}
+    others = [person.pk for person in members.budget_holders(members.member_schools(cover.group)) if person not in told]
     _send("accepted", cover, to=told, by=by)
-    _send("taken", cover, to=Email.objects.about(cover).readers().exclude(**others), by=by)
+    _send("taken", cover, to=Email.objects.about(cover).readers().filter(pk__in=others), by=by)
     asker = [person for person in told if person == cover.asked_by]  # unless they have left the school
     _text(f"{cover.lender.short_name} is sending someone: {cover}.", cover, to=asker, link=_page(cover))
     thanks = f"{cover.school.short_name} has found someone, so nobody else is needed. Thank you. It was for {cover}."
-    _text(thanks, cover, to=Text.objects.about(cover).readers().exclude(**others))
+    _text(thanks, cover, to=Text.objects.about(cover).readers().filter(pk__in=others))
 
 
 def withdrawn(cover, *, reason, by):

@@ -85,11 +85,16 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def open(self):
         """Those that a school may still accept, the first needed first."""
-        return self.upcoming().filter(lender__isnull=True)
+        return self.upcoming().filter(lender__isnull=True).exclude(school__status=School.Status.CLOSED)
+
+    def lent_by_closed_schools(self):
+        """Those that haven't begun, and to which a school that is gone was to send someone."""
+        gone = School.objects.gone().filter(pk=OuterRef("lender"), closes_on__lt=timezone.localdate())
+        return self.not_cancelled().filter(Exists(gone), starts_at__gt=timezone.now())
 
     def to_widen(self):
         """Those that nobody accepted within an hour, and for which only the nearest schools have been asked."""
-        return self.open().filter(widened_at=None, asked_at__lt=timezone.now() - AN_HOUR)
+        return self.open().filter(widened_at=None, group__closed_at=None, asked_at__lt=timezone.now() - AN_HOUR)
 
     def past(self):
         """Those that are over or were cancelled, the latest first."""

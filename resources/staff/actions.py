@@ -187,6 +187,7 @@ def stop(shared, *, last_day, by):
         shared.ends_on = min(shared.ends_on, last_day + DAY)
         shared.save()
     else:
+        outbox.take_back_all(about=shared)
         shared.delete()
 
 
@@ -196,6 +197,11 @@ def stop_with_job(person, school, *, ends_on, by):
     if not Post.objects.on(ends_on).filter(user=person, school=school).exists():
         for shared in SharedPerson.objects.of_person(person).filter(employer=school, ends_on__gt=ends_on):
             stop(shared, last_day=max(ends_on - DAY, timezone.localdate()), by=by)
+
+
+def stop_with_school(shared):
+    """Stop sharing someone whose employer has closed, so that another school can share them."""
+    stop(shared, last_day=timezone.localdate(), by=None)
 
 
 @transaction.atomic

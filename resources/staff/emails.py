@@ -2,6 +2,7 @@
 
 from clusters import members
 from outbox import actions as outbox
+from resources.staff.models import DAY, WeeklyTime
 from resources.staff.timetable import AWAY, coming_months, visits
 
 
@@ -24,7 +25,9 @@ def ended(shared, times, last_day, *, by):
     if times:
         schools = {each.school for those in times.values() for each in those}
         to = [*members.budget_holders(schools), *filter(None, [shared.person])]
-        _send("ended", shared, to=to, by=by, shared=shared, times=times, last_day=last_day)
+        left = WeeklyTime.objects.filter(shared=shared)
+        rest = {"has_timetable": left.exists(), "goes_on": left.filter(ends_on__gt=last_day + DAY).exists()}
+        _send("ended", shared, to=to, by=by, shared=shared, times=times, last_day=last_day, **rest)
 
 
 def away(absence, *, by, is_back=False):

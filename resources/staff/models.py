@@ -8,7 +8,7 @@ from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField
 from django.db import models
-from django.db.models import F, Func, Prefetch, Q
+from django.db.models import Exists, F, Func, OuterRef, Prefetch, Q
 from django.db.models.functions import Least, Lower
 from django.urls import reverse
 from django.utils import timezone
@@ -47,6 +47,12 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def of_person(self, user):
         return self.filter(person=user)
+
+    def of_closed_schools(self):
+        """Those that would go on after today though their employer is gone."""
+        today = timezone.localdate()
+        gone = School.objects.gone().filter(pk=OuterRef("employer"), closes_on__lt=today)
+        return self.filter(Exists(gone), ends_on__gt=today + DAY)
 
     def to_charge(self):
         """Those with a month that can no longer be corrected and that isn't charged yet."""

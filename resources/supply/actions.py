@@ -39,7 +39,8 @@ def agree(entry, *, skills, days, by):
     constraints.save(entry)
     if is_new:
         _record("agreed to be on the list of supply staff", entry, by=by)
-        outbox.tell(f"{by} is on the list now", to=[entry.asked_by], about=entry.group, by=by)
+        if entry.asked_by.has_perm(entry.MAY_SEE, entry):  # they may have left
+            outbox.tell(f"{by} is on the list now", to=[entry.asked_by], about=entry.group, by=by)
 
 
 @transaction.atomic

@@ -6,9 +6,10 @@ from django.urls import reverse
 from clusters.permissions.table import Job
 from documents import actions
 from documents.models import Document
+from outbox.models import News
 from tests import factories
 from tests.documents.files import checked, upload
-from tests.pages import queries, send, text
+from tests.pages import queries, send, submit, text
 
 PAGE = "/documents/for-governors/"
 
@@ -68,3 +69,12 @@ def test_the_page_takes_few_queries(cast, sign_in, number):
         share(cast, f"Plan {each}")
 
     assert queries(sign_in(cast.governor), reverse("documents:for_governors")) == 5
+
+
+def test_governors_do_not_read_of_a_document_that_is_no_longer_for_them(cast, sign_in):
+    doc = actions.add(
+        Document(group=cast.cluster, title="Redundancies", reach="governors"), checked(), by=cast.organiser
+    )
+    submit(sign_in(cast.organiser), "documents:change", doc.pk, reach="members")
+    assert sign_in(cast.governor).get(doc.get_absolute_url()).status_code == 404
+    assert not News.objects.filter(reader=cast.governor)

@@ -4,13 +4,14 @@ from datetime import date
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from funding import actions
 from funding.formula import work_out
 from funding.models import Budget
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.pages import day_in, queries, text
+from tests.pages import confirm, day_in, queries, submit, text
 
 
 def test_the_money_lies_in_a_fund_of_the_group_and_follows_a_change(money, cast):
@@ -96,3 +97,13 @@ def test_a_college_is_no_school_in_the_formula(cast):
         100_000,
         "2 schools at £500.00",
     )
+
+
+def test_a_budget_keeps_its_holder_when_that_school_has_left(money, cast, sign_in):
+    Budget.objects.update(holder=cast.moss_bank)
+    cast.moss_bank.memberships.update(ends_on=timezone.localdate())
+    client = sign_in(cast.organiser)
+
+    confirm(client, submit(client, "funding:change_budget", money.budget.pk, conditions="Send receipts"))
+
+    assert Budget.objects.values_list("conditions", "holder").get() == ("Send receipts", cast.moss_bank.pk)

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School
@@ -12,8 +13,10 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
 from ledger.models import Payment, Recharge
-from ledger.payments.actions import undo
+from ledger.payments.actions import confirm_several, record, undo
+from tests import factories
 from tests.ledger.pages import of, row_of
+from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
 from tests.ledger.recharges.test_sheets_and_reminders import journal, small_amounts_wait
 from tests.ledger.test_histories import Run
 from tests.pages import confirm, submit, words
@@ -70,13 +73,6 @@ def test_a_corrected_invoice_is_not_paid_while_the_difference_is_owed(seven, sig
     assert "All paid" not in words(shown)
 
 
-def test_an_invoice_is_not_paid_while_the_recharge_that_carries_it_is_not(seven, sign_in):
-    small_amounts_wait(seven)
-    small = for_one_school(seven, 300)
-    for_one_school(seven, 10_000)
-    assert "All paid" not in words(sign_in(seven.organiser).get(small.get_absolute_url()))
-
-
 def test_a_share_is_not_cancelled_once_its_correction_is(seven, sign_in):
     invoice = seven.issued(vat_pence=0)
     change = seven.issued(
@@ -98,22 +94,27 @@ def test_a_wrong_payment_of_a_small_amount_on_a_cancelled_recharge_can_be_undone
     assert undo(Payment.objects.get(), reason="Nothing came", by=seven.heads[0]).undone_at
 
 
-def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(seven, sign_in):
+@pytest.mark.parametrize("paid_pence", [0, 1_000])
+def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(seven, sign_in, paid_pence):
     invoice = for_one_school(seven, 10_000)
+    if paid_pence:
+        payment = record(of(invoice, seven.schools[1]), pence=paid_pence, reference="J1", by=seven.organiser)
+        confirm_several([payment], by=seven.heads[0])
     corrected(seven, invoice, 15_000)
     corrected(seven, invoice, 4_000)
     (left,) = Recharge.objects.unpaid()
 
     rows = journal(sign_in(seven.heads[1]), left)
 
-    assert left.left_pence == 4_000
-    assert sum(Decimal(row["Debit"] or 0) - Decimal(row["Credit"] or 0) for row in rows) == 40
+    assert left.left_pence == 4_000 - paid_pence
+    assert sum(Decimal(row["Debit"] or 0) - Decimal(row["Credit"] or 0) for row in rows) * 100 == left.left_pence
+    assert f"To be moved {left.left}" in on_paper(left)
 
 
-def test_no_correction_asks_a_closed_school_for_more(seven, steward):
+def test_no_correction_asks_a_closed_school_to_pay(seven, steward):
     invoice = seven.issued()
     close(seven.schools[6])
-    parts = dict.fromkeys(School.objects.filter(pk__in=[school.pk for school in seven.schools]), 1)
+    parts = dict.fromkeys(fresh(seven.schools), 1)
 
     with pytest.raises(ValidationError, match="School 107 has closed"):
         correct(invoice, totals=(140_000, 28_000), parts=parts, reason="More", by=steward)
@@ -134,3 +135,56 @@ def test_a_manager_cancels_an_invoice_that_was_paid_to_a_closed_school(seven, st
     close(seven.schools[0])
 
     assert actions.cancel(invoice, reason="Twice", by=steward).is_credit_note
+
+
+def fresh(schools):
+    return list(School.objects.filter(pk__in=[s.pk for s in schools]).order_by("urn"))
+
+
+def test_no_correction_waits_for_a_closed_school_to_agree_to_a_refund(seven, steward):
+    invoice = seven.issued()
+    close(seven.schools[0])
+
+    with pytest.raises(ValidationError, match="School 101 has closed"):
+        correct(
+            invoice, totals=(70_000, 14_000), parts=dict.fromkeys(fresh(seven.schools), 2), reason="Less", by=steward
+        )
+
+
+def test_nobody_is_sent_to_the_business_manager_of_a_deserted_school(seven, sign_in):
+    invoice = seven.issued()
+    seven.pay(of(invoice, seven.schools[6]))
+    close(seven.schools[0])
+    factories.post(seven.heads[1], seven.cluster)
+    assert "The school that was paid has closed" in words(
+        sign_in(seven.heads[1]).get(reverse("ledger:cancel", args=[invoice.pk]))
+    )
+
+
+def test_a_late_school_is_still_late_after_a_correction(seven, sign_in):
+    invoice = for_one_school(seven, 10_000)
+    let_it_be_late()
+    corrected(seven, invoice, 11_000)
+    assert "Late" in row_of(sign_in(seven.organiser).get(invoice.get_absolute_url()), "School 102")
+
+
+def test_schools_that_paid_and_get_some_back_are_not_still_to_pay(seven, sign_in):
+    invoice = seven.issued(vat_pence=0)
+    for school in seven.schools[1:]:
+        seven.pay(of(invoice, school))
+    seven.issued(correct(invoice, totals=(70_000, 0), parts=seven.parts, reason="Less", by=seven.organiser))
+    assert "1 still to pay" in words(sign_in(seven.organiser).get(invoice.get_absolute_url()))
+
+
+def test_an_invoice_that_waits_for_a_closed_school_says_how_to_go_on(seven, steward):
+    invoice = seven.invoice()
+    actions.ask(
+        actions.draft(
+            invoice, parts=seven.parts, payers={seven.schools[0]: (invoice.net_pence, invoice.vat_pence)}, by=steward
+        ),
+        by=steward,
+    )
+    close(seven.schools[6])
+
+    with pytest.raises(ValidationError, match="School 107 has closed, so nobody there can agree"):
+        actions.issue(invoice, by=steward)

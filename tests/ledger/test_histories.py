@@ -207,11 +207,12 @@ class Run:
         paid = Payment.objects.confirmed().for_guard().order_by("pk")
         if paid:
             payment = paid[index % len(paid)]
-            if SharedInvoice.objects.filter(cancels=payment.recharge.invoice).exists():
+            by = self.everyones if is_member(payment.payer) else self.steward
+            if SharedInvoice.objects.filter(cancels=payment.recharge.invoice, issued_at__gte=payment.recorded_at):
                 with pytest.raises(ValidationError, match="must be refunded"):
-                    payments.undo(payment, reason="Returned", by=self.everyones)
+                    payments.undo(payment, reason="Returned", by=by)
                 return
-            payments.undo(payment, reason="Returned", by=self.everyones)
+            payments.undo(payment, reason="Returned", by=by)
             self._move(payment, 1)
 
     def _move(self, payment, sign):

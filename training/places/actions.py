@@ -192,6 +192,12 @@ def cancel(place, *, by):
     return place
 
 
+def cancel_with_school(place):
+    """Free the place of a school that has closed, if it can still be cancelled."""
+    if not place.why_closed:
+        cancel(place, by=None)
+
+
 def fill_from_waiting_list(course, *, given_back=None, by):
     """Move schools up while places are left, in the caller's transaction with the course locked. Return the places.
     A school that only gets the place that it has just `given_back` has no more time to cancel than it had."""

@@ -26,6 +26,7 @@ def moved_up(course, places, *, by):
             course=course,
             school=school,
             places=[place for place in places if place.school == school],
+            in_all=course.places.held().of_school(school).count(),
         )
 
 
@@ -39,7 +40,7 @@ def cancelled(before, what, *, still_pays, is_taken, by):
     pays = ", and still pays for it until another school takes it" if still_pays else ""
     outbox.tell(f"{school} {what}{pays}", to=to, about=course, by=by)
     if course.confirmed_at:
-        uninvite(before, why="your school cancelled the place", by=by)
+        uninvite(before, why="your school cancelled the place" if by else f"{school} has closed", by=by)
 
 
 def changed_since_shared(course, what, *, by):

@@ -6,9 +6,10 @@ from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeOperators
 from django.db import models
-from django.db.models import Count, F, Max, Q
+from django.db.models import Count, Exists, F, Max, OuterRef, Q
 from django.utils import timezone
 
+from clusters.models import School
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
@@ -45,6 +46,12 @@ class PlaceQuerySet(ScopedQuerySet):
 
     def of_school(self, school):
         return self.filter(school=school)
+
+    def of_deserted_schools(self):
+        """Those, also on the waiting list, of closed schools where nobody is left, unless their session has begun."""
+        deserted = School.objects.deserted().filter(pk=OuterRef("school"))
+        places = self.not_cancelled().filter(Exists(deserted), course__cancelled_at=None)
+        return places.exclude(session__starts_at__lte=timezone.now())
 
     def of_person(self, user):
         return self.filter(person=user)

@@ -10,6 +10,7 @@ from clusters import actions as groups
 from clusters.models import HistoryLine, Membership, Post, School, Succession
 from clusters.successions import actions
 from tests import factories
+from tests.closing import converts
 from tests.clusters.conftest import AUTUMN, SUMMER
 from tests.together import at_once
 
@@ -219,3 +220,9 @@ def test_a_governor_who_moves_across_is_the_same_type_of_governor(old, academy, 
     actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
 
     assert academy.posts.get(user=cast.governor).category == "parent"
+
+
+def test_organisers_hear_which_school_follows_one_of_theirs(cast, news_to):
+    converts(cast.moss_bank, by=cast.officer)
+
+    assert "is followed by Moss Bank Academy from 24 November 2026" in news_to(cast.organiser)[0]

@@ -14,6 +14,7 @@ from ledger import actions as ledger
 from ledger.models import Recharge
 from ledger.payments import actions as payments
 from ledger.recharges.document import draw
+from tests.closing import converts
 from tests.pages import pages_in, press, send, text
 
 at = pages_in("funding")
@@ -160,3 +161,10 @@ def test_someone_whose_school_is_paid_learns_before_the_button_that_they_cannot_
 
     assert "You work at Brook Lane Primary School, which gets some of this money" in shown
     assert "Pay it" not in shown
+
+
+def test_whoever_pays_is_warned_of_a_school_that_has_closed(money, cast, sign_in):
+    money.award(money.request(), by=cast.organiser)
+    converts(cast.moss_bank, by=cast.officer)
+
+    assert "Moss Bank Primary School has closed" in text(sign_in(cast.organiser).get(at("pay", money.budget)))

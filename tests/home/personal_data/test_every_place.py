@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters import history
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Qualification
 from clusters.permissions.table import Job
 from home.personal_data.actions import erase
 from meetings import actions as meetings
@@ -137,3 +137,13 @@ def test_erasing_someone_called_governor_takes_no_job_from_a_colleague(cast):
 
     post.refresh_from_db()
     assert post.job == Job.GOVERNOR
+
+
+def test_a_name_goes_from_the_typed_job_of_someone_else(cast):
+    leaver = left(cast, "Zelda Quibble")
+    row = Qualification.objects.create(
+        school=cast.moss_bank, name="Bob Ray", job="PA to Zelda Quibble", title="First aid", awarded_on="2025-01-01"
+    )
+    erase(leaver)
+    row.refresh_from_db()
+    assert "Quibble" not in row.job

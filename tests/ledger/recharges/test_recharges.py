@@ -399,7 +399,8 @@ def test_a_journal_that_gives_money_back_says_how_much_is_left_of_it(seven):
 
     paper = PdfReader(io.BytesIO(draw(change.recharges.get(debtor_school=seven.schools[1])))).pages[0].extract_text()
 
-    assert "£50.00 is left to pay" in paper
+    assert "Set against other recharges £50.00" in paper
+    assert "To be moved −£50.00" in paper.replace("-£", "−£")
 
 
 def test_a_page_that_was_open_does_not_reopen_books_that_were_closed_meanwhile(seven, sign_in):

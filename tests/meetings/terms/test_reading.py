@@ -263,6 +263,7 @@ def test_holidays_are_never_taken_for_a_term(pasted, terms):
     ("line", "sentence"),
     [
         ("INSET 3 - 12 February", "can’t tell whether 3 is a date"),
+        ("INSET day 1 - 2 September", "can’t tell whether 1 is a date"),
         ("INSET day 3, 12 February", "can’t tell whether 3 is a date"),
         ("22 - 25 November no heating", "The first must be today or later"),
     ],

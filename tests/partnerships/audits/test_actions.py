@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, connection, transaction
 from django.utils import timezone
@@ -206,3 +207,10 @@ def test_an_open_audit_waits_for_a_school_until_anyone_there_answers(cast, audit
 def test_an_audit_that_nobody_answered_has_no_result(cast, audit, run_out, news_to):
     actions.close(run_out(audit))
     assert news_to(cast.member)[-1].endswith("No school answered")
+
+
+def test_nobody_is_reminded_of_an_audit_at_night(audit):
+    for moment, is_reminded in [("2026-11-30T00:05Z", False), ("2026-11-30T09:00Z", True)]:
+        with time_machine.travel(moment):
+            remind_and_close_audits()
+        assert Email.objects.filter(subject__startswith="Reminder").exists() == is_reminded

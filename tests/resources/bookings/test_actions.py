@@ -5,12 +5,15 @@ from datetime import timedelta
 import icalendar
 import pytest
 from django.db import IntegrityError, transaction
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import HistoryLine
 from common.editing import Overtaken
 from resources.bookings import actions
 from resources.models import Booking, Resource
+from resources.tasks import withdraw_from_closed_schools
+from tests.closing import IN_MAY, LATER, converts
 from tests.resources.helpers import at, refusal_of
 
 
@@ -202,3 +205,24 @@ def test_no_more_time_is_taken_once_either_school_has_left_the_group(cast, draft
 
     assert "is not shared with" in refusal_of(actions.book, draft(day=21), by=cast.sbm)
     assert "is no longer shared with" in refusal_of(actions.move, booking, seen=booking.version, by=cast.sbm)
+
+
+def test_what_a_closed_school_booked_is_free_once_nobody_is_left(cast, minibus, now, emails_to):
+    actions.book(Booking(resource=minibus, school=cast.moss_bank, purpose="Swimming", **IN_MAY), by=cast.sbm)
+    converts(cast.moss_bank, by=cast.officer)
+    withdraw_from_closed_schools()
+    assert Booking.objects.upcoming().exists()
+
+    now.move_to(LATER)
+    withdraw_from_closed_schools()
+
+    assert not Booking.objects.upcoming().exists()
+    assert "Moss Bank Primary School has closed" in emails_to(cast.lender)[-1].text
+
+
+def test_a_cancellation_links_to_nothing_that_the_school_can_no_longer_see(cast, booking, emails_to):
+    cast.cluster.memberships.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
+
+    actions.cancel(booking, reason="Broken", by=cast.lender)
+
+    assert f"{reverse('resources:list')}?day=" in emails_to(cast.sbm)[-1].text

@@ -1,13 +1,18 @@
 """Asking for cover, accepting, withdrawing, cancelling, confirming the hours."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.utils import timezone
 
 from clusters.models import HistoryLine
+from outbox.models import Email
 from resources.cover import actions
 from resources.cover.candidates import asked
 from resources.models import CoverRequest
+from resources.tasks import withdraw_from_closed_schools
 from tests import factories
+from tests.closing import IN_MAY, LATER, converts
 from tests.resources.helpers import at, certify, refusal_of
 
 
@@ -161,3 +166,35 @@ def test_cancelling_tells_those_who_were_asked(cast, request_, third, emails_to)
 def test_the_database_keeps_a_request_whole(accepted, fields, constraint):
     with pytest.raises(IntegrityError, match=constraint), transaction.atomic():
         CoverRequest.objects.filter(pk=accepted.pk).update(**fields)
+
+
+def test_cover_that_a_closed_school_promised_is_open_again(cast, need, now, emails_to):
+    asked = actions.ask(need(qualification="", **IN_MAY), by=cast.sbm)
+    actions.accept(asked, school=cast.brook_lane, name="Sam Reed", by=cast.lender)
+    converts(cast.brook_lane, by=cast.officer)
+    now.move_to(LATER)
+
+    withdraw_from_closed_schools()
+
+    assert list(CoverRequest.objects.open()) == [asked]
+    assert "Brook Lane Primary School has closed" in emails_to(cast.sbm)[-1].text
+
+
+def test_nobody_covers_at_a_school_that_has_closed(cast, need):
+    asked = actions.ask(need(qualification="", **IN_MAY), by=cast.sbm)
+    converts(cast.moss_bank, by=cast.officer)
+
+    assert not CoverRequest.objects.open().exists()
+    with pytest.raises(ValidationError, match="has closed"):
+        actions.accept(asked, school=cast.brook_lane, name="Sam Reed", by=cast.lender)
+
+
+def test_a_head_who_has_left_is_not_told_that_someone_was_found(cast, third, need, told):
+    asked = actions.ask(need(qualification=""), by=cast.sbm)
+    Email.objects.update(state="sent", sent_at=timezone.now())
+    assert third.email in told()
+    third.posts.update(ends_on=timezone.localdate())
+
+    actions.accept(asked, school=cast.brook_lane, name="Jo", by=cast.lender)
+
+    assert third.email not in told()

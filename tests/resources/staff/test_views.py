@@ -1,17 +1,20 @@
 """The pages of shared staff, as the employer, the schools and the person read them."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 
 import pytest
 from django.urls import reverse
 
 from clusters.models import School
 from meetings.models import CalendarAddress
+from outbox.models import News
 from resources import home
 from resources.models import SharedPerson, SharingSchool, WeeklyTime
 from resources.staff import actions
+from resources.tasks import withdraw_from_closed_schools
 from tests import factories
-from tests.pages import queries, send, text
+from tests.closing import LATER, converts
+from tests.pages import day_in, queries, send, submit, text
 from tests.resources.helpers import boxes, page
 
 TYPED = {
@@ -210,3 +213,40 @@ def test_vat_is_quoted_only_to_a_school_that_pays_it(cast, therapist, add, sign_
     shown = text(sign_in(cast.sbm).get(page("agree_to_share", sharing)))
 
     assert (".00 plus £" in shown) == has_vat
+
+
+def test_an_academy_can_share_the_person_whom_the_old_school_shared(cast, therapist, add, agree, now, sign_in):
+    SharedPerson.objects.update(ends_on=date(2027, 7, 22))
+    therapist.refresh_from_db()
+    add(cast.moss_bank)
+    agree()
+    academy = converts(cast.brook_lane, by=cast.officer)
+    now.move_to(LATER)
+    withdraw_from_closed_schools()
+    post = academy.posts.get(user=therapist.person)
+    typed = {"post": post.pk, "job_title": "Speech therapist", "work": "specialist", "rate_pence": "38"}
+    typed |= day_in("starts_on", date(2027, 4, 19)) | day_in("last_day", date(2027, 7, 21))
+
+    submit(sign_in(cast.lender), "resources:share_person", cast.cluster.slug, **typed)
+
+    assert SharedPerson.objects.filter(employer=academy).exists()
+
+
+def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, sign_in, emails_to):
+    tuesday, _ = add(cast.moss_bank, weekday=1), add(cast.moss_bank)
+    agree()
+
+    send(sign_in(cast.lender), page("end_weekly_time", tuesday), **day_in("last_day", date(2027, 1, 31)))
+
+    assert "the timetable changes" in emails_to(cast.sbm)[-1].subject
+    assert "Any other times go on as before" in emails_to(cast.sbm)[-1].text
+
+
+def test_the_timetable_of_someone_who_never_came_is_not_linked(cast, therapist, add, agree, sign_in, emails_to):
+    add(cast.moss_bank, starts_on=date(2027, 2, 1))
+    agree()
+
+    send(sign_in(cast.lender), page("stop_sharing", therapist), **day_in("last_day", date(2027, 1, 15)))
+
+    assert "See the timetable" not in emails_to(cast.sbm)[-1].text
+    assert not News.objects.filter(url=therapist.get_absolute_url()).exists()

@@ -14,12 +14,14 @@ from clusters.actions import close
 from clusters.models import HistoryLine
 from common.editing import Overtaken
 from tests import factories
+from tests.closing import IN_MAY, LATER, converts
 from tests.together import at_once
 from tests.training.changing import change, change_session, fresh, name, numbers
 from training import actions
 from training.models import Course, Session
 from training.places import actions as places
 from training.places.models import Place
+from training.tasks import free_places_of_closed_schools
 
 CALLED = "Managing safely (North cluster)"
 
@@ -399,3 +401,29 @@ def test_a_school_gains_no_time_to_cancel_by_waiting_for_its_own_place(cast, cou
 
     waiting.refresh_from_db()
     assert (waiting.is_held, waiting.free_until) == (True, course.free_until)
+
+
+def test_the_places_of_a_closed_school_go_to_those_that_wait_once_nobody_is_left(cast, opened, on, now):
+    course = opened(on(**IN_MAY), maximum=2, decide_on=date(2027, 4, 30), free_until=date(2027, 4, 28))
+    places.reserve(course, cast.moss_bank, number=2, by=cast.sbm)
+    places.reserve(course, cast.brook_lane, by=cast.organiser)
+    converts(cast.moss_bank, by=cast.officer)
+    free_places_of_closed_schools()
+    assert course.places.held().of_school(cast.moss_bank).count() == 2
+
+    now.move_to(LATER)
+    free_places_of_closed_schools()
+
+    assert [place.school for place in course.places.paid()] == [cast.brook_lane]
+
+
+def test_a_school_is_told_of_each_place_that_it_gets_from_the_waiting_list(cast, opened, on, emails_to):
+    course = opened(on(), maximum=2)
+    held = places.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    places.reserve(course, cast.moss_bank, number=2, by=cast.sbm)
+
+    for place in held:
+        places.cancel(place, by=cast.organiser)
+
+    assert "has 2 places" in emails_to(cast.sbm)[-1].text
+    assert "1 of them was on the waiting list" in emails_to(cast.sbm)[-1].text
