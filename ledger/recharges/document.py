@@ -12,13 +12,13 @@ from ledger.recharges.calculation import earlier_of
 
 BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
 GOES_BACK = "The minus sign means that the money goes back the other way."
-SET_AGAINST = "Set against other recharges"
+SETTLED_ELSEWHERE = "Settled with other recharges"
 
 
-def set_against_others(recharge):
-    """The pence by which an open journal differs from all that is on its sheet, because a credit came off several
+def settled_elsewhere(recharge):
+    """The pence by which a journal differs from all that is on its sheet, because a credit came off several
     recharges. With them, its sheet and its file move what is left and what was paid of it."""
-    if recharge.route != Recharge.Route.JOURNAL or not recharge.left_pence:
+    if recharge.route != Recharge.Route.JOURNAL or not (recharge.left_pence or recharge.is_paid):
         return 0
     paid = Recharge.objects.with_paid().get(pk=recharge.pk).paid_pence
     return recharge.left_pence + paid - sum(each.payable_pence for each in [recharge, *recharge.others_in_total()])
@@ -44,10 +44,10 @@ def draw(recharge):
     if not is_journal:
         amounts.append(("VAT", recharge.vat_pence))
     included = recharge.others_in_total()
-    elsewhere = set_against_others(recharge)
+    elsewhere = settled_elsewhere(recharge)
     total = sum(each.payable_pence for each in [recharge, *included]) + elsewhere
     amounts += [(f"From {each.reference}", each.payable_pence) for each in included]
-    amounts += [(SET_AGAINST, elsewhere)] if elsewhere else []
+    amounts += [(SETTLED_ELSEWHERE, elsewhere)] if elsewhere else []
     earlier = earlier_of([recharge]).get(recharge)
     facts = [
         ("Number", recharge.reference),

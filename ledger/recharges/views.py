@@ -186,9 +186,9 @@ def recharge_csv(request, recharge):
     schools = [school for school in (recharge.debtor_school, recharge.creditor_school) if school]
     own = [school for school in schools if request.user.has_perm(Permission.STATEMENT_VIEW, school)]
     rows = Recharge.objects.for_statement().these([each.pk for each in (recharge, *recharge.others_in_total())])
-    if pence := document.set_against_others(recharge):
+    if pence := document.settled_elsewhere(recharge):
         rest = Recharge.objects.for_statement().get(pk=recharge.pk)  # not saved: one more line under its reference
-        rest.net_pence, rest.invoice.title = pence, document.SET_AGAINST
+        rest.net_pence, rest.invoice.title = pence, document.SETTLED_ELSEWHERE
         rows = [*rows, rest]
     header, rows = file_of((own or schools)[0], rows, layout="journal", has_own_codes=bool(own))
     return csv_response(recharge.reference, header, rows)

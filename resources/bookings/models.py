@@ -90,9 +90,10 @@ class BookingQuerySet(UsedQuerySet):
         return self.live().filter(resource=resource, starts_at__gt=timezone.now())
 
     def of_deserted_schools(self):
-        """Live bookings that haven't begun, by closed schools where nobody is left."""
+        """Live bookings that haven't begun, by closed schools where nobody is left. Rooms that are held for a group's
+        meetings and courses stay, because those go ahead."""
         deserted = School.objects.deserted().filter(pk=OuterRef("school"))
-        return self.live().filter(Exists(deserted), starts_at__gt=timezone.now())
+        return self.live().filter(Exists(deserted), held_for="", starts_at__gt=timezone.now())
 
     def of_others_on(self, days, school):
         """Live bookings on `days` to come that other schools have made of what `school` lends."""

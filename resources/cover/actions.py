@@ -94,9 +94,12 @@ def withdraw(cover, *, reason, by):
     return cover
 
 
+@transaction.atomic
 def withdraw_with_school(cover):
-    """Ask the other schools again, because the one that was to send someone has closed."""
-    withdraw(cover, reason=f"{cover.lender} has closed", by=None)
+    """Ask the other schools again, because the one that was to send someone has closed. A second run does nothing."""
+    cover = CoverRequest.objects.locked(cover)
+    if CoverRequest.objects.lent_by_closed_schools().filter(pk=cover.pk).exists():
+        withdraw(cover, reason=f"{cover.lender} has closed", by=None)
 
 
 @transaction.atomic

@@ -90,7 +90,8 @@ class CoverRequestQuerySet(UsedQuerySet):
     def lent_by_closed_schools(self):
         """Those that haven't begun, and to which a school that is gone was to send someone."""
         gone = School.objects.gone().filter(pk=OuterRef("lender"), closes_on__lt=timezone.localdate())
-        return self.not_cancelled().filter(Exists(gone), starts_at__gt=timezone.now())
+        needed = self.not_cancelled().filter(group__closed_at=None).exclude(school__status=School.Status.CLOSED)
+        return needed.filter(Exists(gone), starts_at__gt=timezone.now())
 
     def to_widen(self):
         """Those that nobody accepted within an hour, and for which only the nearest schools have been asked."""

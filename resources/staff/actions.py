@@ -199,9 +199,12 @@ def stop_with_job(person, school, *, ends_on, by):
             stop(shared, last_day=max(ends_on - DAY, timezone.localdate()), by=by)
 
 
+@transaction.atomic
 def stop_with_school(shared):
-    """Stop sharing someone whose employer has closed, so that another school can share them."""
-    stop(shared, last_day=timezone.localdate(), by=None)
+    """Stop sharing someone whose employer has closed, so that another school can share them. A second run does
+    nothing."""
+    if SharedPerson.objects.of_closed_schools().select_for_update(no_key=True).filter(pk=shared.pk).first():
+        stop(shared, last_day=timezone.localdate(), by=None)
 
 
 @transaction.atomic

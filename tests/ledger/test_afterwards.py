@@ -109,6 +109,8 @@ def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(se
     assert left.left_pence == 4_000 - paid_pence
     assert sum(Decimal(row["Debit"] or 0) - Decimal(row["Credit"] or 0) for row in rows) * 100 == left.left_pence
     assert f"To be moved {left.left}" in on_paper(left)
+    seven.pay(left)
+    assert journal(sign_in(seven.heads[1]), left) == rows
 
 
 def test_no_correction_asks_a_closed_school_to_pay(seven, steward):

@@ -194,7 +194,7 @@ def cancel(place, *, by):
 
 def cancel_with_school(place):
     """Free the place of a school that has closed, if it can still be cancelled."""
-    if not place.why_closed:
+    if not place.why_closed and _takes_people(place.course):
         cancel(place, by=None)
 
 

@@ -15,7 +15,9 @@ from resources import actions as resources
 from resources.bookings import actions as bookings
 from resources.bookings import rooms
 from resources.models import Booking, Resource
+from resources.tasks import withdraw_from_closed_schools
 from tests import factories
+from tests.closing import LATER, converts
 from tests.pages import press, send, text, words
 
 
@@ -298,3 +300,14 @@ def test_a_moved_meeting_does_not_name_a_room_that_must_be_approved_again(cast, 
     press(client, client.get(reverse("move_meeting", args=[meeting.pk])), "save", day="2027-01-21")
 
     assert (Booking.objects.get().is_asked, Meeting.objects.get().place) == (True, "")
+
+
+def test_a_meeting_keeps_the_room_that_a_school_held_before_it_closed(cast):
+    meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-05-13")
+    actions.hold(meeting, room(cast), by=cast.member)
+    converts(cast.moss_bank, by=cast.officer)
+
+    with time_machine.travel(LATER):
+        withdraw_from_closed_schools()
+
+    assert Booking.objects.live().get().school == cast.moss_bank

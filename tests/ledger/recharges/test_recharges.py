@@ -399,7 +399,7 @@ def test_a_journal_that_gives_money_back_says_how_much_is_left_of_it(seven):
 
     paper = PdfReader(io.BytesIO(draw(change.recharges.get(debtor_school=seven.schools[1])))).pages[0].extract_text()
 
-    assert "Set against other recharges £50.00" in paper
+    assert "Settled with other recharges £50.00" in paper
     assert "To be moved −£50.00" in paper.replace("-£", "−£")
 
 

@@ -198,3 +198,29 @@ def test_a_head_who_has_left_is_not_told_that_someone_was_found(cast, third, nee
     actions.accept(asked, school=cast.brook_lane, name="Jo", by=cast.lender)
 
     assert third.email not in told()
+
+
+def test_a_second_worker_leaves_cover_that_another_school_has_accepted(cast, third, need, now):
+    asked = actions.ask(need(qualification="", **IN_MAY), by=cast.sbm)
+    seen = actions.accept(asked, school=cast.brook_lane, name="Sam Reed", by=cast.lender)
+    converts(cast.brook_lane, by=cast.officer)
+    now.move_to(LATER)
+    withdraw_from_closed_schools()
+    actions.accept(asked, school=cast.ferndale, name="Jo", by=third)
+
+    actions.withdraw_with_school(seen)
+
+    assert CoverRequest.objects.get().lender == cast.ferndale
+
+
+def test_nobody_is_asked_again_where_both_schools_have_closed(cast, third, need, now, told):
+    asked = actions.ask(need(qualification="", **IN_MAY), by=cast.sbm)
+    actions.accept(asked, school=cast.brook_lane, name="Sam Reed", by=cast.lender)
+    for school in (cast.brook_lane, cast.moss_bank):
+        converts(school, by=cast.officer)
+    now.move_to(LATER)
+    told()
+
+    withdraw_from_closed_schools()
+
+    assert not told()

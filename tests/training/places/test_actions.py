@@ -427,3 +427,14 @@ def test_a_school_is_told_of_each_place_that_it_gets_from_the_waiting_list(cast,
 
     assert "has 2 places" in emails_to(cast.sbm)[-1].text
     assert "1 of them was on the waiting list" in emails_to(cast.sbm)[-1].text
+
+
+def test_a_closed_school_keeps_its_places_on_a_course_that_is_over(cast, course, now):
+    places.reserve(course, cast.moss_bank, by=cast.sbm)
+    course.places.update(session=None)
+    converts(cast.moss_bank, by=cast.officer)
+    now.move_to(LATER)
+
+    free_places_of_closed_schools()
+
+    assert course.places.held().count() == 1
