@@ -116,11 +116,13 @@ def _is_final(error):
     if isinstance(error, AnymailRequestsAPIError):
         return error.status_code in (400, 422)
     if isinstance(error, SMTPRecipientsRefused):
-        return all(
-            code >= 500 and not WRONGLY_SET_UP.search(re.sub(r"\S+@\S+", "", str(why)))
-            for code, why in error.recipients.values()
-        )
+        return all(code >= 500 and not _is_wrongly_set_up(why) for code, why in error.recipients.values())
     return isinstance(error, SMTPDataError) and error.smtp_code >= 500
+
+
+def _is_wrongly_set_up(refusal):
+    without_addresses = re.sub(r"\S+@\S+", "", str(refusal))  # one of them may have "relay" in it
+    return bool(WRONGLY_SET_UP.search(without_addresses))
 
 
 def message_of(email):

@@ -45,7 +45,7 @@ class ResourceQuerySet(ScopedQuerySet):
 
     def of_closed_schools(self):
         """Those that are still shared though their school is gone."""
-        gone = School.objects.gone().filter(pk=OuterRef("owner"), closes_on__lt=timezone.localdate())
+        gone = School.objects.already_gone().filter(pk=OuterRef("owner"))
         return self.shared().filter(Exists(gone))
 
     def in_former_groups(self):

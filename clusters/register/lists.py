@@ -28,7 +28,7 @@ class ListImport(SchoolImport):
         with_urn = School.objects.schools().exclude(urn=None).values_list("authority__code", "name", "urn")
         self.registered = {(code, name.casefold()): urn for code, name, urn in with_urn}
         partners = School.objects.partners().values_list("authority__code", "name", "register_number", "kind")
-        self.partners = {(code, _alike(name)): (number, kind) for code, name, number, kind in partners}
+        self.partners = {(code, _comparable(name)): (number, kind) for code, name, number, kind in partners}
         """{(authority's code, name): (number, kind)}. An authority has each name once."""
         self.without_status = set()
         """The numbers of rows that don't say whether their school is open."""
@@ -74,10 +74,10 @@ class ListImport(SchoolImport):
     def _take_name(self, code, name, number, *, is_known):
         """Keep `name` for the college with `number`. Raises BadRow if another organisation has it. A college that
         someone typed without its number is the same one, unless the number `is_known`."""
-        other, kind = self.partners.get((code, _alike(name)), (number, School.Kind.COLLEGE))
+        other, kind = self.partners.get((code, _comparable(name)), (number, School.Kind.COLLEGE))
         if other != number and (other or is_known or kind != School.Kind.COLLEGE):
             raise BadRow(f"another organisation is called {name}. Give one of them another name")
-        self.partners[code, _alike(name)] = (number, kind)
+        self.partners[code, _comparable(name)] = (number, kind)
 
     def held(self, batch):
         """{number: the school or college that has it}, and colleges that someone typed without their number."""
@@ -88,9 +88,9 @@ class ListImport(SchoolImport):
             if is_here or (place and not school.is_partner and school.authority.nation == place.nation):
                 found[school.register_number] = school if is_here else found.get(school.register_number, school)
         unnumbered = School.objects.partners().filter(register_number="", kind=School.Kind.COLLEGE)
-        typed = {(each.authority_id, _alike(each.name)): each for each in unnumbered.select_related("authority")}
+        typed = {(each.authority_id, _comparable(each.name)): each for each in unnumbered.select_related("authority")}
         for number, (_, values) in batch.items():
-            college = typed.get((places[number] and places[number].pk, _alike(values["name"])))
+            college = typed.get((places[number] and places[number].pk, _comparable(values["name"])))
             if college and number not in found:
                 found[number] = college
         return found
@@ -106,7 +106,7 @@ class ListImport(SchoolImport):
         School.objects.bulk_update([school for school in schools if school.pk], self.written)
 
 
-def _alike(name):
+def _comparable(name):
     """The same for names that differ only in capitals and apostrophes."""
     return name.casefold().replace("'", "’")
 

@@ -12,6 +12,7 @@ from django.db.models.functions import Lower
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
 from clusters.schools.search import BARE_NAMES, postcode, searchable, words_to_find
@@ -36,7 +37,7 @@ def _has_cluster():
 def _is_followed():
     """Whether someone has confirmed that another school follows a school."""
     links = apps.get_model("clusters", "Succession").objects.filter(predecessor=OuterRef("pk"))
-    return Exists(links.exclude(confirmed_at=None))
+    return Exists(links.confirmed())
 
 
 class SchoolQuerySet(ScopedQuerySet):
@@ -67,10 +68,14 @@ class SchoolQuerySet(ScopedQuerySet):
         counts too; a proposal alone doesn't."""
         return self.filter(Q(status=School.Status.CLOSED) | _is_followed(), closes_on__isnull=False)
 
+    def already_gone(self):
+        """Those that are `gone` and whose last day has passed."""
+        return self.gone().filter(closes_on__lt=timezone.localdate())
+
     def deserted(self):
         """Closed ones whose head teacher and business manager have left. Nobody can be given a role there."""
         posts = apps.get_model("clusters", "Post").objects.current().accepted()
-        leaders = posts.filter(school=OuterRef("pk"), job__in=[Job.HEAD, Job.SBM])
+        leaders = posts.filter(school=OuterRef("pk"), job__in=BUDGET_HOLDERS)
         return self.filter(~Exists(leaders), status=School.Status.CLOSED)
 
     def with_clusters(self):

@@ -169,7 +169,7 @@ def _invite(held, days, *, by):
     ones on the first of them, but for those who have a closed school's business to finish."""
     for post in held if days else ():
         # Where a school splits and one of the new ones was confirmed before, the old school's leaders are finishing.
-        is_finishing = post.job in BUDGET_HOLDERS and post.school.successions.exclude(confirmed_at=None).exists()
+        is_finishing = post.job in BUDGET_HOLDERS and post.school.successions.confirmed().exists()
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
             continue
@@ -221,7 +221,7 @@ def follow_changes(before, *, report, by):
     """Let memberships follow where a file says something new of the day on which a school opens or closes. `before` is
     {school's id: the school as it was}."""
     _lock_groups_of(list(before))
-    confirmed = Succession.objects.exclude(confirmed_at=None).exclude(successor=None)
+    confirmed = Succession.objects.confirmed().exclude(successor=None)
     reopened = School.objects.open().filter(pk__in=[pk for pk, was in before.items() if was.is_closed])
     _put_back(reopened.exclude(successions__in=confirmed), report=report, by=by)
     links = confirmed.filter(Q(predecessor__in=before) | Q(successor__in=before))
@@ -236,7 +236,7 @@ def follow_changes(before, *, report, by):
 def _follow(link, school_before, successor_before, *, by):
     """Move the memberships of a confirmed `link` to its new day. Returns what people must know, if anything."""
     school, successor = link.predecessor, link.successor
-    if school.status == School.Status.OPEN != school_before.status:
+    if school.status == School.Status.OPEN and school_before.status != School.Status.OPEN:
         return f"The register no longer says that {school} closes. If it stays open, put it back into its groups"
     was, day = _day_of_move(school_before, successor_before), _day_of_move(school, successor)
     if school_before.is_closed or not was or day in (None, was):
@@ -254,7 +254,7 @@ def _put_back(schools, *, report, by):
     ended = ended.filter(ends_on__gt=timezone.localdate() - LONG_BEFORE)
     for membership in ended.select_related("school", "group").order_by("pk"):
         text = f"{membership.school} is back in {membership.group}, because it isn’t closed after all"
-        if _change(membership, ends_on=membership.would_end_on, ended_with_school=False):
+        if _save_unless_rejoined(membership, ends_on=membership.would_end_on, ended_with_school=False):
             report.add("note", text, urn=membership.school.urn)
             history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
             outbox.tell(text, to=members.organisers(membership.group), about=membership.group, by=by)
@@ -263,18 +263,18 @@ def _put_back(schools, *, report, by):
 def _move(link, was, day, *, by):
     """Let the two schools of `link` change places in their groups on `day`, where they did on the day `was`."""
     school, successor = link.predecessor, link.successor
-    others = school.successions.exclude(confirmed_at=None).exclude(successor=None).for_listing()
+    others = school.successions.confirmed().exclude(successor=None).for_listing()
     first = min(_day_of_move(school, each.successor) or was for each in others)
     ended = school.memberships.filter(ended_with_school=True).select_related("group").order_by("pk")
     for old in ended:
-        _change(old, ends_on=max(min(first, old.would_end_on or first), old.starts_on))
+        _save_unless_rejoined(old, ends_on=max(min(first, old.would_end_on or first), old.starts_on))
         for new in successor.memberships.filter(group=old.group, starts_on=max(was, old.starts_on)):
-            _change(new, starts_on=min(max(day, old.starts_on), new.ends_on or date.max))
+            _save_unless_rejoined(new, starts_on=min(max(day, old.starts_on), new.ends_on or date.max))
         text = f"noted that {successor} now takes the place of {school} on {short_day(day)}"
         history.record(text, by=by, group=old.group, school=school)
 
 
-def _change(membership, **values):
+def _save_unless_rejoined(membership, **values):
     """Save `values`, unless the school has joined the group again meanwhile; return whether they were saved."""
     for name, value in values.items():
         setattr(membership, name, value)

@@ -18,6 +18,9 @@ class SuccessionQuerySet(ScopedQuerySet):
     def undecided(self):
         return self.filter(confirmed_at=None, dismissed_at=None)
 
+    def confirmed(self):
+        return self.filter(confirmed_at__isnull=False)
+
     def not_dismissed(self):
         return self.filter(dismissed_at=None)
 

@@ -45,8 +45,8 @@ def erase(user):
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
     for post, name in typed.items():  # as whoever invited them typed it, which elsewhere may mean anyone
-        lines = HistoryLine.objects.filter(about=post, text__icontains=name)
-        number += replace(lines, HistoryLine._meta.get_field("text"), by_itself(name), instead[user.name])
+        lines = HistoryLine.objects.filter(about=post)
+        number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, instead[user.name])
     number += HistoryLine.objects.filter(actor=user).update(actor_name=instead[user.name])  # also under a former name
     user.posts.update(name="")
     for model in apps.get_models():
@@ -101,14 +101,22 @@ def _replace(model, user, instead, *, means_others):
     to_user = [(field.name, user) for field in model._meta.concrete_fields if field.related_model is User]
     theirs = rows.filter(Q(*to_user, _connector=Q.OR)) if to_user else rows.none()
     number = 0
-    for field in [field for field in text_fields(model) if f"{field.model.__name__}.{field.name}" not in NO_NAMES]:
-        for text, new in instead.items():
-            # The text of an email is Markdown, in which "O'Neil" has a backslash.
-            for written in {text, str(as_typed(text)) if field == Email._meta.get_field("body") else text} - {""}:
-                found = rows
-                if text == user.name:
-                    same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(written)})
-                    found = theirs if means_others else theirs | same_capitals
-                found = found.filter(**{f"{field.name}__icontains": written})
-                number += replace(found, field, by_itself(written), new)
+    for field in text_fields(model):
+        if f"{field.model.__name__}.{field.name}" in NO_NAMES:
+            continue
+        for name in _spellings(user.name, field):
+            same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(name)})
+            number += _replace_in(theirs if means_others else theirs | same_capitals, field, name, instead[user.name])
+        for address in _spellings(user.email, field):
+            number += _replace_in(rows, field, address, instead[user.email])
     return number
+
+
+def _spellings(text, field):
+    """How `text` may be written in the column `field`. An email is Markdown, in which "O'Neil" has a backslash."""
+    is_markdown = field == Email._meta.get_field("body")
+    return {text, str(as_typed(text)) if is_markdown else text} - {""}
+
+
+def _replace_in(rows, field, text, new):
+    return replace(rows.filter(**{f"{field.name}__icontains": text}), field, by_itself(text), new)

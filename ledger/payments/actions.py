@@ -147,8 +147,8 @@ def why_not_undone_by(user, payment):
     if payment.confirmed_at and has_leaders and not speaks_for(payer, user):
         return f"This payment is confirmed. Ask the business manager of {payer} to undo it."
     manages = manages_money(payment.recharge.invoice.group_id, user)
-    is_paid_by_it = is_member(payee) and payee.pk in roles_of(user).jobs
-    if payment.confirmed_at and not has_leaders and (not manages or is_paid_by_it):
+    works_at_payee = is_member(payee) and payee.pk in roles_of(user).jobs
+    if payment.confirmed_at and not has_leaders and (not manages or works_at_payee):
         other = f", and doesn’t work at {payee}," if is_member(payee) else ""
         return f"This payment is confirmed. Someone who manages the group’s money{other} must undo it."
     if SharedInvoice.objects.filter(cancels=payment.recharge.invoice, issued_at__gte=payment.recorded_at).exists():

@@ -16,8 +16,8 @@ SETTLED_ELSEWHERE = "Settled with other recharges"
 
 
 def settled_elsewhere(recharge):
-    """The pence by which a journal differs from all that is on its sheet, because a credit came off several
-    recharges. With them, its sheet and its file move what is left and what was paid of it."""
+    """The line, in pence, that makes a journal sheet add up to what was paid of it and what is left. It's needed where
+    one credit came off several recharges."""
     if recharge.route != Recharge.Route.JOURNAL or not (recharge.left_pence or recharge.is_paid):
         return 0
     paid = Recharge.objects.with_paid().get(pk=recharge.pk).paid_pence

@@ -150,8 +150,8 @@ def _may_record(user, recharges):
 
 def _remind(recharges, *, by):
     payers = {recharge.payer for recharge in recharges}
-    leaders = dict(members.budget_holders_by_school([payer for payer in payers if is_member(payer)]))
-    if missed := sorted(str(payer) for payer in payers if not leaders.get(payer)):
+    led = members.with_budget_holders([payer for payer in payers if is_member(payer)])
+    if missed := sorted(str(payer) for payer in payers if not (is_member(payer) and payer.pk in led)):
         raise ValidationError(f"There’s nobody to email for {listed(missed)}. Please contact them.")
     return actions.remind(recharges, by=by)
 

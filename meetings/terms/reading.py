@@ -73,9 +73,7 @@ def days_in(line, *, near, to=TO, in_order=True):
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
     line = re.sub("[–—−]", "-", line.replace("\xa0", " "))
-    unclear = UNCLEAR.search(line)
-    if unclear and (int(unclear[2]) != int(unclear[1]) + 1 or re.match(r"day \d(?: |,)", unclear[0], re.IGNORECASE)):
-        raise ValueError(f"We can’t tell whether {unclear[1]} is a date in “{unclear[0]}”. Add its month, or remove it")
+    _refuse_unclear(line)
     line = WITHOUT_MONTH.sub(r"\1 \2", COUNTED.sub(r"\g<0>:", line))
     matches = list(DAY.finditer(line))
     if misspelt := _misspelt_in(DAY.sub("|", line)):
@@ -97,6 +95,16 @@ def days_in(line, *, near, to=TO, in_order=True):
             found.append(Days(day, day, words))
         near, end = day if in_order else near, match.end()
     return found, line[end:]
+
+
+def _refuse_unclear(line):
+    """Raise ValueError where a number may be a date or may count INSET days. Two days in a row are dates, as in
+    "INSET 4 - 5 January", unless the first stands apart after "day": "INSET day 1 - 2 September"."""
+    if found := UNCLEAR.search(line):
+        are_in_a_row = int(found[2]) == int(found[1]) + 1
+        stands_apart = re.match(r"day \d[ ,]", found[0], re.IGNORECASE)
+        if stands_apart or not are_in_a_row:
+            raise ValueError(f"We can’t tell whether {found[1]} is a date in “{found[0]}”. Add its month, or remove it")
 
 
 def _misspelt_in(rest):

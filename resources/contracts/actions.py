@@ -189,7 +189,7 @@ def invoice(contract):
     )
     by = contract.recorded_by if contract.recorded_by in managers or not managers else managers[0]
     shared = ledger.draft(shared, parts=parts, payers={contract.payer: total}, by=by, is_automatic=True)
-    if School.objects.gone().filter(pk=contract.payer_id, closes_on__lt=timezone.localdate()).exists():
+    if School.objects.already_gone().filter(pk=contract.payer_id).exists():
         why = f"{contract.payer} has closed. Change who pays the supplier, here and in the contract."
         emails.not_asked(shared, managers, why=why)
         return shared

@@ -222,7 +222,7 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
     def of_closed_schools(self):
         """Those of contracts that haven't ended whose school is gone, and that would go on after its last day."""
         today = timezone.localdate()
-        gone = School.objects.gone().filter(pk=OuterRef("school"), closes_on__lt=today)
+        gone = School.objects.already_gone().filter(pk=OuterRef("school"))
         goes_on = Q(ends_on=None) | Q(ends_on__gt=F("school__closes_on") + DAY)
         return self.filter(Exists(gone), goes_on, contract__ends_on__gt=today)
 

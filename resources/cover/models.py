@@ -89,7 +89,7 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def lent_by_closed_schools(self):
         """Those that haven't begun, and to which a school that is gone was to send someone."""
-        gone = School.objects.gone().filter(pk=OuterRef("lender"), closes_on__lt=timezone.localdate())
+        gone = School.objects.already_gone().filter(pk=OuterRef("lender"))
         needed = self.not_cancelled().filter(group__closed_at=None).exclude(school__status=School.Status.CLOSED)
         return needed.filter(Exists(gone), starts_at__gt=timezone.now())
 

@@ -50,9 +50,8 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def of_closed_schools(self):
         """Those that would go on after today though their employer is gone."""
-        today = timezone.localdate()
-        gone = School.objects.gone().filter(pk=OuterRef("employer"), closes_on__lt=today)
-        return self.filter(Exists(gone), ends_on__gt=today + DAY)
+        gone = School.objects.already_gone().filter(pk=OuterRef("employer"))
+        return self.filter(Exists(gone), ends_on__gt=timezone.localdate() + DAY)
 
     def to_charge(self):
         """Those with a month that can no longer be corrected and that isn't charged yet."""

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError
-from django.db import DatabaseError, transaction
+from django.db import DatabaseError
 from django.utils import timezone
 
 from home.personal_data.retention import PERIODS
@@ -35,10 +35,9 @@ class Command(BaseCommand):
 
 
 def _forget(period, row):
-    """Whether `row` could be forgotten. One that can't must not keep all others."""
+    """Whether `row` could be forgotten. One that fails must not stop the others."""
     try:
-        with transaction.atomic():
-            period.forget(row)
+        period.forget(row)
     except (DatabaseError, ValidationError):
         logger.exception("%s %s was not forgotten", row._meta.label, row.pk)
         return False

@@ -59,9 +59,16 @@ def test_a_decision_keeps_its_end_when_a_name_in_it_is_replaced(cast):
     assert made.text.endswith("less than £12,000 a year.")
 
 
-@pytest.mark.parametrize("name", ["Ann Quibble-Jones", "Ann O'Quibble"])
-def test_a_name_with_a_hyphen_or_an_apostrophe_goes_from_emails_to_others(cast, name):
-    leaver = left(cast, name)
+@pytest.mark.parametrize(
+    ("name", "written"),
+    [
+        ("Ann Quibble-Jones", "Ann Quibble-Jones"),
+        ("Ann O'Quibble", "Ann O'Quibble"),
+        ("Ann Lee", "quibble@schools.example"),
+    ],
+)
+def test_an_address_or_a_name_with_punctuation_goes_from_emails_to_others(cast, name, written):
+    leaver = left(cast, name, "quibble@schools.example")
     start = timezone.now() + timedelta(days=20)
     meeting = Meeting(
         group=cast.cluster,
@@ -70,12 +77,12 @@ def test_a_name_with_a_hyphen_or_an_apostrophe_goes_from_emails_to_others(cast, 
         ends_at=start + timedelta(hours=1),
         host_school=cast.brook_lane,
     )
-    meetings.schedule(meeting, agenda=[f"Thanks to {name}"], by=cast.organiser)
-    assert Email.objects.filter(body__contains="Quibble").exists()
+    meetings.schedule(meeting, agenda=[f"Thanks to {written} first"], by=cast.organiser)
+    assert Email.objects.filter(body__icontains="quibble").exists()
 
     erase(leaver)
 
-    assert not Email.objects.filter(body__contains="Quibble").exists()
+    assert not Email.objects.filter(body__icontains="quibble").exists()
 
 
 def test_a_name_goes_from_the_agenda_of_a_poll(cast):
@@ -87,23 +94,6 @@ def test_a_name_goes_from_the_agenda_of_a_poll(cast):
     erase(leaver)
 
     assert not [row for row in whole_database() if "Quibble" in row]
-
-
-def test_an_address_goes_from_emails_to_others(cast):
-    leaver = left(cast, "Ann Lee", "quibble@schools.example")
-    start = timezone.now() + timedelta(days=20)
-    meeting = Meeting(
-        group=cast.cluster,
-        title="Spring",
-        starts_at=start,
-        ends_at=start + timedelta(hours=1),
-        host_school=cast.brook_lane,
-    )
-    meetings.schedule(meeting, agenda=[f"Send ideas to {leaver.email} first"], by=cast.organiser)
-
-    erase(leaver)
-
-    assert not Email.objects.filter(body__contains="quibble").exists()
 
 
 def test_a_speaker_who_was_erased_goes_from_the_public_page_of_the_event(cast, client):

@@ -2,6 +2,8 @@
 
 from datetime import UTC, date, datetime
 
+from django.utils import timezone
+
 from ledger.models import Share
 from resources import tasks
 from resources.contracts import actions
@@ -51,3 +53,16 @@ def test_a_school_that_comes_back_owes_nothing_for_the_days_it_is_in_again(cast,
     assert [share.net_pence for share in Share.objects.filter(school=cast.moss_bank)] == [60_000, 60_000]
     assert "Leaving early cost it" not in said
     assert any("credit the days from Monday 4 January 2027" in line for line in news_to(cast.organiser))
+
+
+def test_whoever_recorded_a_contract_and_left_hears_nothing_of_its_invoice(cast, draft, join, told):
+    lender = cast.lender
+    contract = actions.record(draft(payer=cast.brook_lane), schools=[], by=cast.organiser)
+    join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on)
+    cast.organiser.posts.update(ends_on=timezone.localdate())
+    told()
+
+    actions.invoice(contract)
+
+    seen = told()
+    assert (cast.organiser.email in seen, lender.email in seen) == (False, True)

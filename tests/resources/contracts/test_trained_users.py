@@ -1,13 +1,10 @@
 """Who knows what a contract is for: nobody is listed who didn't agree, or who has left."""
 
-from datetime import date
-
 import pytest
 from django.utils import timezone
 
-from resources import tasks
 from resources.contracts import actions
-from resources.models import Contract, ContractMember, TrainedUser
+from resources.models import TrainedUser
 from tests.closing import LATER, converts
 from tests.pages import send, submit, text
 from tests.resources.helpers import page
@@ -77,18 +74,7 @@ def test_only_those_who_lead_the_groups_schools_read_who_it_is(cast, contract, a
     assert cast.lender.email not in read()
 
 
-def test_a_trained_user_can_be_listed_again_for_the_academy(cast, now, sign_in):
-    contract = Contract(
-        group=cast.cluster,
-        title="Software",
-        supplier="Soft Ltd",
-        starts_on=date(2026, 9, 1),
-        ends_on=date(2028, 9, 1),
-        signed_by="The chair",
-        alone_pence=2000,
-        together_pence=1000,
-    )
-    actions.record(contract, schools=[], by=cast.organiser)
+def test_a_trained_user_can_be_listed_again_for_the_academy(cast, contract, now, sign_in):
     actions.ask_trained_user(TrainedUser(contract=contract, school=cast.moss_bank, person=cast.sbm), by=cast.sbm)
     academy = converts(cast.moss_bank, by=cast.officer)
     now.move_to(LATER)
@@ -99,48 +85,10 @@ def test_a_trained_user_can_be_listed_again_for_the_academy(cast, now, sign_in):
     assert TrainedUser.objects.agreed().get().school == academy
 
 
-def test_whoever_named_a_trained_user_and_left_hears_no_more(cast, site_manager, news_to):
-    contract = Contract(
-        group=cast.cluster,
-        alone_pence=9,
-        together_pence=6,
-        starts_on=date(2026, 9, 1),
-        ends_on=date(2027, 9, 1),
-        title="P",
-        supplier="R",
-        signed_by="H",
-    )
-    actions.record(contract, schools=[], by=cast.organiser)
-    entry = actions.ask_trained_user(
-        TrainedUser(contract=contract, school=cast.brook_lane, person=site_manager), by=cast.lender
-    )
+def test_whoever_named_a_trained_user_and_left_hears_no_more(cast, add, site_manager, news_to):
+    add(site_manager)
     cast.lender.posts.update(ends_on=timezone.localdate())
-    actions.agree_to_help(entry, by=site_manager)
+
+    actions.agree_to_help(TrainedUser.objects.get(), by=site_manager)
+
     assert not news_to(cast.lender)
-
-
-def test_whoever_recorded_a_contract_and_left_hears_nothing_of_its_invoice(cast, told):
-    assert cast.lender
-    contract = Contract(
-        group=cast.cluster,
-        alone_pence=900,
-        together_pence=600,
-        starts_on=date(2026, 9, 1),
-        ends_on=date(2028, 9, 1),
-        title="P",
-        supplier="R",
-        signed_by="H",
-        payer=cast.brook_lane,
-    )
-    actions.record(contract, schools=[], by=cast.organiser)
-    actions.join(
-        ContractMember(
-            contract=contract, school=cast.moss_bank, starts_on=contract.starts_on, alone_pence=900, together_pence=600
-        ),
-        by=cast.sbm,
-    )
-    cast.organiser.posts.update(ends_on=timezone.localdate())
-    told()
-    tasks.invoice_contracts()
-    seen = told()
-    assert (cast.organiser.email in seen, cast.lender.email in seen) == (False, True)

@@ -1,7 +1,5 @@
 """The list of supply and specialist staff: nobody is on it who didn't agree, or who has left."""
 
-from datetime import date
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
@@ -132,17 +130,10 @@ def test_someone_who_was_on_the_list_at_their_last_school_can_be_asked_again(cas
     assert SupplyPerson.objects.get().school == cast.brook_lane
 
 
-def test_whoever_asked_for_the_supply_list_and_left_hears_no_more(cast, site_manager, news_to):
-    entry = SupplyPerson(
-        group=cast.cluster,
-        school=cast.brook_lane,
-        person=site_manager,
-        work="caretaker",
-        skills="Boilers",
-        days=[0],
-        checked_on=date(2026, 1, 1),
-    )
-    actions.ask(entry, by=cast.lender)
+def test_whoever_asked_for_the_supply_list_and_left_hears_no_more(cast, ask, site_manager, news_to):
+    ask()
     cast.lender.posts.update(ends_on=timezone.localdate())
-    actions.agree(entry, skills="Boilers", days=[0], by=site_manager)
+
+    actions.agree(SupplyPerson.objects.get(), skills="Boilers", days=[0], by=site_manager)
+
     assert not news_to(cast.lender)
