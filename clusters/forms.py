@@ -336,6 +336,15 @@ class TakeOutForm(forms.Form):
         return day
 
 
+class LeaveForm(TakeOutForm):
+    """The same on a school's own word. Only whoever runs the group corrects the past."""
+
+    def clean_ends_on(self):
+        if self.cleaned_data["ends_on"] < timezone.localdate():
+            raise ValidationError("The day must be today or later")
+        return super().clean_ends_on()
+
+
 class WithdrawForm(forms.Form):
     """Which of the open `invitations` of schools is withdrawn."""
 

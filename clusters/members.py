@@ -214,6 +214,27 @@ def offices_that_end_with(post):
     return offices.for_guard().order_by("group__name", "pk")
 
 
+def parts_of(group):
+    """Its working parties and networks that are open, by name."""
+    return Group.objects.active().filter(managed_by=group, kind__in=PARTS).order_by("name")
+
+
+def offices_held_from(membership):
+    """The jobs in the group of `membership` that people of its school have."""
+    staff = membership.school.posts.not_ended().values("user")
+    offices = membership.group.posts.not_ended().accepted().filter(user__in=staff)
+    return offices.select_related("user").order_by("user__name", "pk")
+
+
+def what_outlasts(membership):
+    """Sentences about what doesn't end with `membership`, and has to be ended by itself."""
+    school, group = membership.school, membership.group
+    offices = [
+        f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_held_from(membership)
+    ]
+    return [*offices, *(f"{school} stays in {part}" for part in parts_of(group).joined_by([school]))]
+
+
 def people_near(group):
     """The people who may be given a post in `group`: those in it, and everyone who works at one of its schools. A
     working party or network also draws on the schools of the group that it is part of."""

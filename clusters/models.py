@@ -67,6 +67,9 @@ class GroupQuerySet(ScopedQuerySet):
     def active(self):
         return self.filter(closed_at__isnull=True)
 
+    def closed(self):
+        return self.filter(closed_at__isnull=False)
+
     def of_authority(self, authority):
         return self.filter(authority=authority)
 

@@ -91,10 +91,10 @@ class BudgetQuerySet(ScopedQuerySet):
         return self.select_related("group").order_by("-first_day", "name", "pk")
 
     def with_due(self, groups, *, own=()):
-        """Those of `groups` from which something is to be paid now, with `due_pence`, and of that `own_pence` to the
-        schools `own`."""
+        """Those of open `groups` from which something is to be paid now, with `due_pence`, and of that `own_pence` to
+        the schools `own`."""
         due = Q(requests__instalments__due_on__lte=timezone.localdate()) & unpaid("requests__instalments__")
-        rows = self.filter(group__in=groups).annotate(
+        rows = self.filter(group__in=groups, group__closed_at=None).annotate(
             due_pence=Sum("requests__instalments__pence", filter=due),
             own_pence=Sum("requests__instalments__pence", filter=due & Q(requests__instalments__school__in=own)),
         )

@@ -9,6 +9,7 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.money import pounds, short_pounds
 from common.pages import form_page
+from common.school_days import year_of
 from common.wording import count, listed
 from funding import actions
 from funding.forms import BudgetForm, GiveForm
@@ -102,10 +103,16 @@ def _budget_page(request, form, act, **page):
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def give(request, authority):
     """Give several clusters money by one formula."""
+    area = reverse("funding:area", args=[authority.code])
+
+    def act(form):
+        actions.give(form.budgets, by=request.user)
+        return redirect(f"{area}?year={year_of(form.cleaned_data['first_day'])}")
+
     return form_page(
         request,
         GiveForm(request.POST or None, authority=authority),
-        lambda form: actions.give(form.budgets, by=request.user),
+        act,
         title="Give clusters money",
         lead="One formula for all of them. You see what each gets before anything is saved.",
         check=lambda form: {
@@ -120,6 +127,6 @@ def give(request, authority):
             "button": "Give it",
         },
         done="The clusters can award the money now.",
-        back=reverse("funding:area", args=[authority.code]),
+        back=area,
         back_name="Funding",
     )

@@ -4,9 +4,13 @@ from django.db import transaction
 
 from clusters import actions as groups
 from home.rooms import actions as rooms
+from meetings.invited import who_runs
 from meetings.models import Meeting
 from meetings.terms import actions as terms
+from outbox import actions as outbox
 from resources.bookings import actions as bookings
+from resources.cover import actions as cover
+from resources.models import CoverRequest
 from training import actions as training
 from training.events import actions as events
 from training.models import Event
@@ -14,8 +18,12 @@ from training.models import Event
 
 @transaction.atomic
 def close_group(group, *, reason, by):
-    """Close `group` and cancel its meetings, courses and events that have not begun. Raises ValidationError if it is
-    closed already."""
+    """Close `group`. Cancel its meetings, courses and events that have not begun, and requests for cover that nobody
+    has accepted. Raises ValidationError if it is closed already."""
+    for request in (
+        CoverRequest.objects.of_group(group).open().select_for_update(no_key=True, of=["self"]).order_by("pk")
+    ):
+        cover.cancel(request, reason=f"{group} has closed", by=by)
     group = groups.close(group, reason=reason, by=by)
     for meeting in Meeting.objects.of_group(group).open():
         rooms.cancel(meeting, reason=reason, by=by)
@@ -25,6 +33,16 @@ def close_group(group, *, reason, by):
         else:
             training.cancel(course, reason=reason, by=by)
     return group
+
+
+@transaction.atomic
+def leave_group(membership, *, ends_on, by):
+    """Let a school leave a group on its own word. The organisers also hear of meetings that it was to host."""
+    groups.leave(membership, ends_on=ends_on, by=by)
+    school, group = membership.school, membership.group
+    for meeting in Meeting.objects.of_group(group).open().filter(host_school=school, starts_at__date__gte=ends_on):
+        line = f"{school} was to host this, and will have left the group. Check that it still can"
+        outbox.tell(line, to=who_runs(meeting), about=meeting, by=by)
 
 
 @transaction.atomic

@@ -19,6 +19,8 @@ NEW_FOR = timedelta(days=60)
 """So long the home page leads to it."""
 GROUPS = 12
 DECISIONS = 10
+NOTES = 3
+"""The notes of so many people are shown: someone may have stood in for a few weeks."""
 
 
 def school_taken_over_by(user):
@@ -43,6 +45,7 @@ def page_of(school, user):
     return {
         "school": school,
         "former": _former(school, job, user).first(),
+        "notes": [post for post in _former(school, job, user)[:NOTES] if post.note],
         "to_do": person.to_do_of(user),
         "waiting": sum(map(meetings.is_waiting, ahead.values())),
         "diary": diary[: person.DATES * 2],

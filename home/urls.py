@@ -23,6 +23,7 @@ urlpatterns = [
     path("schools/<int:pk>/closed-days/", views.closed_days, name="closed_days"),
     path("posts/<int:pk>/answer/", views.answer_post, name="answer_post"),
     path("posts/<int:pk>/end/", leaving.end_post, name="end_post"),
+    path("posts/<int:pk>/note/", leaving.leave_note, name="leave_note"),
     path("posts/<int:pk>/withdraw/", leaving.withdraw_invitation, name="withdraw_invitation"),
     path("groups/<slug:slug>/report/", views.report, name="report"),
     path("groups/<slug:slug>/report.pdf", views.report_pdf, name="report_pdf"),

@@ -8,7 +8,7 @@ from django.shortcuts import get_object_or_404, render
 
 from clusters import actions as groups
 from clusters import members
-from clusters.forms import ClosingForm, TakeOutForm
+from clusters.forms import ClosingForm, LeaveForm
 from clusters.maps.views import front
 from clusters.models import Group, LocalAuthority, OwnMembership, Post, School
 from clusters.people import actions as posts
@@ -33,7 +33,7 @@ from meetings.answers.questions import answers_to, questions_for
 from meetings.models import Decision, Followup, Meeting
 from meetings.terms.forms import ClosedDaysForm
 from partnerships.years import year_of
-from resources.models import Booking
+from resources.models import Booking, CoverRequest
 
 COUNCIL = {"Governance officers": Role.OFFICER, "Advisers": Role.ADVISER}
 MINUTE = 60
@@ -255,7 +255,7 @@ def answer_post(request, post):
 @requires(Permission.GROUP_CLOSE, on=Group)
 def close_group(request, group):
     """Close a group, which cancels its meetings and training."""
-    ahead = Meeting.objects.of_group(group).open()
+    ahead, cover = Meeting.objects.of_group(group).open(), CoverRequest.objects.of_group(group).open().for_listing()
     return form_page(
         request,
         ClosingForm(request.POST or None),
@@ -264,6 +264,8 @@ def close_group(request, group):
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
             *[f"{course} is cancelled" for course in group.courses.not_begun()],
+            *[f"{each.school}’s request for cover is cancelled: {each}" for each in cover],
+            *[f"{part} stays open" for part in members.parts_of(group)],
             "Courses that have begun, shared staff and unpaid recharges carry on",
             "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",
             "Nobody can book its meetings, add schools or invite people to run it",
@@ -292,6 +294,7 @@ def reopen_group(request, group):
         happens=[
             "Its schools and organisers rejoin straight away",
             "Meetings, courses and events that were cancelled when it closed stay cancelled",
+            "Contracts are invoiced again for their current year, but not for a year that ended meanwhile",
         ],
         told=members.who_is_told(group),
         in_summary=True,
@@ -309,8 +312,8 @@ def leave_group(request, membership):
     may_see = request.user.has_perm(Permission.STATEMENT_VIEW, school)
     return form_page(
         request,
-        TakeOutForm(request.POST or None, membership=membership),
-        lambda form: groups.leave(membership, **form.cleaned_data, by=request.user),
+        LeaveForm(request.POST or None, membership=membership),
+        lambda form: actions.leave_group(membership, **form.cleaned_data, by=request.user),
         title=f"Leave {group}",
         about="home/_still_owed.html" if may_see else "",
         leaving=True,
@@ -318,8 +321,10 @@ def leave_group(request, membership):
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[
             f"Nobody at {school} is invited to its meetings from that day",
+            *members.what_outlasts(membership),
+            "Places on courses, bookings and cover stay, and are charged as usual",
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
-            "Its organisers get an email",
+            "Its organisers see this in their daily summary",
         ],
         refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
         button="Leave the group",

@@ -47,12 +47,13 @@ def draft(invoice, *, parts, payers, file=None, by, is_automatic=False):
     ValidationError if it carries another number already, for a closed group and for amounts that don't add up.
     """
     invoice.group = Group.objects.lock_open(invoice.group)
-    invoice = _save_new(invoice, parts, payers, by=by, is_automatic=is_automatic)
+    invoice = save_new(invoice, parts, payers, by=by, is_automatic=is_automatic)
     _keep(file, invoice, by=by)
     return invoice
 
 
-def _save_new(invoice, parts, payers, *, by, is_automatic):
+def save_new(invoice, parts, payers, *, by, is_automatic=False):
+    """What `draft` does once the group is locked. The caller's transaction has locked it, and it may be closed."""
     number = SharedInvoice.objects.next_number(invoice.group)
     if invoice.number not in (None, number):
         raise ValidationError(NUMBERED_MEANWHILE)
@@ -293,7 +294,7 @@ def issue_agreed(invoice, *, parts, payers, agreed_by, by):
     before. `agreed_by` is {school that pays: who agreed for it}. What was used is owed, even if the group has closed
     since."""
     invoice.group = Group.objects.locked().get(pk=invoice.group_id)
-    invoice, now = _save_new(invoice, parts, payers, by=by, is_automatic=True), timezone.now()
+    invoice, now = save_new(invoice, parts, payers, by=by, is_automatic=True), timezone.now()
     shares = invoice.shares.needing_agreement().by_member()
     Agreement.objects.bulk_create(
         Agreement(share=share, agreed_at=now, given_by=agreed_by[share.school]) for share in shares

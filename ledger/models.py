@@ -103,9 +103,9 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
         return rows.select_for_update(no_key=True, of=["self"]).get(pk=invoice.pk)
 
     def for_guard(self):
-        """With its shares and the schools' answers."""
-        shares = Prefetch("shares", Share.objects.with_answers())
-        return self.select_related("group", "credit_note", "decision__meeting__group").prefetch_related(shares)
+        """With its shares, the schools' answers, and who paid the supplier."""
+        lines = Prefetch("shares", Share.objects.with_answers()), Prefetch("paid_lines", PaidLine.objects.by_member())
+        return self.select_related("group", "credit_note", "decision__meeting__group").prefetch_related(*lines)
 
     def latest_first(self):
         return self.order_by("-invoiced_on", "-pk")
@@ -131,7 +131,7 @@ class SharedInvoice(models.Model):
     FACTS = ["total", "supplier", "invoice_reference", "invoiced_on", "cfr_code", "into_fund", "how_it_is_split"]
     FACTS += ["decision", "reason_for_the_correction"]
 
-    SCOPE = Scope(author="drafted_by_id", group="group_id", shared_by="shares")
+    SCOPE = Scope(author="drafted_by_id", group="group_id", shared_by=("shares", "paid_lines"))
     MAY_SEE = Permission.INVOICE_VIEW
 
     class Split(models.TextChoices):

@@ -49,7 +49,7 @@ class Overview:
             share for share in self.shares if invoice.is_past_answers or user.has_perm(Permission.SHARE_AGREE, share)
         )
         tell_apart(share.school for share in self.shares)
-        self.paid = list(invoice.paid_lines.by_member())
+        self.paid = list(invoice.paid_lines.all())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
         related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
         unpaid = [each for each in related if each.left_pence]

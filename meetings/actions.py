@@ -1,10 +1,11 @@
 """What can be done with meetings. Answers, attendance and calendar addresses have actions of their own."""
 
 import copy
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Max
 from django.utils import timezone
 
 from clusters import history, members
@@ -16,7 +17,7 @@ from common.facts import Change, changes, describe_changes, simple_fields
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
-from meetings.invited import invited_to
+from meetings.invited import invited_to, seated_since
 from meetings.models import Meeting, Reminder
 from outbox import actions as outbox
 from outbox.models import Email
@@ -201,13 +202,18 @@ def _by_answer(meeting):
 
 @transaction.atomic
 def invite_newcomers(meeting):
-    """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited."""
+    """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. So
+    too those who have come back, or answer for another school, since they last heard of it."""
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return
-    told = set(Email.objects.about(*meeting.invited_by).values_list("recipient", flat=True))
+    sent = Email.objects.about(*meeting.invited_by).order_by().values_list("recipient")
+    told_on = dict(sent.annotate(day=Max("created_at__date")))
     invited = invited_to(meeting)
-    newcomers = [user for user in invited.people if user.pk not in told]
+    since = seated_since(meeting.group, invited)
+    newcomers = [
+        user for user in invited.people if user.pk not in told_on or told_on[user.pk] < since.get(user.pk, date.min)
+    ]
     if newcomers:
         is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)
         emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by if is_still_there else None)

@@ -57,6 +57,16 @@ def invited_to(meeting, schools=None):
     return Invited(posts, invited)
 
 
+def seated_since(group, invited):
+    """{person's id: the latest day on which they began to sit in `group` for one of the `invited` schools}."""
+    joined_on, since = dict(group.memberships.current().values_list("school", "starts_on")), {}
+    for school, posts in invited.posts.items():
+        for post in posts:
+            days = [post.starts_on, joined_on.get(school.pk), since.get(post.user_id)]
+            since[post.user_id] = max(filter(None, days))
+    return since
+
+
 def who_runs(meeting):
     """Whoever booked `meeting`, and its group's chairs, organisers and clerks: they decide what schools ask for."""
     return people_with({Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}, on=meeting)

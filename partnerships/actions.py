@@ -22,9 +22,9 @@ def set_up(partnership, *, email, name, by):
 
 @transaction.atomic
 def manage(partnership, clusters, *, by):
-    """Let `partnership` manage `clusters`, and no other cluster any longer. Returns (those begun, those ended)."""
+    """Let `partnership` manage `clusters`, and no other open one any longer. Returns (those begun, those ended)."""
     chosen = {cluster.pk for cluster in clusters}
-    its_own = Q(managed_by=partnership.pk, kind=Group.Kind.CLUSTER)
+    its_own = Q(managed_by=partnership.pk, kind=Group.Kind.CLUSTER, closed_at=None)
     concerned = list(Group.objects.locked().filter(its_own | Q(pk__in=chosen)).select_related("managed_by"))
     begun = [each for each in concerned if each.pk in chosen and each.managed_by_id != partnership.pk]
     ended = [each for each in concerned if each.pk not in chosen]

@@ -80,7 +80,7 @@ def _save(resource, groups, gates):
     if not set(groups) <= set(groups_of(resource.owner)):
         raise ValidationError(f"Choose groups that {resource.owner} is in.")
     constraints.save(resource)
-    resource.shared_with.set(groups)
+    resource.shared_with.set([*groups, *resource.shared_with.closed()])  # they may open again
     resource.gates.all().delete()
     Gate.objects.bulk_create(
         Gate(resource=resource, kind=kind, valid_until=day) for kind, day in (gates or {}).items() if day

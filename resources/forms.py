@@ -145,6 +145,7 @@ class ResourceForm(forms.ModelForm):
         resource = self.instance
         self.fields["name"].help_text = f"For example, {NAMES[resource.kind]}. Leave out people’s names"
         self.fields["shared_with"].queryset = groups_of(resource.owner)
+        self.fields["shared_with"].required = not (resource.pk and resource.shared_with.closed().exists())
         held = {gate.kind: gate.valid_until for gate in resource.gates.all()} if resource.pk else {}
         for kind in Gate.ASKED_OF.get(resource.kind, []):
             self.fields[kind] = DateField(

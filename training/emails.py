@@ -9,7 +9,7 @@ from common import calendars
 from common.facts import facts
 from outbox import actions as outbox
 from training.helpers.emails import who_books
-from training.places.emails import events_of, invite, uninvite
+from training.places.emails import cancelled_since_shared, events_of, invite, uninvite
 
 
 def opened(course, groups=None, *, by):
@@ -35,7 +35,7 @@ def changed(course, news, *, by):
 
 def confirmed(course, *, by):
     """Each school is told its places and names who comes. The people named are told when and where."""
-    places = course.places.not_cancelled().for_listing()
+    places = [*course.places.held().for_listing(), *course.queue().for_listing()]
     for school in dict.fromkeys(place.school for place in places):
         theirs = [place for place in places if place.school == school]
         _send(
@@ -58,6 +58,7 @@ def cancelled(course, *, by):
     places = course.places.not_cancelled().for_listing()
     to = [*_who_books_for(places), *course.organisers()]
     _send("cancelled", course, to, by=by, attachments=_notes(course, places, why=course.cancel_reason))
+    cancelled_since_shared(course, by=by)
     if course.confirmed_at:
         for place in places:
             uninvite(place, why=course.cancel_reason, by=by)

@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -50,6 +50,11 @@ class CourseQuerySet(ScopedQuerySet):
         """The same with events, for pages that both share."""
         related = ("group", "commissioned_by", "decision__meeting__group")
         return super().for_guard().select_related(*related).with_numbers().with_paid()
+
+    def for_page(self):
+        """With all its places, by school."""
+        rows = self.select_related("group", "commissioned_by", "event").with_paid()
+        return rows.prefetch_related("other_groups", Prefetch("places", Place.objects.by_school()))
 
     def for_listing(self):
         """With what a line of a list says."""
@@ -151,7 +156,13 @@ class Course(models.Model):
     TERMS = {"places_per_school", "minimum", "maximum", "decide_on", "free_until", "expected_price"}
     """The facts that concern whoever reserves places, and not the people who come."""
 
-    SCOPE = Scope(author="commissioned_by_id", group="group_id", authority="group__authority_id", guests="other_groups")
+    SCOPE = Scope(
+        author="commissioned_by_id",
+        group="group_id",
+        authority="group__authority_id",
+        guests="other_groups",
+        shared_by=("places",),
+    )
     MAY_SEE = Permission.COURSE_VIEW
 
     group = models.ForeignKey(Group, on_delete=models.PROTECT, related_name="courses")

@@ -22,7 +22,7 @@ from meetings.terms import closures
 from outbox.models import Email
 from resources.bookings.views import room_page
 from training import actions
-from training.costs.actions import invoice_of
+from training.costs.actions import invoice_of, warnings_of_cancelling
 from training.emails import told_of_opening
 from training.forms import (
     CancelCourseForm,
@@ -68,16 +68,16 @@ def _list(request, courses, **context):
     return render(request, "training/list.html", {"page": page, "is_past": is_past, **context})
 
 
-@requires(
-    Permission.COURSE_VIEW,
-    on=Course.objects.select_related("group", "commissioned_by", "event").prefetch_related("other_groups").with_paid(),
-)
+@requires(Permission.COURSE_VIEW, on=Course.objects.for_page())
 def detail(request, course):
     """One course: who goes from the person's school (of several, ?school= says which), its sessions, and what a place
     would cost. An event has a page of its own."""
     if hasattr(course, "event"):
         return redirect(course.event)
-    sessions, places = list(course.sessions.for_listing()), list(course.places.not_cancelled().by_school())
+    sessions, places = (
+        list(course.sessions.for_listing()),
+        [each for each in course.places.all() if not each.cancelled_at],
+    )
     course.take_numbers_from(sessions, places)
     queue = list(course.queue().select_related("school")) if course.waiting else []
     course.waiting = len(queue)
@@ -242,6 +242,7 @@ def cancel(request, course):
         CancelCourseForm(request.POST or None, initial={"seen": course.version}),
         lambda form: actions.cancel(course, **form.cleaned_data, by=request.user),
         title=f"Cancel {course}?",
+        warnings=warnings_of_cancelling(course),
         happens=[
             "A cancelled course can’t be reinstated",
             told if course.opened_at else "Nobody is told, because the course isn’t open for places yet",

@@ -130,7 +130,7 @@ class SchoolInvitationQuerySet(ScopedQuerySet):
         """Open ones that `user` may answer. Officers answer for schools, not for partners."""
         own = roles_of(user).places_with("school", {Role.HEAD})
         answerable = Q(school__kind=School.Kind.SCHOOL) | Q(school__in=own)
-        return self.where(user, may=Permission.SCHOOL_JOIN_GROUP).open().filter(answerable)
+        return self.where(user, may=Permission.SCHOOL_JOIN_GROUP).open().filter(answerable, group__closed_at=None)
 
     def of_authority(self, authority):
         """Those of its schools."""

@@ -79,6 +79,10 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those offered so lately that their person can still accept them."""
         return self.offered().filter(offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
 
+    def with_handover(self):
+        """Those whose people lead a school today, and can leave a note for the next person."""
+        return self.current().accepted().filter(job__in=[Job.HEAD, Job.SBM], school__isnull=False)
+
     def offered_to(self, user):
         """Those that `user` can still accept."""
         offers = self.not_expired().filter(user=user)

@@ -40,8 +40,8 @@ def _conditions(roles, row):
     for group in follow(scope.guests, row).all() if scope.guests and roles & BY_SEAT else ():
         yield from _conditions_at("group", group, roles & BY_SEAT)
     at_school = roles & {Role.COLLEAGUE, *LEADING}
-    for line in follow(scope.shared_by, row).all() if scope.shared_by and at_school else ():
-        yield from _conditions_at("school", line.school_id, roles)
+    for school in scope.schools_sharing(row) if at_school else ():
+        yield from _conditions_at("school", school, roles)
 
 
 def _conditions_at(kind, place, roles):

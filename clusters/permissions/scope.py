@@ -37,7 +37,7 @@ class Scope:
     - `note_taker`: who writes the minutes to which it belongs, under the same condition
     - `shared_with`: a many-to-many field, the groups with which it is shared
     - `guests`: a many-to-many field, the groups whose schools take part in what another group runs
-    - `shared_by`: its rows that each have a school
+    - `shared_by`: its rows that each have a school; those who only look on at that school get nothing by them
     - `part_of`: for working parties and networks, and what belongs to them, the group that they are part of
     """
 
@@ -50,7 +50,7 @@ class Scope:
     note_taker: str | None = None
     shared_with: str | None = None
     guests: str | None = None
-    shared_by: str | None = None
+    shared_by: tuple[str, ...] = ()
     part_of: str | None = None
 
     @cached_property
@@ -88,9 +88,13 @@ class Scope:
             found |= _roles_at(roles, "group", group.pk)
         for group in follow(self.guests, row).all() if self.guests else ():
             found |= _roles_at(roles, "group", group.pk) & BY_SEAT
-        for line in follow(self.shared_by, row).all() if self.shared_by else ():
-            found |= _roles_at(roles, "school", line.school_id)
+        for school in self.schools_sharing(row):
+            found |= _roles_at(roles, "school", school) & BELONGING
         return found
+
+    def schools_sharing(self, row):
+        """The ids of the schools that `row` is `shared_by`."""
+        return {line.school_id for path in self.shared_by for line in follow(path, row).all()} - {None}
 
     def conditions(self, roles, allowed):
         """Conditions under which the person with these `roles` has one of the `allowed` roles on a row, by where it
@@ -118,7 +122,7 @@ class Scope:
         ways = (
             ("group", self.shared_with, allowed),
             ("group", self.guests, allowed & BY_SEAT),
-            ("school", self.shared_by and f"{self.shared_by}__school", allowed),
+            *(("school", f"{path}__school", allowed & BELONGING) for path in self.shared_by),
         )
         return [Q(**{f"{path}__in": ids}) for kind, path, of in ways if path and (ids := roles.places_with(kind, of))]
 
@@ -144,7 +148,7 @@ class ScopedQuerySet(models.QuerySet):
         """What the guard in front of a view fetches: the row with all that its SCOPE follows."""
         scope = self.model.SCOPE
         joined = {path.rpartition("__")[0] for _, path in scope.places if "__" in path}
-        shared = filter(None, (scope.shared_with, scope.guests, scope.shared_by))
+        shared = filter(None, (scope.shared_with, scope.guests, *scope.shared_by))
         return self.select_related(*sorted(joined)).prefetch_related(*shared)
 
     def labelled(self, label):

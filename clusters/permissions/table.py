@@ -129,6 +129,7 @@ class Permission(TextChoices):
     JOB_HAND_OVER = "clusters.hand_over", "Hand over a role in a group"
     POST_VIEW = "clusters.view_post", "See who does what at a school or in a group"
     POST_ANSWER = "clusters.answer_post", "Accept or decline a post"
+    POST_NOTE = "clusters.leave_note", "Leave a note for the next person in one's own role"
     POST_CHANGE = "clusters.change_post", "Invite people again, renew their terms and remove them"
     SCHOOL_INVITE_PEOPLE = "clusters.invite_to_school", "Invite people to roles at a school"
     LEADER_INVITE = "clusters.invite_leader", "Invite those who lead a school or a group, and remove them"
@@ -225,7 +226,8 @@ class Permission(TextChoices):
     AUDIT_ANSWER = "partnerships.answer_audit", "Say what a school needs, has in its plan, and has tried too"
     STORY_SHARE = "partnerships.share_story", "Share a story of good practice, a problem or a solution with a group"
     AUDIT_SEE_ANSWERS = "partnerships.see_audit_answers", "See which school answered an audit of need, and what"
-    STORY_CHANGE = "partnerships.change_story", "Change a story and withdraw it"
+    STORY_CHANGE = "partnerships.change_story", "Change a story"
+    STORY_WITHDRAW = "partnerships.withdraw_story", "Withdraw a story, or remove its picture"
     TALLY_SEE_SCHOOLS = "partnerships.see_school_numbers", "See what each school of a group counted"
     MOVE_TICK = "partnerships.tick_move", "Tick what a school has done for pupils who move up, and remove the list"
     HELP_ASK = "partnerships.ask_help", "Ask other schools for help, accept it, and say what one's own can help with"
@@ -266,6 +268,7 @@ WHO_MAY = {
     | {Role.MANAGER, Role.OFFICER, Role.ADVISER}
     | GROUP_ROLES,
     Permission.POST_ANSWER: {Role.SELF},
+    Permission.POST_NOTE: {Role.SELF},
     Permission.POST_CHANGE: {Role.HEAD, Role.CHAIR, Role.ORGANISER, Role.MANAGER, Role.OFFICER},
     Permission.SCHOOL_INVITE_PEOPLE: {Role.HEAD, Role.CHAIR_OF_GOVERNORS, Role.OFFICER},
     Permission.LEADER_INVITE: {Role.CHAIR, Role.CHAIR_OF_GOVERNORS, Role.MANAGER, Role.OFFICER},
@@ -307,7 +310,7 @@ WHO_MAY = {
     Permission.STATEMENT_VIEW: {Role.HEAD, Role.SBM},
     Permission.FUND_VIEW: {Role.BUDGET_HOLDER, Role.CHAIR, Role.AUDITOR} | MONEY_MANAGERS,
     Permission.FUND_ENTER: MONEY_MANAGERS,
-    Permission.COURSE_VIEW: {Role.HELPER} | PARTICIPANTS,
+    Permission.COURSE_VIEW: {Role.HEAD, Role.SBM, Role.HELPER} | PARTICIPANTS,
     Permission.COURSE_COMMISSION: {Role.BUDGET_HOLDER, Role.CHAIR, Role.OFFICER} | MONEY_MANAGERS,
     Permission.COURSE_RUN: {Role.SELF, Role.OFFICER} | MONEY_MANAGERS,
     Permission.COURSE_SEE_PLACES: {Role.SELF, Role.CHAIR, Role.OFFICER} | MONEY_MANAGERS,
@@ -356,6 +359,7 @@ WHO_MAY = {
     Permission.STORY_SHARE: PARTICIPANTS,
     Permission.AUDIT_SEE_ANSWERS: {Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK},
     Permission.STORY_CHANGE: {Role.SELF, Role.CHAIR, Role.ORGANISER},
+    Permission.STORY_WITHDRAW: {Role.SELF, Role.LENDER, Role.CHAIR, Role.ORGANISER},
     Permission.TALLY_SEE_SCHOOLS: {Role.MEMBER, Role.DELEGATE, Role.BUDGET_HOLDER} | GROUP_ROLES,
     Permission.MOVE_TICK: {Role.HEAD, Role.SBM},
     Permission.HELP_ASK: {Role.HEAD},
@@ -363,7 +367,7 @@ WHO_MAY = {
     Permission.HELP_OFFER: {Role.LENDER},
     Permission.NOTICE_VIEW: PARTICIPANTS,
     Permission.NOTICE_POST: {Role.OFFICER},
-    Permission.FUNDING_VIEW: {Role.ADVISER} | PARTICIPANTS,
+    Permission.FUNDING_VIEW: {Role.HEAD, Role.SBM, Role.ADVISER} | PARTICIPANTS,
     Permission.FUNDING_SET: {Role.OFFICER} | MONEY_MANAGERS,
     Permission.FUNDING_RUN: {Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER},
     Permission.FUNDING_ASK: {Role.MEMBER, Role.DELEGATE, Role.BUDGET_HOLDER},
@@ -389,7 +393,6 @@ MANAGES_MONEY = {
 """What issues recharges, manages a group's accounts or lets others do so: it takes two-step verification."""
 MANAGES_MONEY_FOR = {
     Permission.RECHARGE_RECORD: MONEY_MANAGERS,
-    Permission.POST_ANSWER: {Role.SELF},
     Permission.POST_CHANGE: {Role.CHAIR, Role.ORGANISER},
 }
 """What takes it only for those who have one of these roles in some group."""

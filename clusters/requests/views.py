@@ -35,6 +35,8 @@ def request_group(request, slug):
     refusal = ""
     if group := getattr(cluster, "governor_group", None):
         has = '{} already has a governor group: <a href="{}">{}</a>.'
+        if group.is_closed:
+            has = '{} has a governor group that is closed: <a href="{}">{}</a>. A governance officer can reopen it.'
         refusal = format_html(has, cluster, group.get_absolute_url(), group)
     return form_page(
         request,

@@ -18,11 +18,19 @@ class PanelMemberQuerySet(ScopedQuerySet):
     def for_guard(self):
         return super().for_guard().select_related("budget__group", "person", "school", "invited_by")
 
-    def accepted(self):
-        """Those who said yes, while they work at the school for which they decide and it is in the group."""
+    def still_there(self):
+        """Those who work at the school for which they decide, while it is in the group."""
         posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
         members = Membership.objects.current().filter(group=OuterRef("budget__group"), school=OuterRef("school"))
-        return self.filter(Exists(posts), Exists(members), accepted_at__isnull=False)
+        return self.filter(Exists(posts), Exists(members))
+
+    def accepted(self):
+        """Those who said yes, and are `still_there`."""
+        return self.still_there().filter(accepted_at__isnull=False)
+
+    def asking_of(self, user):
+        """The seats of `user` in groups that are open, accepted or not."""
+        return self.still_there().filter(person=user, budget__group__closed_at=None).select_related("budget__group")
 
     def for_listing(self):
         return self.select_related("person", "school").order_by("school__name", "person__name", "pk")

@@ -93,7 +93,7 @@ def may_record(user, request):
 def why_not_decided_by(user, request):
     """Why `user` can't record what was decided about `request`; empty if they can. What can't wait is decided by those
     whom the group chose for that."""
-    if refusal := why_no_part(user, request):
+    if refusal := request.budget.group.why_closed or why_no_part(user, request):
         return refusal
     if request.is_urgent:
         chosen = request.budget.panel.accepted().filter(awards_reserve=True)

@@ -26,7 +26,7 @@ def request(request, asks):
     runs, seats = user.has_perm(Permission.FUNDING_RUN, asks), seats_of(asks)
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)
     sees_votes = is_on_panel and not why_no_part(user, asks)
-    lines = asks.lines.all()
+    lines, is_in_group = asks.lines.all(), user.has_perm(Permission.FUNDING_VIEW, asks.budget)
     context = {
         "asks": asks,
         "lines": lines,
@@ -41,7 +41,8 @@ def request(request, asks):
         "purse": asks.budget.purse().of_reserve if asks.is_urgent else asks.budget.purse(),
         "more_pence": asks.asked_pence - asks.awarded_pence,
         "form": DecideForm(request=asks) if is_open and not why_not_decided_by(user, asks) else None,
-        "others": _beside(asks) if is_open else [],
+        "is_in_group": is_in_group,
+        "others": _beside(asks) if is_open and is_in_group else [],
     }
     if asks.decided_at or asks.reason:  # the reason stays while it is decided again
         context["instalments"] = instalments = list(asks.instalments.for_listing())

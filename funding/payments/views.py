@@ -1,5 +1,6 @@
 """Pay what was awarded, and change where it goes."""
 
+from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.money import pounds
@@ -13,6 +14,7 @@ from funding.payments.forms import MoveForm
 def pay(request, budget):
     """Let the fund pay all that is due to the schools."""
     due = Instalment.objects.of_budget(budget).due().for_listing()
+    inside = members.member_schools(budget.group)
     records = request.user.has_perm(Permission.RECHARGE_RECORD, budget.group)
     who = "you record" if records else "the group’s organiser or business manager records"
 
@@ -27,8 +29,10 @@ def pay(request, budget):
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead=f"{budget.held_by} holds the money.",
         warnings=[
-            f"{school} has closed. To pay another school instead, open its award and move it first."
-            for school in dict.fromkeys(each.school for each in due if each.school.is_closed)
+            f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
+            "To pay another school instead, open its award and move it first."
+            for school in dict.fromkeys(each.school for each in due)
+            if school.is_closed or school not in inside
         ],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[

@@ -86,8 +86,13 @@ def write(request, asks):
             _checksum(asks),
             "This request has changed since you opened it. Look at it in another tab before you replace it with this.",
         ),
-        back=asks.budget,
+        back=_budget_or_home(request.user, asks),
     )
+
+
+def _budget_or_home(user, asks):
+    """A school that has left the group still sees its own requests, but not the budget."""
+    return asks.budget if user.has_perm(Permission.FUNDING_VIEW, asks.budget) else "home"
 
 
 def _checksum(asks):
@@ -170,7 +175,7 @@ def withdraw(request, asks):
         button="Withdraw it",
         stops=True,
         done="The request is withdrawn.",
-        back=asks.budget,
+        back=_budget_or_home(request.user, asks),
     )
 
 

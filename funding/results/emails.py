@@ -18,8 +18,10 @@ def disagreed(request, disagreement, *, by):
 
 
 def answered(request, disagreement, *, by):
-    """Whoever disagreed, and their school."""
-    to = {disagreement.person, *members.budget_holders([request.school])}
+    """The school, and whoever disagreed unless they have left it."""
+    to = set(members.budget_holders([request.school]))
+    if disagreement.person.has_perm(Permission.FUNDING_WRITE, request):
+        to.add(disagreement.person)
     _send("answered", request, to, by=by, disagreement=disagreement)
 
 

@@ -93,16 +93,16 @@ def _worked(request, authority, group=None):
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def area(request, authority):
     """What all groups of a council did with the money of one school year."""
-    year = _year(request)
+    year = _year(request, authority)
     totals = Totals.of_year(authority, year)
     context = {
         "authority": authority,
         "year": year,
-        "years": [(each, year_in_words(each)) for each in (year_of(), year_of() - 1)],
+        "years": [(each, year_in_words(each)) for each in _years()],
         "totals": totals,
         "purse": totals.purse,
         "never_asked": totals.never_asked(),
-        "due": Budget.objects.with_due([budget.group_id for budget in totals.budgets]),
+        "due": Budget.objects.with_due(Group.objects.of_authority(authority)),
         **_worked(request, authority),
     }
     return render(request, "funding/results/area.html", context)
@@ -111,7 +111,7 @@ def area(request, authority):
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def area_csv(request, authority):
     """The same sums as a file."""
-    year = _year(request)
+    year = _year(request, authority)
     header = ["Group", "Budget", "Given", "Paid", "Promised", "Left", "Reserve left"]
     rows = []
     for budget in Totals.of_year(authority, year).budgets:
@@ -121,6 +121,14 @@ def area_csv(request, authority):
     return csv_response(f"funding-{authority.code}-{year}", header, rows)
 
 
-def _year(request):
-    """The school year that the address names, this one or the last."""
-    return year_of() - (request.GET.get("year") == str(year_of() - 1))
+def _years():
+    return [year_of() + 1, year_of(), year_of() - 1]
+
+
+def _year(request, authority):
+    """The school year that the address names. By default that in which the latest running budget began: one from April
+    to March is still running in September."""
+    if named := [year for year in _years() if str(year) == request.GET.get("year")]:
+        return named[0]
+    running = Budget.objects.of_authority(authority).current().order_by("first_day").last()
+    return max(year_of(running and running.first_day), year_of() - 1)

@@ -20,7 +20,7 @@ class RoundQuerySet(ScopedQuerySet):
     def to_read(self):
         """Those that have closed, with requests that the panel hasn't been told to read."""
         today = timezone.localdate()
-        closed = self.filter(closes_on__lt=today, panel_on__gte=today, told_at=None)
+        closed = self.filter(closes_on__lt=today, panel_on__gte=today, told_at=None, budget__group__closed_at=None)
         return closed.filter(requests__isnull=False).distinct()
 
     def for_listing(self):

@@ -31,7 +31,20 @@ class EndForm(forms.Form):
             del self.fields["leaves_nobody"]
 
 
-class LeavingForm(forms.Form):
+class NoteForm(forms.Form):
+    """What the next head teacher or business manager reads."""
+
+    note = forms.CharField(
+        label="What should the next person know?",
+        required=False,
+        max_length=4000,
+        widget=forms.Textarea({"rows": 5}),
+        help_text="What’s been promised, what’s outstanding and who to ask. They’ll see it on their home page, with "
+        "dates, decisions and contacts",
+    )
+
+
+class LeavingForm(NoteForm):
     """The last day of someone's `post` at a school, who is the next head teacher, and who takes over each
     thing that they did for its groups."""
 
@@ -43,14 +56,7 @@ class LeavingForm(forms.Form):
     )
     next_name = NameField(required=False, help_text="If you already know")
     next_email = AddressField(label="Their email address", required=False)
-    note = forms.CharField(
-        label="What should the next person know?",
-        required=False,
-        max_length=4000,
-        widget=forms.Textarea({"rows": 5}),
-        help_text="What’s been promised, what’s outstanding and who to ask. They’ll see it on their home page, with "
-        "dates, decisions and contacts",
-    )
+    field_order = ["last_on", "next_name", "next_email", "note"]
 
     def __init__(self, *args, post, by, **kwargs):
         super().__init__(*args, **kwargs)

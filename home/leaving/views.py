@@ -7,7 +7,7 @@ from django.utils.html import format_html, format_html_join
 import ledger.home
 import resources.home
 import training.home
-from clusters.models import Post
+from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
@@ -16,7 +16,7 @@ from common import dates
 from common.pages import form_page
 from common.wording import count
 from home.leaving import actions
-from home.leaving.forms import EndForm, LeavingForm
+from home.leaving.forms import EndForm, LeavingForm, NoteForm
 
 
 @requires(Permission.POST_CHANGE, on=Post)
@@ -57,6 +57,23 @@ def withdraw_invitation(request, post):
     )
 
 
+@requires(Permission.POST_NOTE, on=Post.objects.for_guard().with_handover())
+def leave_note(request, post):
+    """Write what the next head teacher or business manager should know. A business manager has no leaving page: the
+    head teacher says when their role ends."""
+    return form_page(
+        request,
+        NoteForm(request.POST or None, initial={"note": post.note}),
+        lambda form: people.leave_note(post, **form.cleaned_data),
+        title=f"A note for the next {post.job_in_text}",
+        lead=str(post.school),
+        happens=["Nobody reads it until your last day has been saved", "You can change it until you leave"],
+        done="Your note is saved.",
+        back="accounts:settings",
+        back_name="Your account",
+    )
+
+
 def _back(post, *, by):
     if not post.authority_id:
         return post.place
@@ -87,7 +104,8 @@ def _passes_on(post):
     someone who works at another school too, and keeps what concerns that."""
     if len(roles_of(post.user).jobs) > 1:
         return []
-    things = [*ledger.home.waiting_for(post.user), *training.home.waiting_for(post.user)]
+    of_school = [each for each in training.home.waiting_for(post.user) if not isinstance(each.about, Group)]
+    things = [*ledger.home.waiting_for(post.user), *of_school]
     found = [(thing.text, thing.summary) for thing in [*things, *resources.home.waiting_for(post.user)]]
     for entry in training.home.diary(post.user):
         if entry.state == training.home.GOING:
@@ -98,7 +116,7 @@ def _passes_on(post):
 def _ending(post, *, by):
     no_head = post.job == Job.HEAD and not Post.objects.current().beside(post).exists()
     first = [f"{post.school} will have no {post.job_in_text} here until the next one accepts"] if no_head else []
-    last = ["Replies, recharges, bookings and courses pass to the school’s leaders"] if post.school_id else []
+    last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.user == by:

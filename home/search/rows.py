@@ -50,6 +50,7 @@ WITH meeting AS MATERIALIZED (
     FROM training_course WHERE id IN (
         SELECT id FROM training_course WHERE group_id = ANY(%(courses)s)
         UNION ALL SELECT course_id FROM training_course_other_groups WHERE group_id = ANY(%(seated)s)
+        UNION ALL SELECT course_id FROM training_place WHERE school_id = ANY(%(budgets)s)
     )
 
     UNION ALL
@@ -59,6 +60,7 @@ WITH meeting AS MATERIALIZED (
     WHERE id IN (
         SELECT id FROM ledger_sharedinvoice WHERE group_id = ANY(%(invoices)s)
         UNION ALL SELECT invoice_id FROM ledger_share WHERE school_id = ANY(%(budgets)s)
+        UNION ALL SELECT invoice_id FROM ledger_paidline WHERE school_id = ANY(%(budgets)s)
         UNION ALL SELECT id FROM ledger_sharedinvoice WHERE drafted_by_id = %(user)s AND group_id = ANY(%(courses)s)
     )
 

@@ -11,7 +11,9 @@ from documents.models import StoredFile
 class InvoiceFile(StoredFile):
     """The supplier's invoice or credit note as a file. Whoever may see the shared invoice may open it."""
 
-    SCOPE = Scope(author="invoice__drafted_by_id", group="invoice__group_id", shared_by="invoice__shares")
+    SCOPE = Scope(
+        author="invoice__drafted_by_id", group="invoice__group_id", shared_by=("invoice__shares", "invoice__paid_lines")
+    )
     MAY_SEE = Permission.INVOICE_VIEW
 
     invoice = models.ForeignKey("ledger.SharedInvoice", on_delete=models.CASCADE, related_name="files")

@@ -286,10 +286,11 @@ class Recharge(models.Model):
         return self.net_pence if self.route == self.Route.JOURNAL else self.net_pence + self.vat_pence
 
     def sides(self, school):
-        """(what `school` pays, what it gets) in pence, None on the other side. One that is included in another is on
-        that one's side, where a credit is negative. Needs `included_in`."""
+        """(what `school` pays, what it gets) in pence, None on the other side. One that is included in an earlier one
+        is on that one's side, where a credit is negative. A later one may be of another year. Needs `included_in`."""
         is_ours, pence = self.debtor == school, self.payable_pence
-        if (self.included_in or self).net_pence < 0:  # money that is handed back
+        follows = self.included_in if self.included_in_id and self.included_in_id < self.pk else self
+        if follows.net_pence < 0:  # money that is handed back
             is_ours, pence = not is_ours, -pence
         return (pence, None) if is_ours else (None, pence)
 

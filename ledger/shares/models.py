@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Case, F, Min, Q, Sum, When
+from django.db.models import Case, F, Q, Sum, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -13,9 +13,13 @@ from clusters.models import Membership, Post, School
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
+from common import dates
 from ledger.allocation import place_of
 
 A_YEAR = timedelta(days=365)
+DELIVERED_ON = Coalesce("invoice__delivered_on", "invoice__invoiced_on")
+STANDS = Q(invoice__withdrawn_at=None, invoice__credit_note=None, invoice__cancels=None)
+"""A line's invoice is neither withdrawn nor cancelled, and no credit note."""
 
 
 class LineQuerySet(ScopedQuerySet):
@@ -30,22 +34,14 @@ class LineQuerySet(ScopedQuerySet):
         return self.filter(invoice__posting_on__gte=year.starts_on, invoice__posting_on__lt=year.ends_on)
 
     def delivered_in(self, year):
-        """Lines of what was delivered, or else invoiced, in `year`, and neither withdrawn nor cancelled."""
-        return self._by_delivery().filter(day__gte=year.starts_on, day__lt=year.ends_on)
+        """Lines of what was delivered, or else invoiced, in `year`, and neither withdrawn nor cancelled. What was
+        issued before the year ended stays in the books, so the lines of its credit note are among them."""
+        counts = STANDS | Q(invoice__cancels__posting_on__lt=year.ends_on)
+        return self.alias(day=DELIVERED_ON).filter(counts, day__gte=year.starts_on, day__lt=year.ends_on)
 
     def not_issued_in(self, year):
         """Lines that were issued after `year`, or aren't yet."""
         return self.filter(Q(invoice__posting_on=None) | Q(invoice__posting_on__gte=year.ends_on))
-
-    def promised_in(self, year):
-        """Lines about which schools were asked before the end of `year`, of what is delivered after it."""
-        rows = self._by_delivery().filter(day__gte=year.ends_on, invoice__asked_at__date__lt=year.ends_on)
-        return rows.not_issued_in(year)
-
-    def _by_delivery(self):
-        """Those that are neither withdrawn nor cancelled, with the `day` on which they count."""
-        rows = self.filter(invoice__withdrawn_at=None, invoice__credit_note=None, invoice__cancels=None)
-        return rows.alias(day=Coalesce("invoice__delivered_on", "invoice__invoiced_on"))
 
     def with_corrections(self, invoice):
         """The lines of the issued `invoice` and of all its corrections that count: together, how it stands now."""
@@ -116,6 +112,11 @@ class ShareQuerySet(LineQuerySet):
         answer = ("agreement__agreed_at", "agreement__queried_at", "agreement__replied_at")
         own = ("invoice", "net_pence", "vat_pence", "needs_agreement", "school__silence_limit_pence")
         return self.select_related("school", "agreement").only(*own, *answer)
+
+    def promised_in(self, year):
+        """Shares that were asked for or agreed before the end of `year`, of what is delivered after it."""
+        promised = Q(invoice__asked_at__date__lt=year.ends_on) | Q(agreement__agreed_at__date__lt=year.ends_on)
+        return self.alias(day=DELIVERED_ON).filter(STANDS, promised, day__gte=year.ends_on).not_issued_in(year)
 
     def agreed_by_silence(self):
         """Shares issued in the last 12 months about which the school was asked and didn't answer. Credits are left out:
@@ -211,7 +212,10 @@ def with_silence(shares):
     members = Membership.objects.current().filter(school__in=schools, group__in=groups, accepted_at__isnull=False)
     accepted = {(school, group): at for school, group, at in members.values_list("school", "group", "accepted_at")}
     leaders = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS).order_by()
-    led = dict(leaders.values_list("school").annotate(since=Min("accepted_at")))
+    led = {}
+    for school, accepted_at, starts_on in leaders.values_list("school", "accepted_at", "starts_on"):
+        since = max(accepted_at, dates.midnight(starts_on))
+        led[school] = min(since, led.get(school, since))
     for share in silent:
         since = accepted.get((share.school_id, share.invoice.group_id)), led.get(share.school_id)
         could_answer = all(at and at <= share.invoice.asked_at for at in since)

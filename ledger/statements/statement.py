@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db.models.functions import Coalesce
+from django.db.models import Case, F, When
 from django.utils.functional import cached_property
 
 from clusters.models import LocalAuthority, School
@@ -67,7 +67,8 @@ class Statement:
     def _amounts(self):
         """A few columns of each recharge, read once for the list and the sums: a year may have thousands."""
         amounts = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence")
-        return list(self.recharges.values_list("pk", Coalesce("included_in__net_pence", "net_pence"), *amounts))
+        side = Case(When(included_in__lt=F("pk"), then="included_in__net_pence"), default="net_pence")
+        return list(self.recharges.values_list("pk", side, *amounts))
 
     @property
     def ids(self):
@@ -107,7 +108,7 @@ class Statement:
     def _with_cost(self, shares):
         shares = shares.select_related("invoice__group")
         of_invoice = ("invoice__title", "invoice__asked_at", "invoice__issued_at", "invoice__corrects")
-        of_invoice += ("invoice__group__name",)
+        of_invoice += ("invoice__cancels", "invoice__group__name")
         found = list(shares.only("school", "net_pence", "vat_pence", *of_invoice))
         for share in found:
             share.school = self.school

@@ -52,7 +52,8 @@ def story(request, story):
     tried, own = list(story.tried_by.all()), members.schools_spoken_for(user, story.group) if is_member else []
     context = {
         "story": story,
-        "may_change": user.has_perm(Permission.STORY_CHANGE, story),
+        "may_change": is_member and user.has_perm(Permission.STORY_CHANGE, story),
+        "may_withdraw": user.has_perm(Permission.STORY_WITHDRAW, story),
         "is_member": is_member,
         "tried": tried,
         "own": [(school, school in tried) for school in own if school != story.school],
@@ -122,8 +123,10 @@ def change_story(request, story):
     )
 
 
-@requires(Permission.STORY_CHANGE, on=Story)
+@requires(Permission.STORY_WITHDRAW, on=Story, may_see=Permission.STORY_WITHDRAW)
 def withdraw_story(request, story):
+    """The school that a story is about can withdraw it even after it has left the group."""
+    is_member = request.user.has_perm(Permission.PARTNERSHIP_VIEW, story)
     return form_page(
         request,
         None,
@@ -137,8 +140,8 @@ def withdraw_story(request, story):
         button="Withdraw it",
         stops=True,
         done=f"“{story}” is withdrawn.",
-        back=reverse("partnerships:stories", args=[story.group.slug]),
-        back_name="Stories",
+        back=reverse("partnerships:stories", args=[story.group.slug]) if is_member else "home",
+        back_name="Stories" if is_member else "Home",
     )
 
 
@@ -163,7 +166,7 @@ def add_picture(request, story):
     )
 
 
-@requires(Permission.STORY_CHANGE, on=Story)
+@requires(Permission.STORY_WITHDRAW, on=Story, may_see=Permission.STORY_WITHDRAW)
 def remove_picture(request, story):
     return form_page(
         request,

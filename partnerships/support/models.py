@@ -10,6 +10,7 @@ from django.db.models import Exists, OuterRef, Prefetch, Q, Sum
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import Membership
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
@@ -109,8 +110,11 @@ class HelpOfferQuerySet(ScopedQuerySet):
         return self.filter(offered_at__isnull=False, declined_at=None, accepted_at=None, request__closed_at=None)
 
     def waiting(self):
-        """Those to which one of both schools has something to say: an offer, a yes, or whether a text is right."""
-        return self.to_answer() | self.to_accept() | self.filter(written_for__isnull=False, story=None)
+        """Those to which one of both schools has something to say: an offer, a yes, or whether a text is right.
+        Both are still in the group."""
+        members = Membership.objects.current().filter(group=OuterRef("request__group"), group__closed_at=None)
+        both = [Exists(members.filter(school=OuterRef(school))) for school in ("school", "request__school")]
+        return (self.to_answer() | self.to_accept() | self.filter(written_for__isnull=False, story=None)).filter(*both)
 
     def under_way(self):
         """Those by which two schools work together, the latest first, until both have written what changed."""

@@ -18,6 +18,7 @@ from common.school_days import first_of_year
 from common.wording import count
 from partnerships.models import NeedsAudit
 from partnerships.support import actions
+from partnerships.support.emails import heads_by_school
 from partnerships.support.forms import AskForm, OfferForm, StrengthsForm, VisitForm, WriteForm
 from partnerships.support.models import HelpDay, HelpOffer, HelpRequest, Strengths
 from partnerships.years import year_of
@@ -107,7 +108,10 @@ def help_offer(request, offer):
     """Offer help, or see what came of an offer."""
     asked = offer.request
     if offer.accepted_at or not request.user.has_perm(Permission.HELP_OFFER, offer):
-        people = [person for person in (asked.asked_by, offer.offered_by) if person and person != request.user]
+        heads = heads_by_school([asked.school, offer.school])
+        people = [
+            person for school in (asked.school, offer.school) for person in heads[school.pk] if person != request.user
+        ]
         return render(request, "partnerships/support/detail.html", {"offer": offer, "people": people})
 
     def act(form):
@@ -120,7 +124,7 @@ def help_offer(request, offer):
         title=f"Can {offer.school.short_name} help {asked.school.short_name} with {asked.topic}?",
         lead=f"“{asked.text}”",
         happens=[
-            f"{asked.asked_by}, who asked, gets an email with your offer",
+            f"The head teacher of {asked.school.short_name} gets an email with your offer",
             f"Nothing is agreed until {asked.school.short_name} accepts",
             *([f"You can answer until {dates.day(asked.last_day)}"] if asked.is_open else []),
         ],

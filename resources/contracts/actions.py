@@ -158,14 +158,14 @@ def invoice(contract):
     Group.objects.locked().get(pk=contract.group_id)  # the ledger does too, and a group comes before its contracts
     contract = Contract.objects.locked(contract)
     first, after = contract.year_of(timezone.localdate())
-    nets, due = Counter(), []
+    nets, due, since = Counter(), [], after
     closing = School.objects.gone().filter(contracts__contract=contract)
     for member in contract.members.begun().for_listing():
         begins = max(first, member.starts_on, member.invoiced_until or first)
         ends = min(after, member.ends_on or after, member.school.closes_on + DAY if member.school in closing else after)
         if begins < ends:
             nets[member.school] += member.price_of((ends - begins).days, (a_year_after(first) - first).days)
-            member.invoiced_until = ends
+            member.invoiced_until, since = ends, min(since, begins)
             due.append(member)
     ContractMember.objects.bulk_update(due, ["invoiced_until"])
     if not nets.total():
@@ -178,13 +178,13 @@ def invoice(contract):
         managers = [contract.recorded_by] if is_there else members.budget_holders([contract.payer])
     shared = SharedInvoice(
         group=contract.group,
-        title=f"{contract.title}, {dates.short_day(first)} to {dates.short_day(after - DAY)}"[:150],
+        title=f"{contract.title}, {dates.short_day(since)} to {dates.short_day(after - DAY)}"[:150],
         supplier=contract.supplier,
         net_pence=total[0],
         vat_pence=total[1],
         split=SharedInvoice.Split.EXACT,
         weights_source="each school’s price in the contract",
-        delivered_on=first,
+        delivered_on=since,
         about=label_of(contract),
     )
     by = contract.recorded_by if contract.recorded_by in managers or not managers else managers[0]

@@ -103,7 +103,7 @@ class Contract(Dated, models.Model):
     FACTS = ["title", "supplier", "starts_on", "last_day", "notice_on", "renews_on", "usual_price", "reference"]
     FACTS += ["signed_by", "who_pays", "note"]
 
-    SCOPE = Scope(group="group_id", shared_by="members")
+    SCOPE = Scope(group="group_id", shared_by=("members",))
     MAY_SEE = Permission.CONTRACT_VIEW
 
     group = models.ForeignKey("clusters.Group", on_delete=models.PROTECT, related_name="contracts")

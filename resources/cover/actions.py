@@ -79,7 +79,8 @@ def accept(cover, *, school, person=None, name="", by):
 
 @transaction.atomic
 def withdraw(cover, *, reason, by):
-    """Say that nobody can come after all, tell everyone why, and ask the other schools again."""
+    """Say that nobody can come after all, tell everyone why, and ask the other schools again. In a group that has
+    closed there is nobody to ask, and the request ends."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.can_be_withdrawn:
         raise ValidationError("This cover has begun or was cancelled. Speak to the school that asked.")
@@ -89,8 +90,11 @@ def withdraw(cover, *, reason, by):
     emails.withdrawn(cover, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
     cover.person_name = ""
+    if cover.group.is_closed:
+        cover.cancelled_by, cover.cancelled_at, cover.reason = by, timezone.now(), f"{cover.group} has closed"
     cover.save()
-    emails.asked(cover, [school for school in asked(cover) if school != lender], reason=reason, by=by)
+    if not cover.cancelled_at:
+        emails.asked(cover, [school for school in asked(cover) if school != lender], reason=reason, by=by)
     return cover
 
 

@@ -52,7 +52,8 @@ def withdrawn(cover, *, reason, by):
     """Say that nobody comes after all."""
     told = who_is_told(cover)
     _send("withdrawn", cover, to=told, by=by, reason=reason, each=lambda reader: {"is_freed": reader == cover.person})
-    body = f"{cover.lender.short_name} can’t send anyone after all: {cover}. The request is open again."
+    again = "" if cover.group.is_closed else " The request is open again."
+    body = f"{cover.lender.short_name} can’t send anyone after all: {cover}.{again}"
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
 
 

@@ -185,18 +185,21 @@ def _offer(request, cover, person, *, then):
 @requires(Permission.COVER_WITHDRAW, on=CoverRequest)
 def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
+    others = "The other schools are asked again at once, and one of them may accept"
+    if cover.group.is_closed:
+        others = f"{cover.group} has closed, so no other school is asked"
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why can’t anyone come?"),
         lambda form: actions.withdraw(cover, **form.cleaned_data, by=request.user),
         title="Nobody can come after all",
         rows=_rows(cover),
-        happens=["The other schools are asked again at once, and one of them may accept"],
+        happens=[others],
         told=emails.who_is_told(cover),
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",
-        done=f"We’re telling {cover.school} and asking the other schools again.",
+        done=f"We’re telling {cover.school}{'' if cover.group.is_closed else ' and asking the other schools again'}.",
         back=cover,
     )
 

@@ -63,7 +63,7 @@ class SharedPerson(Dated, Priced):
     """Someone whom `employer` shares with schools of a group. The price is by the hour, or nothing; it stays as it is
     once a school has agreed to it."""
 
-    SCOPE = Scope(person="person_id", lender="employer_id", shared_by="schools")
+    SCOPE = Scope(person="person_id", lender="employer_id", shared_by=("schools",))
     MAY_SEE = Permission.STAFF_VIEW
 
     group = models.ForeignKey("clusters.Group", on_delete=models.PROTECT, related_name="shared_staff")

@@ -7,11 +7,16 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.models import User
+from clusters import actions as groups
 from clusters.models import Group
+from clusters.people import actions as posts
 from home.actions import close_group
+from home.person import to_do_of
 from meetings import actions
 from meetings.models import Meeting
-from tests.pages import queries, send, text
+from tests import factories
+from tests.pages import queries, send, submit, text, words
 from tests.together import at_once
 
 
@@ -91,3 +96,38 @@ def test_booking_and_closing_at_once_leave_no_meeting_ahead_in_a_closed_group(ca
 
     assert Group.objects.get(pk=cast.cluster.pk).closed_at
     assert not Meeting.objects.open().exists()
+
+
+def test_an_invitation_to_a_closed_group_is_not_on_the_home_page(cast):
+    school, head = factories.school("Hill Top Primary School"), factories.person()
+    factories.post(head, school)
+    groups.put_in(cast.cluster, [school], starts_on=timezone.localdate(), by=cast.organiser)
+    posts.offer(cast.cluster, email=head.email, name=head.name, job="clerk", by=cast.organiser)
+    assert len(to_do_of(User.objects.get(pk=head.pk))) == 2
+
+    close_group(cast.cluster, reason="It merges", by=cast.officer)
+
+    assert to_do_of(User.objects.get(pk=head.pk)) == []
+
+
+def test_a_cluster_says_that_its_governor_group_is_closed(cast, sign_in):
+    close_group(cast.governors, reason="Nobody came", by=cast.officer)
+    client = sign_in(cast.member)
+
+    assert "North governors (closed)" in words(client.get(cast.cluster.get_absolute_url()))
+    assert "can reopen it" in words(client.get(reverse("clusters:request_group", args=[cast.cluster.slug])))
+
+
+def test_a_partnership_keeps_a_closed_cluster_when_its_clusters_are_saved(cast, sign_in):
+    Group.objects.filter(pk=cast.cluster.pk).update(managed_by=cast.partnership)
+    close_group(cast.cluster, reason="It rests", by=cast.officer)
+
+    submit(sign_in(cast.officer), "partnerships:clusters", cast.partnership.slug)
+
+    assert Group.objects.get(pk=cast.cluster.pk).managed_by == cast.partnership
+
+
+def test_the_page_names_the_working_parties_that_stay_open(cast, sign_in):
+    part, page = factories.working_party(cast.partnership), reverse("close_group", args=[cast.partnership.slug])
+
+    assert f"{part} stays open" in words(sign_in(cast.officer).get(page))

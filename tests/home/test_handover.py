@@ -7,6 +7,7 @@ from clusters.models import Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
+from tests.leaving import person_leaves, takes_over
 from tests.pages import confirm, queries, send, text, today_in
 
 
@@ -66,3 +67,26 @@ def test_the_chair_of_governors_confirms_whom_a_leaving_head_suggests(cast, sign
     confirm(client, send(client, invite, **typed))
 
     assert Post.objects.offered().get(job=Job.HEAD).offered_by == chair
+
+
+def test_the_note_reaches_the_next_head_after_an_acting_one(cast, sign_in, time_machine):
+    person_leaves(cast.member, cast.moss_bank, note="The minibus key hangs in the office.")
+    acting = takes_over(cast.moss_bank, by=cast.officer)
+    time_machine.move_to("2026-12-14T10:00Z")
+    person_leaves(acting, cast.moss_bank)
+
+    shown = sign_in(takes_over(cast.moss_bank, by=cast.officer)).get(reverse("handover", args=[cast.moss_bank.pk]))
+
+    assert "The minibus key" in text(shown)
+
+
+def test_a_business_manager_leaves_a_note_for_the_next_one(cast, sign_in):
+    post, client = cast.sbm.posts.get(), sign_in(cast.sbm)
+    page, successor = reverse("leave_note", args=[post.pk]), factories.person()
+    assert page in text(client.get(reverse("accounts:settings")))
+
+    send(client, page, note="The journal sheet goes in on the 25th.")
+    send(sign_in(cast.member), reverse("end_post", args=[post.pk]), **today_in("last_on"))
+
+    factories.post(successor, cast.moss_bank, Job.SBM)
+    assert "goes in on the 25th" in text(sign_in(successor).get(reverse("handover", args=[cast.moss_bank.pk])))

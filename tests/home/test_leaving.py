@@ -1,12 +1,18 @@
 """A school leaves a group, and reads what it still owes there."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 
 from ledger import actions
 from ledger.models import SharedInvoice
 from ledger.shares.actions import agree
-from tests.pages import queries, send, text, today_in
+from meetings.actions import schedule
+from meetings.models import Meeting
+from tests import factories
+from tests.pages import day_in, press, queries, send, text, today_in
+from tests.present import NOW, in_days
 
 
 @pytest.fixture
@@ -66,4 +72,35 @@ def test_the_page_takes_few_queries(cast, sign_in, page, issue, costs):
     for _ in range(costs):
         issue()
 
-    assert queries(sign_in(cast.member), page) == 6
+    assert queries(sign_in(cast.member), page) == 8
+
+
+def test_a_school_cannot_leave_on_a_day_that_is_over(cast, sign_in, page):
+    assert "must be today or later" in text(send(sign_in(cast.member), page, **day_in("ends_on", in_days(-1))))
+
+
+def test_roles_in_the_group_carry_on_and_the_officers_are_asked_to_check_them(cast, sign_in, news_to):
+    client = sign_in(cast.organiser)
+    shown = client.get(reverse("leave_group", args=[cast.cluster.memberships.get(school=cast.brook_lane).pk]))
+
+    press(client, shown)
+
+    assert f"{cast.organiser} stays organiser until that role is ended" in text(shown)
+    assert f"Please check who has a role in the group: {cast.organiser}" in news_to(cast.officer)[-1]
+
+
+def test_the_page_names_the_working_parties_in_which_the_school_stays(cast, sign_in):
+    party = factories.working_party(cast.partnership)
+    factories.membership(party, cast.moss_bank)
+    page = reverse("leave_group", args=[cast.partnership.memberships.get(school=cast.moss_bank).pk])
+
+    assert f"{cast.moss_bank} stays in {party}" in text(sign_in(cast.member).get(page))
+
+
+def test_organisers_hear_of_a_meeting_that_the_school_was_to_host(cast, sign_in, page, news_to):
+    at = {"starts_at": NOW + timedelta(days=9), "ends_at": NOW + timedelta(days=9, hours=1)}
+    schedule(Meeting(group=cast.cluster, title="Spring", host_school=cast.moss_bank, **at), by=cast.organiser)
+
+    send(sign_in(cast.member), page, **today_in("ends_on"))
+
+    assert f"{cast.moss_bank} was to host this" in news_to(cast.organiser)[-1]

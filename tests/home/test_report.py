@@ -7,6 +7,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.school_days import year_of
+from home.report import page_of
+from ledger.corrections.actions import correct
 from meetings.models import Attendance, Meeting
 from partnerships.models import HelpDay, HelpRequest, Measure, Priority, Story
 from tests import factories
@@ -90,3 +92,14 @@ def test_the_report_takes_the_same_queries_for_few_priorities_and_many(cast, sig
     client.get(page)
 
     assert queries(client, page) == 21
+
+
+def test_a_correction_counts_in_the_year_of_what_it_corrects(db, time_machine):
+    seven = assemble()
+    invoice = seven.issued()
+    time_machine.move_to("2027-09-10T10:00Z")
+
+    seven.issued(correct(invoice, totals=(70_000, 0), parts=seven.parts, reason="Credit note", by=seven.organiser))
+
+    figures = [list(page_of(seven.cluster, seven.organiser, year)["figures"]) for year in ("2026", "2027")]
+    assert figures == [[("£700.00", "bought together, without VAT")], []]

@@ -1,6 +1,7 @@
 """Who sees and does what with a shared invoice, its shares and its payments."""
 
 import pytest
+from django.urls import reverse
 
 from clusters.models import Grant
 from clusters.permissions.table import Job, Permission
@@ -9,6 +10,9 @@ from ledger.models import Share, SharedInvoice
 from ledger.payments.actions import record
 from ledger.shares.actions import agree
 from tests import factories
+from tests.leaving import school_leaves
+from tests.ledger.pages import page
+from tests.pages import words
 
 
 @pytest.fixture
@@ -54,3 +58,13 @@ def test_an_auditor_sees_every_share_and_changes_nothing(cast, invoice):
     assert set(Share.objects.where(auditor, may=Permission.SHARE_VIEW)) == set(invoice.shares.all())
     for permission in (Permission.INVOICE_ISSUE, Permission.INVOICE_CHANGE, Permission.RECHARGE_RECORD):
         assert not auditor.has_perm(permission, invoice)
+
+
+def test_a_school_that_left_opens_and_cancels_what_it_paid_for_others(seven, sign_in):
+    invoice = seven.issued(parts={seven.schools[1]: 1})
+    school_leaves(seven.schools[0], seven.cluster, by=seven.heads[0])
+    head = sign_in(seven.heads[0])
+
+    assert "Cancel and credit it" in words(head.get(page("cancel", invoice)))
+    assert str(invoice) in words(head.get(reverse("ledger:list")))
+    assert head.get(page("trail", invoice)).status_code == 403

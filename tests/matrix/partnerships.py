@@ -79,11 +79,11 @@ partnerships:stories           in   -   -    -   yes yes yes  yes  yes yes   yes
 partnerships:picture           in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     -   yes yes
 partnerships:small_picture     in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     -   yes yes
 partnerships:add_picture       in   -   -    -   no  no  yes  no   no  yes   no   no   no    -    -     -   no  yes
-partnerships:remove_picture    in   -   -    -   no  no  yes  no   no  yes   no   no   no    -    -     -   no  yes
+partnerships:remove_picture    in   -   -    -   -   -   yes  -    -   yes   -    -    -     -    -     -   -   yes
 partnerships:story             in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     -   yes yes
 partnerships:try_story         in   -   -    -   yes yes yes  yes  yes no    no   no    no    -    -     -   no  no
 partnerships:withdraw_notice   in   -   -    -   no  no  no   no   no  no    no   no   no    -    -     -   yes no
-partnerships:withdraw_story    in   -   -    -   no  no  yes  no   no  yes   no   no   no    -    -     -   no  yes
+partnerships:withdraw_story    in   -   -    -   -   -   yes  -    -   yes   -    -    -     -    -     -   -   yes
 """,
     PEOPLE,
 )

@@ -1,7 +1,7 @@
 """Booking, changing and cancelling, as people and two people at once do them."""
 
 from concurrent.futures import ThreadPoolExecutor
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from time import sleep
 
 import pytest
@@ -17,6 +17,7 @@ from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting, Reminder
 from outbox.models import Email
 from tests import factories
+from tests.leaving import person_leaves, school_leaves, takes_over
 from tests.meetings.changing import change, lines, move
 from tests.together import at_once
 
@@ -362,3 +363,21 @@ def test_two_workers_at_once_invite_a_newcomer_once(cast, meeting, emails_to):
     at_once(*[lambda: actions.invite_newcomers(meeting)] * 4)
 
     assert len(emails_to(newcomer)) == 1
+
+
+@pytest.mark.parametrize("who_moves", ["school", "head"])
+def test_who_comes_back_or_answers_for_another_school_is_invited_again_once(cast, meeting, now, told, who_moves):
+    now.move_to(timezone.now() + timedelta(days=1))
+    if who_moves == "school":
+        school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+        factories.membership(cast.cluster, cast.moss_bank, starts_on=timezone.localdate())
+    else:
+        person_leaves(cast.member, cast.moss_bank)
+        takes_over(cast.ferndale, cast.member, by=cast.officer)
+    told()
+
+    tasks.invite_newcomers()
+    tasks.invite_newcomers()
+
+    (subject,) = told()[cast.member.email]
+    assert ("is Moss Bank coming?" if who_moves == "school" else "is Ferndale coming?") in subject

@@ -3,13 +3,14 @@
 import pytest
 from django.db.models import CharField, TextField
 
+from clusters.actions import close
 from clusters.models import School
 from common.facts import simple_fields
 from meetings.terms.models import ClosedDay, Term
 from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import hidden, queries, send, text
+from tests.pages import hidden, queries, send, submit, text
 from tests.resources.helpers import at, boxes, page
 
 
@@ -223,4 +224,15 @@ def test_the_pages_take_few_queries(cast, share, draft, sign_in, count):
         f"{page('offer', cast.brook_lane)}?kind=vehicle",
     ]
 
-    assert [queries(sign_in(cast.organiser), url) for url in pages] == [11, 11, 10, 6, 6, 5]
+    assert [queries(sign_in(cast.organiser), url) for url in pages] == [11, 11, 10, 7, 6, 5]
+
+
+@pytest.mark.parametrize("has_open_group", [True, False])
+def test_a_change_keeps_a_closed_group_for_when_it_reopens(cast, sign_in, share, has_open_group):
+    groups = [cast.cluster, cast.partnership] if has_open_group else [cast.cluster]
+    bus = share(groups=groups)
+    close(cast.cluster, reason="It merges", by=cast.officer)
+
+    submit(sign_in(cast.lender), "resources:change", bus.pk, place="Car park")
+
+    assert set(Resource.objects.get(place="Car park").shared_with.all()) == set(groups)

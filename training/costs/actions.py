@@ -18,7 +18,8 @@ BOOKED, ATTENDED = SharedInvoice.Split.PLACES.value, SharedInvoice.Split.ATTENDE
 @transaction.atomic
 def share_cost(course, *, split, payer, by, **invoice):
     """Draft the shared invoice of `course`, split by places BOOKED or ATTENDED. `payer` is the school that pays the
-    provider; `invoice` has the other fields, such as `net_pence`. No school is asked to agree yet.
+    provider; `invoice` has the other fields, such as `net_pence`. No school is asked to agree yet. A course
+    that took place is owed for, even if the group has closed since.
 
     Raises ValidationError if the course has a shared invoice already, or no school has a part in it.
     """
@@ -38,7 +39,7 @@ def share_cost(course, *, split, payer, by, **invoice):
         **invoice,
     )
     parts = places_by_school(course, split)
-    return ledger.draft(invoice, parts=parts, payers={payer: (invoice.net_pence, invoice.vat_pence)}, by=by)
+    return ledger.save_new(invoice, parts, {payer: (invoice.net_pence, invoice.vat_pence)}, by=by)
 
 
 def places_by_school(course, split):
@@ -57,6 +58,13 @@ def invoice_of(course):
     """The shared invoice of `course` that counts or may yet count, or None."""
     invoices = SharedInvoice.objects.about(label_of(course)).filter(withdrawn_at__isnull=True, cancels__isnull=True)
     return invoices.filter(credit_note__isnull=True).order_by("pk").first()
+
+
+def warnings_of_cancelling(course):
+    """What whoever cancels `course` must know about its cost, as a list."""
+    invoice = invoice_of(course)
+    stays = "The schools still owe their shares until someone withdraws or credits it"
+    return [f"Its cost has already been shared, in shared invoice number {invoice.number}. {stays}."] if invoice else []
 
 
 def same_invoices(course, reference, user):

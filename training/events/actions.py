@@ -14,6 +14,7 @@ from outbox import actions as outbox
 from training import actions as courses
 from training.events import emails
 from training.models import Choice, Course, Event, Place
+from training.places.emails import cancelled_since_shared
 from training.tickets import actions as tickets
 from training.tickets import emails as ticket_emails
 
@@ -121,6 +122,7 @@ def cancel(event, *, reason, by):
     outbox.withdraw(about=course)
     _record(f"cancelled “{course}”: {reason}", course, by=by)
     ticket_emails.cancelled(event, event.tickets.confirmed().for_page(), why=reason)
+    cancelled_since_shared(course, by=by)
     course.places.update(person=None)  # they're free for other training at that time
     return event
 

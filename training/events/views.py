@@ -18,6 +18,7 @@ from common.pages import form_page
 from common.wording import count, lower_first
 from meetings.terms import closures
 from outbox.models import Email
+from training.costs.actions import warnings_of_cancelling
 from training.events import actions
 from training.events.calendars import entry_of
 from training.events.forms import ChangeEventForm, EventForm
@@ -35,7 +36,7 @@ def _open_to(user, pk):
     event = Event.objects.find(pk)
     if event and event.is_published and (event.is_public or event.school_of(user)):
         return event
-    return event if event and user.has_perm(Permission.COURSE_VIEW, event) else None
+    return event if event and user.has_perm(Permission.COURSE_VIEW, event.course) else None
 
 
 @public
@@ -233,6 +234,7 @@ def cancel_event(request, event):
         CancelForm(request.POST or None),
         lambda form: actions.cancel(event, **form.cleaned_data, by=request.user),
         title=f"Cancel {event}?",
+        warnings=warnings_of_cancelling(event.course),
         happens=[
             f"{count(tickets, 'person gets', 'people get')} an email with your reason" if tickets else "Nobody is told",
             "A cancelled event can’t be reinstated",

@@ -198,6 +198,16 @@ def cancel_with_school(place):
         cancel(place, by=None)
 
 
+@transaction.atomic
+def unname_leaver(place):
+    """Let the school name someone else for `place`, whose person has left it. A second run does nothing."""
+    Course.objects.locked(place.course)
+    if before := Place.objects.of_leavers().for_guard().filter(pk=place.pk).first():
+        Place.objects.filter(pk=place.pk).update(person=None, job="", version=F("version") + 1)
+        before.version += 1
+        emails.person_left(before)
+
+
 def fill_from_waiting_list(course, *, given_back=None, by):
     """Move schools up while places are left, in the caller's transaction with the course locked. Return the places.
     A school that only gets the place that it has just `given_back` has no more time to cancel than it had."""

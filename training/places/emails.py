@@ -51,6 +51,21 @@ def changed_since_shared(course, what, *, by):
         outbox.tell(line, to=managers_of(invoice), about=invoice, by=by)
 
 
+def cancelled_since_shared(course, *, by):
+    """Whoever can withdraw or credit the shared invoice of `course`, in their summary."""
+    if invoice := invoice_of(course):
+        line = f"{course} is cancelled. Unless the schools still pay for it, withdraw or credit its shared invoice"
+        outbox.tell(line, to=managers_of(invoice), about=invoice, by=by)
+
+
+def person_left(before):
+    """Whoever books for the school, in their summary. The person is told not to come."""
+    line = f"{before.person} has left {before.school}. Say who takes their place"
+    outbox.tell(line, to=who_books([before.school]), about=before.course, by=None)
+    if before.course.confirmed_at:
+        uninvite(before, why=f"you have left {before.school}", by=None)
+
+
 def named(before, place, *, by):
     """Whoever takes the place of a confirmed course now, or takes it no longer, or at another time."""
     is_same_person = before.person == place.person

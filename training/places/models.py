@@ -9,7 +9,7 @@ from django.db import models
 from django.db.models import Count, Exists, F, Max, OuterRef, Q
 from django.utils import timezone
 
-from clusters.models import School
+from clusters.models import Post, School
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
@@ -52,6 +52,14 @@ class PlaceQuerySet(ScopedQuerySet):
         deserted = School.objects.deserted().filter(pk=OuterRef("school"))
         places = self.not_cancelled().filter(Exists(deserted), course__cancelled_at=None)
         return places.exclude(session__starts_at__lte=timezone.now())
+
+    def of_leavers(self):
+        """Those on courses whose person has left the school, unless their session has begun. The people of a school
+        that closed keep theirs: they have usually moved on together."""
+        posts = Post.objects.not_ended().filter(user=OuterRef("person"), school=OuterRef("school"))
+        named = self.held().unmarked().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
+        ahead = named.exclude(session__starts_at__lte=timezone.now())
+        return ahead.filter(~Exists(posts), ~Exists(School.objects.gone().filter(pk=OuterRef("school"))))
 
     def of_person(self, user):
         return self.filter(person=user)

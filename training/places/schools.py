@@ -1,12 +1,12 @@
 """The places of a course, school by school."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import groupby
 
 from clusters import members
 from clusters.models import School
-from clusters.permissions.roles import roles_for, roles_of
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_for, roles_of
 from clusters.permissions.table import Role
 from common import dates
 from training.models import Session
@@ -47,7 +47,7 @@ def schools_of(course, places):
 
 def own_schools(course, rows, user):
     """The same for the schools for which `user` reserves places, also if they have none yet: first their own, then
-    those whose training they book."""
+    those whose training they book. A school that has left keeps its places, and gets no more."""
     roles = roles_for(user, {Role.HELPER})
     budgets, helped = (
         {school for group in course.groups for school in schools.get(group.pk, ())}
@@ -56,7 +56,9 @@ def own_schools(course, rows, user):
     own = [school for school in members.schools_of(user) if school.pk in budgets] if budgets else []
     own += School.objects.filter(pk__in=helped - budgets) if helped else []
     found = {row.school: row for row in rows}
-    return [found.get(school) or _row(course, school, []) for school in own]
+    led = roles.places_with("school", BUDGET_HOLDERS)
+    left = [replace(row, allowed=0) for row in rows if row.school.pk in led and row.school not in own]
+    return [found.get(school) or _row(course, school, []) for school in own] + left
 
 
 def school_that_sends(user, course):

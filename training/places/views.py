@@ -28,6 +28,8 @@ def reserve(request, course):
     refusal = course.why_closed
     if not course.opened_at:
         refusal = refusal or BEING_PREPARED
+    elif row.school not in course.schools():
+        refusal = refusal or f"{row.school} has left {course.for_whom}, so it can’t reserve more places."
     elif row.allowed < 1:
         allowed = f"{row.school} has all the places it can have: {course.places_per_school}."
         refusal = refusal or f"{allowed} Once the course is confirmed, you can reserve more."

@@ -1,14 +1,18 @@
 """What the council sees of all its groups."""
 
+from datetime import date
+
 import pytest
+import time_machine
+from django.urls import reverse
 
 from clusters.models import School
 from common.school_days import year_of
-from funding.models import Review
+from funding.models import Budget, Review
 from funding.results.area import Totals
 from tests import factories
 from tests.funding.conftest import written
-from tests.pages import pages_in, press, queries, text, words
+from tests.pages import confirm, day_in, pages_in, press, queries, text, words
 
 at = pages_in("funding")
 
@@ -97,3 +101,24 @@ def test_a_colleagues_review_is_not_replaced_unseen(money, cast, sign_in):
     asked = press(sbm, opened, reached="partly", text="All spent.")
     assert "Someone else changed this" in text(asked)
     assert Review.objects.get().text == "Seven of nine now speak in sentences."
+
+
+def test_money_given_for_next_year_is_shown_at_once(cast, sign_in):
+    client, typed = sign_in(cast.officer), {"groups": [cast.cluster.pk], "name": "Next year’s", "per_school": "5000"}
+    typed |= day_in("first_day", date(2027, 9, 1)) | day_in("last_day", date(2028, 8, 31))
+
+    done = confirm(client, press(client, client.get(reverse("funding:give", args=[cast.ashworth.code])), **typed))
+
+    assert "North cluster Next year’s" in words(done)
+
+
+@pytest.mark.parametrize(("last_day", "is_running"), [("2027-08-31", False), ("2028-03-31", True)])
+def test_in_september_the_council_still_sees_what_is_running_or_due(cast, money, sign_in, last_day, is_running):
+    money.award(money.request(), by=cast.organiser)
+    Budget.objects.update(last_day=last_day)
+
+    with time_machine.travel("2027-09-20T10:00Z"):
+        shown = words(sign_in(cast.officer).get(reverse("funding:area", args=[cast.ashworth.code])))
+
+    assert "Pay £1,000.00" in shown
+    assert ("given to groups" in shown) == is_running

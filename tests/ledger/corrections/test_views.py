@@ -134,4 +134,4 @@ def test_what_cannot_be_corrected_says_why_and_offer_no_form(seven, sign_in):
 def test_queries_of_correcting(seven, sign_in, late, schools):
     invoice = seven.issued(parts=dict.fromkeys(seven.schools[:schools], 1))
 
-    assert queries(sign_in(seven.organiser), page("correct", invoice)) == 8
+    assert queries(sign_in(seven.organiser), page("correct", invoice)) == 9

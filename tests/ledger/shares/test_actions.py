@@ -162,6 +162,14 @@ def test_silence_does_not_count(seven, invoice, reason):
         actions.issue(invoice, by=seven.organiser)
 
 
+def test_silence_does_not_count_for_a_school_that_was_asked_between_two_heads(seven, invoice, time_machine):
+    seven.heads[1].posts.update(starts_on=timezone.localdate() + timedelta(days=42))
+
+    time_machine.move_to(timezone.now() + timedelta(days=42))
+
+    assert not SharedInvoice.objects.ready_to_issue()
+
+
 def silent(seven, **fields):
     """An invoice about which the second school didn't answer in time, and the first agreed."""
     invoice = seven.asked(parts=dict.fromkeys(seven.schools[:2], 1), vat_pence=0, **fields)

@@ -15,7 +15,8 @@ from clusters.models import LocalAuthority, School
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.finance.files import file_of
-from ledger.models import Recharge
+from ledger.models import PaymentTerms, Recharge, SharedInvoice
+from ledger.recharges.actions import set_terms
 from ledger.statements.statement import Statement, Year, years
 from tests import factories
 from tests.ledger.pages import page
@@ -236,3 +237,49 @@ def test_a_correction_counts_in_the_year_of_the_delivery(seven, for_june):
         seven.issued(correct(invoice, totals=totals, parts=seven.parts, reason="Wrong", by=seven.organiser))
 
     assert sorted(share.cost for share in old_year(seven).accruals) == [-100_00, 200_00]
+
+
+OLD = Year(date(2026, 4, 1))
+
+
+def test_what_is_cancelled_and_added_again_after_the_year_end_counts_once_in_the_old_year(seven, time_machine):
+    time_machine.move_to("2027-03-20T10:00Z")
+    fields = {"invoiced_on": date(2027, 3, 15), "net_pence": 70_000, "vat_pence": 0}
+    invoice = seven.issued(**fields)
+    time_machine.move_to("2027-04-06T10:00Z")
+
+    actions.cancel(invoice, reason="Wrong payer", by=seven.organiser)
+    seven.issued(**fields)
+
+    old = Statement(seven.schools[1], OLD)
+    assert (old.sums["we_pay"], sorted(share.cost for share in old.accruals)) == (10_000, [-10_000, 10_000])
+
+
+def test_a_small_refund_that_is_deducted_in_april_leaves_the_old_year_as_it_was(seven, time_machine):
+    decision = factories.decision(seven.cluster, seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    school, invoice = seven.schools[1], seven.issued(net_pence=70_000, vat_pence=0)
+    seven.pay(invoice.recharges.get(debtor_school=school))
+    seven.issued(correct(invoice, totals=(67_200, 0), parts=seven.parts, reason="Discount", by=seven.organiser))
+    time_machine.move_to("2027-04-06T10:00Z")
+
+    seven.issued(title="April", net_pence=70_000, vat_pence=0)
+
+    old = Statement(school, OLD)
+    assert (old.sums["we_pay"], old.sums["they_pay"]) == (10_000, 400)
+    assert [each.sides(school) for each in Recharge.objects.these(old.ids).order_by("pk")] == [
+        (10_000, None),
+        (None, 400),
+    ]
+
+
+def test_a_commitment_of_march_stays_when_another_school_is_asked_again_in_april(seven, time_machine):
+    time_machine.move_to("2027-03-20T10:00Z")
+    invoice = seven.agreed(delivered_on=date(2027, 6, 1), net_pence=140_000, vat_pence=0)
+    time_machine.move_to("2027-04-06T10:00Z")
+    invoice = SharedInvoice.objects.get(pk=invoice.pk)
+    invoice.net_pence, parts = 150_000, seven.parts | {seven.schools[2]: 3}
+
+    actions.redraft(invoice, parts=parts, payers={seven.schools[0]: (150_000, 0)}, by=seven.organiser)
+
+    assert len(Statement(seven.schools[1], OLD).commitments) == 1

@@ -6,8 +6,11 @@ from django.utils import timezone
 
 from partnerships.models import Story
 from partnerships.stories import actions
-from tests.pages import queries, send, text
+from tests.leaving import school_leaves
+from tests.pages import pages_in, queries, send, text
 from tests.together import at_once
+
+page = pages_in("partnerships")
 
 
 @pytest.fixture
@@ -128,3 +131,16 @@ def test_the_pages_take_few_queries(cast, partnership, member, page, rows):
 )
 def test_a_list_of_stories_shows_how_each_begins(text, opening):
     assert Story(text=text).opening == opening
+
+
+def test_a_school_that_left_withdraws_a_public_story_about_it(cast, sign_in):
+    about = {"group": cast.partnership, "school": cast.moss_bank, "reach": Story.Reach.PUBLIC}
+    story = Story.objects.create(title="Ours", text="We read daily.", shared_by=cast.member, **about)
+    school_leaves(cast.moss_bank, cast.partnership, by=cast.member)
+    client = sign_in(cast.sbm)
+
+    shown = text(client.get(story.get_absolute_url()))
+
+    assert page("withdraw_story", story) in shown
+    assert page("change_story", story) not in shown
+    assert "“Ours” is withdrawn" in text(send(client, page("withdraw_story", story)))

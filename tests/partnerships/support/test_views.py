@@ -5,12 +5,15 @@ import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.models import User
 from clusters.permissions.table import Job
 from outbox.models import Email
+from partnerships.home import waiting_for
 from partnerships.models import HelpOffer, HelpRequest, Story
 from partnerships.support import actions
 from partnerships.support.models import OPEN_FOR
 from tests import factories
+from tests.leaving import person_leaves, school_leaves, takes_over
 from tests.pages import confirm, pages_in, press, queries, send, text, today_in
 
 at = pages_in("partnerships")
@@ -258,3 +261,22 @@ def test_an_offer_can_be_taken_back_while_it_can_be_accepted(cast, offer, sign_i
         assert HelpOffer.objects.get().is_to_accept
         send(sign_in(cast.organiser), at("help_offer", offer), instead="1")
         assert not HelpOffer.objects.get().is_to_accept
+
+
+def test_nothing_waits_once_one_of_the_schools_has_left(cast, offer):
+    assert waiting_for(User.objects.get(pk=cast.organiser.pk))
+
+    school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+
+    assert waiting_for(User.objects.get(pk=cast.organiser.pk)) == []
+
+
+def test_the_page_names_the_head_teacher_of_today(cast, offer, sign_in):
+    person_leaves(cast.member, cast.moss_bank)
+    successor = takes_over(cast.moss_bank, by=cast.officer)
+    actions.accept(actions.offer(offer, text="Come and see.", by=cast.organiser), by=successor)
+
+    shown = text(sign_in(cast.organiser).get(offer.get_absolute_url()))
+
+    assert successor.email in shown
+    assert cast.member.email not in shown

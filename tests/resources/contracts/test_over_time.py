@@ -4,7 +4,7 @@ from datetime import UTC, date, datetime
 
 from django.utils import timezone
 
-from ledger.models import Share
+from ledger.models import Share, SharedInvoice
 from resources import tasks
 from resources.contracts import actions
 from resources.models import Contract
@@ -66,3 +66,16 @@ def test_whoever_recorded_a_contract_and_left_hears_nothing_of_its_invoice(cast,
 
     seen = told()
     assert (cast.organiser.email in seen, lender.email in seen) == (False, True)
+
+
+def test_a_school_that_joins_in_may_is_invoiced_from_may(cast, contract, member, join, now):
+    Contract.objects.update(payer=cast.brook_lane)
+    tasks.invoice_contracts()
+    now.move_to("2027-05-04T09:00Z")
+    join(Contract.objects.get(), cast.ferndale, cast.third, starts_on=date(2027, 5, 4))
+
+    tasks.invoice_contracts()
+
+    invoice = SharedInvoice.objects.get(number=2)
+    assert invoice.delivered_on == date(2027, 5, 4)
+    assert "4 May 2027 to 31 August 2027" in invoice.title

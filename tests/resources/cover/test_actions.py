@@ -6,6 +6,7 @@ from django.db import IntegrityError, transaction
 from django.utils import timezone
 
 from clusters.models import HistoryLine
+from home.actions import close_group
 from outbox.models import Email
 from resources.cover import actions
 from resources.cover.candidates import asked
@@ -224,3 +225,24 @@ def test_nobody_is_asked_again_where_both_schools_have_closed(cast, third, need,
     withdraw_from_closed_schools()
 
     assert not told()
+
+
+def test_a_request_that_nobody_accepted_is_cancelled_when_its_group_closes(cast, need, site_manager):
+    cover = actions.ask(need(), by=cast.sbm)
+
+    close_group(cast.cluster, reason="It merges", by=cast.officer)
+
+    assert "North cluster has closed" in CoverRequest.objects.get(pk=cover.pk).why_closed
+
+
+def test_nobody_is_asked_again_in_a_group_that_has_closed(cast, need, site_manager, third, emails_to):
+    cover = actions.accept(
+        actions.ask(need(), by=cast.sbm), school=cast.brook_lane, person=site_manager, by=cast.lender
+    )
+    certify(cast.third, renew_by="2027-07-01")
+    close_group(cast.cluster, reason="It merges", by=cast.officer)
+
+    assert actions.withdraw(cover, reason="He is ill", by=cast.lender).cancelled_at
+
+    assert "no other school is asked" in emails_to(cast.sbm)[-1].text
+    assert not emails_to(cast.third)

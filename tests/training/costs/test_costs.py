@@ -6,6 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from home.actions import close_group
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
 from outbox.models import label_of
@@ -13,6 +14,7 @@ from tests import factories
 from tests.pages import confirm, send, text, today_in
 from tests.training.changing import name
 from training import actions
+from training import actions as courses
 from training.costs.actions import ATTENDED, BOOKED, share_cost
 from training.places import actions as places
 
@@ -173,3 +175,24 @@ def test_whoever_manages_the_invoice_hears_of_a_place_that_is_given_away(cast, r
     places.hand_over(place, cast.ferndale, by=cast.third)
 
     assert f"took a place over from {cast.moss_bank} after the cost was shared" in news_to(cast.organiser)[-1]
+
+
+def test_whoever_cancels_a_course_hears_of_its_shared_invoice(cast, course, reserve, sign_in, news_to):
+    reserve(cast.moss_bank, 2)
+    share_cost(course, net_pence=40_000, vat_pence=0, split=BOOKED, payer=cast.brook_lane, by=cast.organiser)
+
+    assert "shared invoice number 1" in text(sign_in(cast.officer).get(reverse("training:cancel", args=[course.pk])))
+
+    courses.cancel(course, reason="The trainer is ill", by=cast.officer)
+
+    assert "withdraw or credit its shared invoice" in news_to(cast.organiser)[-1]
+
+
+def test_the_cost_of_a_course_that_took_place_is_shared_after_its_group_has_closed(cast, course, reserve, now):
+    reserve(cast.moss_bank, 2)
+    now.move_to("2027-01-14T10:00Z")
+    close_group(cast.cluster, reason="It merges", by=cast.officer)
+
+    invoice = share_cost(course, net_pence=40_000, vat_pence=0, split=BOOKED, payer=cast.brook_lane, by=cast.organiser)
+
+    assert ledger.ask(invoice, by=cast.organiser).is_asked

@@ -1,0 +1,79 @@
+"""What becomes of requests, awards and panels when a person or a school leaves, or the group closes."""
+
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from accounts.models import User
+from clusters.actions import close
+from funding.home import waiting_for
+from funding.models import Disagreement
+from funding.results import actions as results
+from funding.tasks import tell_panels
+from tests.leaving import person_leaves, school_leaves, takes_over
+from tests.pages import pages_in, send, text
+
+page = pages_in("funding")
+
+
+def test_a_school_that_left_sees_its_own_request_and_no_other(cast, money, sign_in):
+    own, other = money.request(), money.request(school=cast.brook_lane, by=cast.organiser, title="A quiet room")
+    school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+    head = sign_in(cast.member)
+
+    shown = text(head.get(own.get_absolute_url()))
+
+    assert own.title in shown
+    assert other.title not in shown
+    assert f'"{money.budget.get_absolute_url()}"' not in shown
+    assert head.get(other.get_absolute_url()).status_code == 404
+    assert "The request is withdrawn" in text(send(head, page("withdraw", own)))
+
+
+def test_a_school_that_left_can_disagree_and_say_what_came_of_its_award(cast, money, sign_in):
+    asks = money.award(money.request(), by=cast.organiser)
+    school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+
+    assert [sign_in(cast.member).get(page(name, asks)).status_code for name in ("disagree", "review")] == [200, 200]
+    assert "has left North cluster" in text(sign_in(cast.officer).get(page("pay", money.budget)))
+
+
+def test_who_has_left_gets_no_answer_to_the_schools_disagreement(cast, money, told):
+    results.disagree(
+        money.award(money.request(), outcome="no", by=cast.organiser), text="It can’t wait", by=cast.member
+    )
+    person_leaves(cast.member, cast.moss_bank)
+    told()
+
+    results.answer(Disagreement.objects.get(), text="The plan pays for this", is_decided_again=False, by=cast.officer)
+
+    assert list(told()) == [cast.sbm.email]
+
+
+def test_who_moved_to_another_school_is_not_asked_to_read_for_the_panel(cast, money):
+    money.sits(cast.member)
+    person_leaves(cast.member, cast.moss_bank)
+    mover = takes_over(cast.ferndale, cast.member, by=cast.officer)
+
+    money.request(school=cast.brook_lane, by=cast.organiser)
+
+    assert waiting_for(mover) == []
+
+
+def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, money, told):
+    money.sits(cast.third, cast.ferndale)
+    money.award(money.request(), by=cast.organiser)
+    asks = money.request(title="A quiet room")
+    close(cast.cluster, reason="It merges", by=cast.officer)
+    told()
+
+    with time_machine.travel(timezone.now() + timedelta(days=15)):
+        tell_panels()
+
+    assert not told()
+    assert waiting_for(User.objects.get(pk=cast.organiser.pk)) == []
+    with pytest.raises(ValidationError, match="was closed on"):
+        money.award(asks, by=cast.organiser)
