@@ -269,7 +269,7 @@ def withdraw(invitation, *, by):
 
 def _add(group, school, *, starts_on, by):
     """Make `school` a member of `group` on the word of `by`, who may agree for it."""
-    membership = Membership(group=group, school=school, starts_on=starts_on)
+    membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
     membership.accepted_at = timezone.now() if _leads(school, by) else None
     constraints.save(membership)
     SchoolInvitation.objects.unanswered().filter(group=group, school=school).update(withdrawn_at=timezone.now())

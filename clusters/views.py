@@ -123,7 +123,12 @@ def _check(group, form, by):
     seated = members.seated_posts(group, max(plan.starts_on, timezone.localdate()), schools=plan.new)
     people = [f"{post.holder}, {post.job_in_text}" for posts in seated.values() for post in posts]
     new = School.objects.with_clusters().in_bulk([school.pk for school in plan.new]) if group.is_cluster else {}
-    elsewhere = [f"{school} ({joined.group})" for school in new.values() for joined in school.cluster_memberships]
+    elsewhere = [
+        f"{school} ({joined.group})"
+        for school in new.values()
+        for joined in school.cluster_memberships
+        if not joined.ends_on or joined.ends_on > plan.starts_on
+    ]
     rows = {
         f"Join on {dates.day(plan.starts_on)}": plan.new,
         "Stay in their other cluster too": elsewhere,
@@ -140,6 +145,8 @@ def _check(group, form, by):
         happens.append(
             "Nobody at the schools that join is told now. They are invited to the group’s meetings from then on"
         )
+    if governors := getattr(group, "governor_group", None):
+        happens.append(f"This doesn’t add them to {governors}. Do that on its own page")
     return {
         "title": "Check before you add schools",
         "lead": "",

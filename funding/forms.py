@@ -113,7 +113,7 @@ class GiveForm(forms.Form):
         self.fields["groups"].queryset = Group.objects.clusters().active().of_authority(authority).order_by("name")
 
     def clean(self):
-        """Work out what each group gets, as `budgets`."""
+        """Work out what each group gets, as `budgets`, for their `schools`."""
         cleaned = super().clean()
         if self.errors:
             return cleaned
@@ -121,7 +121,7 @@ class GiveForm(forms.Form):
         schools = {group.pk: [] for group in cleaned["groups"]}
         for membership in Membership.objects.current().filter(group__in=schools).select_related("school"):
             schools[membership.group_id].append(membership.school)
-        self.budgets = []
+        self.budgets, self.schools = [], list(dict.fromkeys(each for those in schools.values() for each in those))
         for group in cleaned["groups"]:
             pence, how = formula.work_out(schools[group.pk], **formula_)
             days = {name: cleaned[name] for name in ("name", "first_day", "last_day")}

@@ -76,16 +76,21 @@ def change_budget(request, budget):
     )
 
 
+def _without_pupils(schools):
+    """A warning, as a list, where the formula counts nothing for the pupils of some of `schools`."""
+    missing = without_figures(schools)
+    return [f"The register doesn’t say how many pupils there are at {listed(missing)}."] if missing else []
+
+
 def _budget_page(request, form, act, **page):
     """A second page says what the formula comes to."""
 
     def check(form):
         budget = form.instance
-        missing = without_figures(form.schools) if budget.how_worked_out else []
         return {
             "title": f"{budget.group} can award {budget.amount}",
             "lead": "",
-            "warnings": [f"The register doesn’t say how many pupils {listed(missing)} has."] if missing else [],
+            "warnings": _without_pupils(form.schools) if budget.how_worked_out else [],
             "rows": [
                 *([("Worked out from", budget.how_worked_out)] if budget.how_worked_out else []),
                 ("Kept as a reserve", pounds(budget.reserve_pence)),
@@ -119,6 +124,7 @@ def give(request, authority):
             "title": f"{short_pounds(sum(each.amount_pence for each in form.budgets))} for "
             f"{count(len(form.budgets), 'cluster')}",
             "lead": "",
+            "warnings": _without_pupils(form.schools),
             "rows": [(each.group, f"{each.amount}\n{each.how_worked_out}") for each in form.budgets],
             "happens": [
                 "The clusters’ chairs and organisers will see this in their daily summary",

@@ -25,8 +25,9 @@ def is_maintained(party):
 
 def reclaims(school):
     """Whether `school`, or its authority for it, gets back the VAT that it pays, so that only the net amount is a cost
-    to its budget."""
-    return is_maintained(school) or any(word in school.type.lower() for word in ACADEMIES)
+    to its budget. Councils do (section 33), and trusts do for their academies."""
+    is_academy = school.kind == School.Kind.TRUST or any(word in school.type.lower() for word in ACADEMIES)
+    return is_maintained(school) or is_academy or school.kind == School.Kind.COUNCIL
 
 
 def cost_of(line):

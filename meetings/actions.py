@@ -207,7 +207,8 @@ def invite_newcomers(meeting):
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return
-    sent = Email.objects.about(*meeting.invited_by).order_by().values_list("recipient")
+    sent = Email.objects.about(*meeting.invited_by).filter(once="")  # reminders carry no calendar entry
+    sent = sent.order_by().values_list("recipient")
     told_on = dict(sent.annotate(day=Max("created_at__date")))
     invited = invited_to(meeting)
     since = seated_since(meeting.group, invited)

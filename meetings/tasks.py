@@ -32,8 +32,10 @@ def remind(after=0):
 
 @shared_task
 def invite_newcomers(after=0):
-    """Invite to the meetings ahead whoever came into their groups in the last few days."""
+    """Invite to the meetings ahead whoever came into their groups in the last few days, and ask them about polls."""
     groups = members.groups_joined_since(timezone.localdate() - A_LONG_WEEKEND)
+    if not after:
+        tasks.for_each(Poll.objects.open().filter(group__in=groups), polls.ask_newcomers)
     ahead = Meeting.objects.open().filter(group__in=groups)
     tasks.in_batches(ahead, actions.invite_newcomers, task=invite_newcomers, after=after)
 

@@ -73,6 +73,9 @@ class Membership(Dated, models.Model):
     ended_with_school = models.BooleanField(
         default=False, editable=False, help_text="It ended because the school closed or another took its place"
     )
+    added_at = models.DateTimeField(
+        null=True, blank=True, editable=False, help_text="When someone entered it, which may be long after it began"
+    )
     accepted_at = models.DateTimeField(
         null=True, blank=True, editable=False, help_text="When the school’s own head teacher accepted it"
     )

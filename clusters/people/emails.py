@@ -63,7 +63,8 @@ def manager_joined(post, *, by):
 def declined(post, *, by):
     """Whoever invited the person hears that they declined, and whoever wants to hand over."""
     to = [person for person in (post.offered_by, post.replaces and post.replaces.user) if person]
-    outbox.tell(f"{post.holder} declined to be {post.title}", to=to, about=post.place, by=by)
+    url = reverse("home") if post.authority_id else ""  # whoever plans a new council can't open its pages
+    outbox.tell(f"{post.holder} declined to be {post.title}", to=to, about=post.place, url=url, by=by)
 
 
 def leader_joined(post, to, *, by):

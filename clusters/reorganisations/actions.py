@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import F, Q
 from django.db.models.functions import Greatest
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters import history, members
@@ -110,7 +111,7 @@ def leave_out(part, *, by):
     if plan.asked_at:
         outbox.withdraw(about=part)
         line = f"{by} took {part.authority} out of the plan for {plan.authority}"
-        outbox.tell(line, to=members.officers_of(part.authority), about=part.authority, by=by)
+        outbox.tell(line, to=members.officers_of(part.authority), about=part.authority, url=reverse("home"), by=by)
     plan.parts.filter(pk=part.pk).delete()
     _keep_rest(plan)
     _dismiss_officers(plan, [part.authority_id], by=by)
@@ -167,7 +168,9 @@ def withdraw(plan, *, by):
     plan.save(update_fields=["withdrawn_at"])
     for part in plan.parts.for_listing().filter(is_own=False) if plan.asked_at else ():
         outbox.withdraw(about=part)
-        outbox.tell(f"{by} withdrew the plan", to=members.officers_of(part.authority), about=part, by=by)
+        outbox.tell(
+            f"{by} withdrew the plan", to=members.officers_of(part.authority), about=part, url=reverse("home"), by=by
+        )
     _dismiss_officers(plan, plan.parts.filter(is_own=False).values("authority"), by=by)
     _record("withdrew the plan for a reorganisation", plan, by=by)
 

@@ -11,8 +11,9 @@ class Division:
     """A few queries, however many schools there are. Each of its `parts` gets `its_schools`, `its_partners` and
     `its_groups`; a group or a partner whose name is taken there gets a `new_name`.
 
-    A group goes with most of its schools, unless someone decided otherwise, and a governor group with its cluster.
-    `divided` are the groups whose schools part, each with `shares`: [(part, number of its schools)]."""
+    A group goes with most of its schools, unless someone decided otherwise, a governor group with its cluster, and a
+    partner with most of its groups. `divided` are the groups whose schools part, each with
+    `shares`: [(part, number of its schools)]."""
 
     def __init__(self, plan):
         self.plan, self.parts = plan, list(plan.parts.for_listing())
@@ -25,6 +26,7 @@ class Division:
         self._place_schools()
         self._place_groups()
         if not self.plan.done_at:
+            self._move_partners()
             self._find_names()
 
     @property
@@ -79,6 +81,17 @@ class Division:
             if len(shares) > 1 and group.matched_cluster_id not in placed:
                 group.shares = shares
                 self.divided.append(group)
+
+    def _move_partners(self):
+        part_of = {group.pk: part for part in self.parts for group in part.its_groups}
+        members, numbers = Membership.objects.not_ended(), defaultdict(Counter)
+        members = members.filter(school__in=self._rest.its_partners, group__authority=self.plan.authority_id)
+        for partner, group in members.order_by("pk").values_list("school", "group"):
+            numbers[partner][part_of[group]] += 1
+        partners, self._rest.its_partners = self._rest.its_partners, []
+        for partner in partners:
+            part = max([self._rest, *self.parts], key=lambda part: numbers[partner.pk][part])
+            part.its_partners.append(partner)
 
     def _find_names(self):
         """Find a free name for each group and partner whose own is taken where it goes."""

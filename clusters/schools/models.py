@@ -132,12 +132,12 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.named_like(typed)
 
     def mentioned_in(self, typed):
-        """Schools with the URN, the postcode or a name that holds every word that is `typed`, but for words that
-        thousands of schools share."""
+        """Schools with the URN or the postcode; schools and partners with a name that holds every word that is `typed`,
+        but for words that thousands of schools share."""
         if typed.strip().isdecimal() or postcode(typed):
             return self.search(typed)
         names = [Q(bare_names__contains=word) for word in words_to_find(typed).split() if len(word) > 2]
-        return self.schools().alias(bare_names=BARE_NAMES).filter(*names) if names else self.none()
+        return self.alias(bare_names=BARE_NAMES).filter(*names) if names else self.none()
 
     def named_like(self, name):
         """Schools that have or had a name like `name`, the likeliest first; open before closed."""

@@ -27,6 +27,8 @@ def choose(budget, posts, *, reserve=(), by):
     asked first: nobody appoints themselves, but the chair of the group belongs to its panel."""
     budget = Budget.objects.locked(budget)
     chosen, reserve = {post.user_id: post for post in posts}, {post.user_id for post in reserve}
+    for member in budget.panel.still_there().exclude(person__in=chosen).for_listing():
+        emails.taken_off(member, by=by)
     budget.panel.exclude(person__in=chosen).delete()
     there = {member.person_id: member for member in budget.panel.all()}
     is_chair = Role.CHAIR in roles_of(by).group.get(budget.group_id, set())

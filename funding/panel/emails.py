@@ -9,6 +9,13 @@ def invited_to_panel(member, *, by):
     outbox.send("funding/panel/emails/panel", to=[member.person], about=member, by=by, member=member)
 
 
+def taken_off(member, *, by):
+    """The person, in their summary. An invitation that hasn't gone out stays here."""
+    outbox.withdraw(about=member)
+    line = "You’re no longer on the panel" if member.accepted_at else "You’re no longer asked to join the panel"
+    outbox.tell(line, to=[member.person], about=member.budget, by=by)
+
+
 def left_panel(budget, *, by):
     outbox.tell(f"{by} isn’t on the panel", to=who_runs(budget), about=budget, by=by)
 
@@ -23,4 +30,13 @@ def decided(request, *, by):
     """All the schools that asked together or get the money, with when it is paid."""
     parts = list(request.instalments.for_listing())
     to = who_asks(request, {*request.schools, *(part.school for part in parts)})
-    outbox.send("funding/panel/emails/decided", to=to, about=request, by=by, request=request, parts=parts)
+    own = who_asks(request)
+    outbox.send(
+        "funding/panel/emails/decided",
+        to=to,
+        about=request,
+        by=by,
+        each=lambda reader: {"may_disagree": reader in own},
+        request=request,
+        parts=parts,
+    )

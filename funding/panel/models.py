@@ -2,13 +2,14 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, ExpressionWrapper, F, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Membership, Post
+from clusters.models import Group, Membership, Post
+from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
-from clusters.permissions.table import Permission
+from clusters.permissions.table import Job, Permission
 from funding.requests.names import refuse_identifiers
 
 PERSON = settings.AUTH_USER_MODEL
@@ -19,8 +20,12 @@ class PanelMemberQuerySet(ScopedQuerySet):
         return super().for_guard().select_related("budget__group", "person", "school", "invited_by")
 
     def still_there(self):
-        """Those who work at the school for which they decide, while it is in the group."""
+        """Those who work at the school for which they decide, in a job that the group is open to, while the school is
+        in the group."""
         posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
+        posts = posts.alias(seats=ExpressionWrapper(OuterRef("budget__group__seats"), Group._meta.get_field("seats")))
+        stands_in = Q(job=Job.DEPUTY, seats__contains=[Job.HEAD])
+        posts = posts.filter(Q(seats__contains=[F("job")]) | Q(job__in=BUDGET_HOLDERS) | stands_in)
         members = Membership.objects.current().filter(group=OuterRef("budget__group"), school=OuterRef("school"))
         return self.filter(Exists(posts), Exists(members))
 

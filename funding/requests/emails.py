@@ -1,7 +1,8 @@
 """The emails about a request until it's decided."""
 
 from clusters import members
-from funding.emails import people_of, who_asks, who_runs
+from funding.emails import who_asks, who_runs
+from funding.panel.seats import seats_of
 from outbox import actions as outbox
 
 
@@ -11,8 +12,8 @@ def asked(request, *, by):
 
 
 def urgent(request, *, by):
-    """Those who award the reserve, now."""
-    to = people_of(request.budget.panel.accepted().filter(awards_reserve=True))
+    """Those who award the reserve and have no interest, now."""
+    to = [seat.member.person for seat in seats_of(request) if seat.member.awards_reserve and not seat.interest]
     outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
 
 

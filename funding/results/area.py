@@ -4,6 +4,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from django.db.models import Count, Q, Sum
+from django.utils import timezone
 
 from clusters import members
 from common.money import short_pounds
@@ -26,8 +27,10 @@ class Totals:
         budgets = list(Budget.objects.of_authority(authority).in_year(year).with_sums().for_listing())
         budgets.sort(key=lambda budget: (budget.group.name, budget.name))
         groups = {budget.group_id for budget in budgets}
-        schools = [school for school in members.schools_in(groups) if not school.is_partner] if groups else []
-        return cls(budgets, schools)
+        if not budgets:
+            return cls([], [])
+        day = min(timezone.localdate(), max(budget.last_day for budget in budgets))
+        return cls(budgets, list(members.schools_in(groups, day).schools()))
 
     @property
     def purse(self):

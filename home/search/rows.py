@@ -82,7 +82,8 @@ WITH meeting AS MATERIALIZED (
     FROM clusters_group WHERE id = ANY(%(groups)s) AND closed_at IS NULL
 
     UNION ALL
-    SELECT 'Schools', 'School', 'clusters:school', id::text, 'school' || id, coalesce(nullif(local_name, ''), name),
+    SELECT 'Schools', CASE kind WHEN 'school' THEN 'School' ELSE 'Organisation' END, 'clusters:school',
+        id::text, 'school' || id, coalesce(nullif(local_name, ''), name),
         'Formerly ' || array_to_string(former_names, ', ') || '.', NULL, NULL, coalesce(urn, id), 1,
         setweight(to_tsvector('english', concat_ws(' ', names, urn, register_number, postcode)), 'A')
     FROM clusters_school WHERE id = ANY(%(schools)s)

@@ -19,7 +19,7 @@ def agreed(share, *, is_last, by):
     """Those who manage the shared invoice read of it in their daily summary. `is_last`: every school has agreed."""
     line = f"{share.school} agreed its share"
     if is_last:
-        line += ". Every school has agreed: you can issue the recharges"
+        line += ". Every school has agreed: the recharges can be issued"
     outbox.tell(line, to=managers_of(share.invoice), about=share.invoice, by=by)
 
 

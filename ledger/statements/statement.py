@@ -43,7 +43,8 @@ class Year:
 def years(school, today):
     """The latest financial years of `school` that have begun by `today`, the latest first."""
     has_council_year = is_maintained(school) or school.authority.nation != LocalAuthority.Nation.ENGLAND
-    months = {School.Kind.SCHOOL: APRIL if has_council_year else SEPTEMBER, School.Kind.COLLEGE: AUGUST}
+    months = {School.Kind.TRUST: SEPTEMBER, School.Kind.COLLEGE: AUGUST}
+    months[School.Kind.SCHOOL] = APRIL if has_council_year else SEPTEMBER
     month = months.get(school.kind, APRIL)
     latest = today.year if today >= date(today.year, month, 1) else today.year - 1
     return [Year(date(latest - back, month, 1)) for back in range(YEARS_BACK)]

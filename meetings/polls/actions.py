@@ -155,6 +155,14 @@ def remind_schools(poll, *, by=None):
 
 
 @transaction.atomic
+def ask_newcomers(poll):
+    """Ask those who came into the group of `poll`, or joined the portal, after the others were asked."""
+    poll = Poll.objects.locked(poll)
+    if not poll.why_closed:
+        emails.asked_later(poll)
+
+
+@transaction.atomic
 def tell_it_closed(poll):
     """Tell whoever asked that it's time to choose, once."""
     poll = Poll.objects.locked(poll)

@@ -8,11 +8,17 @@ from meetings.invited import who_runs
 from meetings.links import reply_link
 from meetings.polls.grid import Grid
 from outbox import actions as outbox
+from outbox.models import Email
 
 
 def asked(poll, *, by):
     """Ask the people of each school which dates suit it."""
     _ask("asked", poll, by=by)
+
+
+def asked_later(poll):
+    """The same for those who have had no email about it."""
+    _ask("asked", poll, by=None, but=[poll.asked_by, *Email.objects.about(poll).readers()])
 
 
 def added(poll, date, *, by):
@@ -43,19 +49,20 @@ def time_to_choose(poll):
     )
 
 
-def _ask(template, poll, *, by, once="", **context):
-    grid, schools = Grid(poll), {}
-    waiting = [school for school, _ in grid.waiting]
+def _ask(template, poll, *, by, once="", but=(), **context):
+    grid, schools, but = Grid(poll), {}, set(but)
+    waiting, choosers = [school for school, _ in grid.waiting], who_chooses(poll)
     for school in waiting:
         for post in grid.posts[school]:
-            if post.accepted_at and school not in schools.setdefault(post.user, []):
+            if post.accepted_at and post.user not in but and school not in schools.setdefault(post.user, []):
                 schools[post.user].append(school)
     outbox.send(
         f"meetings/polls/emails/{template}",
         to=list(schools),
         about=poll,
         by=by,
-        reply_to=next((person.email for person in who_chooses(poll)), None),
+        reply_to=next((person.email for person in choosers), None),
+        chooser=" or ".join(map(str, choosers)) or "Whoever runs the group",
         each=lambda user: {"questions": [(school, reply_link(poll, school, user)) for school in schools[user]]},
         once=once,
         expires_at=poll.closes_at,

@@ -41,6 +41,8 @@ class Bill:
     left_out: list[School]
     counted_on: date | None
     """The date of the oldest numbers of pupils."""
+    joining: list[School]
+    """Those that join later, before the year is over. They can't be asked yet."""
 
     @property
     def total_pence(self):
@@ -66,8 +68,9 @@ def bill_of(partnership, year):
     scheme = FeeScheme.objects.of_partnership(partnership)
     if scheme is None:
         raise ValidationError("Set what members pay first.")
-    staying = partnership.memberships.current().exclude(ends_on__lte=date(year, 9, 1))
-    joined = [membership.school for membership in staying.with_members()]
+    staying = partnership.memberships.not_ended().exclude(ends_on__lte=date(year, 9, 1)).with_members()
+    joined = [membership.school for membership in staying if not membership.is_to_come]
+    joining = [each.school for each in staying if each.school not in joined and each.starts_on < date(year + 1, 9, 1)]
     schools = [member for member in joined if not member.is_partner]
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]
@@ -82,7 +85,7 @@ def bill_of(partnership, year):
         raise ValidationError("At these rates nobody pays anything. Change the rates, or add members first.")
     left_out = [partner for partner, people in partners if scheme.partner_pence and not people]
     dates = [school.census_on for school in schools if scheme.pupil_pence and school.census_on]
-    return Bill(scheme, amounts, left_out, min(dates, default=None))
+    return Bill(scheme, amounts, left_out, min(dates, default=None), joining)
 
 
 def years_to_collect(partnership):

@@ -85,6 +85,8 @@ def _check(partnership, form):
         happens.append(
             f"{names} can’t agree here, because nobody there has joined. Invoice {each} for {amount} yourself"
         )
+    if joining := [str(member) for member in bill.joining]:
+        happens.append(f"Left out, because they haven’t joined yet: {listed(joining)}. Wait, or correct the fee later")
     return {
         "title": f"Check the {form.instance.school_year} fee",
         "lead": "",

@@ -40,4 +40,5 @@ def tick(move, steps, *, sides, by):
 def remove(move, *, by):
     Group.objects.lock_open(move.group)
     history.record(f"removed the list: {move}", by=by, group=move.group, about=move)
+    outbox.withdraw(about=move)
     move.delete()

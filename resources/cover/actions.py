@@ -15,6 +15,8 @@ from resources.cover.candidates import asked, candidates
 from resources.models import CoverRequest
 from resources.staff.timetable import is_at_work
 
+NOBODY_TO_ASK = "There is no other school in {}, so there is nobody to ask."
+
 
 @transaction.atomic
 def ask(cover, *, by):
@@ -36,7 +38,7 @@ def schools_to_ask(cover):
         held = f"holds “{cover.qualification}” until {dates.day(cover.last_day)}"
         raise ValidationError({"qualification": f"Nobody at the other schools of {cover.group} {held}"})
     if not schools:
-        raise ValidationError(f"There is no other school in {cover.group}, so there is nobody to ask.")
+        raise ValidationError(NOBODY_TO_ASK.format(cover.group))
     return schools
 
 
@@ -63,6 +65,8 @@ def accept(cover, *, school, person=None, name="", by):
     if cover.school.is_closed:
         raise ValidationError(f"{cover.school} has closed.")
     refuse_outsiders(cover.group, [school])
+    if school.is_partner:
+        raise ValidationError("Only schools are asked for cover.")
     if cover.qualification:
         able = [(each.user, "" if each.user else each.name) for each in candidates(cover, [school])]
         if (person, name) not in able:

@@ -39,8 +39,9 @@ def candidates(cover, schools):
 
 
 def able(cover, schools):
-    """Those of `schools` that could send someone to `cover`: all others, or those with a Candidate."""
-    others = [school for school in schools if school.pk != cover.school_id]
+    """Those of `schools` that could send someone to `cover`: all others, or those with a Candidate. Partners have no
+    staff for a classroom."""
+    others = [school for school in schools if school.pk != cover.school_id and not school.is_partner]
     if not cover.qualification:
         return others
     have = {candidate.school for candidate in candidates(cover, others)}
@@ -48,8 +49,8 @@ def able(cover, schools):
 
 
 def could_help(cover):
-    """The schools of the group that could send someone to `cover`, by name. Partners have no staff for a classroom."""
-    return able(cover, members.member_schools(cover.group).schools())
+    """The schools of the group that could send someone to `cover`, by name."""
+    return able(cover, members.member_schools(cover.group))
 
 
 def asked(cover, schools=None):

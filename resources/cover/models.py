@@ -108,8 +108,9 @@ class CoverRequestQuerySet(UsedQuerySet):
         return over.order_by("starts_at", "pk")
 
     def of_others(self, schools, *, groups):
-        """Open requests of other schools than `schools` in `groups`."""
-        return self.open().filter(group__in=groups).exclude(school__in=schools)
+        """Open requests of other schools than `schools` in `groups`; none if all of `schools` are partners."""
+        is_asked = Exists(School.objects.schools().filter(pk__in=schools))
+        return self.open().filter(is_asked, group__in=groups).exclude(school__in=schools)
 
     def coverable_by(self, schools, *, groups):
         """Those that ask for no qualification, or for one that staff of `schools` hold."""

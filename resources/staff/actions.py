@@ -173,7 +173,9 @@ def end(shared, times, *, last_day, by):
         elif time in ended:
             time.ends_on = last_day + DAY
             time.save()
-    SharingSchool.objects.filter(shared=shared, times=None, agreed_at=None).delete()
+    for sharing in SharingSchool.objects.filter(shared=shared, times=None, agreed_at=None):
+        emails.no_longer_asked(sharing, shared, by=by)
+        sharing.delete()
     emails.ended(shared, ended, last_day, by=by)
     return shared
 

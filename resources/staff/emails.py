@@ -2,6 +2,7 @@
 
 from clusters import members
 from outbox import actions as outbox
+from outbox.models import Email
 from resources.staff.models import DAY, WeeklyTime
 from resources.staff.timetable import AWAY, coming_months, visits
 
@@ -11,6 +12,14 @@ def asked(sharing, *, by):
     outbox.tell(f"{sharing.school} is asked", to=filter(None, [sharing.shared.person]), about=sharing.shared, by=by)
     to, months = members.budget_holders([sharing.school]), coming_months(sharing.shared, sharing)
     _send("asked", sharing, to=to, by=by, shared=sharing.shared, sharing=sharing, months=months)
+
+
+def no_longer_asked(sharing, shared, *, by):
+    """The leaders of a school that was asked and hasn't answered, in their summary."""
+    if Email.objects.about(sharing).exists():
+        outbox.withdraw(about=sharing)
+        line = f"{shared.employer} no longer asks {sharing.school} to share a member of staff"
+        outbox.tell(line, to=members.budget_holders([sharing.school]), about=shared.group, by=by)
 
 
 def answered(sharing, news, *, by):

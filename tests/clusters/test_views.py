@@ -1,5 +1,7 @@
 """The pages that make and change groups and say which schools are in them."""
 
+from datetime import date
+
 import pytest
 from django.urls import reverse
 
@@ -7,7 +9,7 @@ from clusters import actions, history, members
 from clusters.models import Group, Membership, SchoolInvitation
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import confirm, pages_in, queries, send, text, today_in
+from tests.pages import confirm, day_in, pages_in, queries, send, submit, text, today_in, words
 
 CLUSTER = {"name": "South cluster", "phase": "primary", "area": "Horwich", "seats": ["head"], "profile": "informal"}
 
@@ -281,3 +283,14 @@ def test_the_organiser_of_a_working_party_invites_schools_and_appoints_others(ca
     assert [post.user for post in party.posts.offered()] == [cast.member]
     send(organiser, reverse("clusters:take_out", args=[own.pk]), **today_in("ends_on"))
     assert not members.member_schools(party)
+
+
+def test_the_check_page_of_a_school_that_moves_from_another_cluster(cast, sign_in):
+    school, day = factories.school("Newfield Primary School"), date(2027, 1, 1)
+    factories.cluster("South cluster", school).memberships.update(ends_on=day)
+    typed = {"text": str(school.urn), **day_in("starts_on", day)}
+
+    shown = words(submit(sign_in(cast.officer), "clusters:put_in", cast.cluster.slug, **typed))
+
+    assert "This doesn’t add them to North governors" in shown
+    assert "South cluster" not in shown

@@ -9,11 +9,13 @@ from django.core.exceptions import ValidationError
 from django.db import connection, transaction
 from django.utils import timezone
 
+from clusters.actions import put_in
 from clusters.models import HistoryLine
 from clusters.permissions.table import Job
 from common.editing import Overtaken
 from meetings import actions, tasks
 from meetings.answers.actions import answer
+from meetings.emails import please_answer
 from meetings.models import Answer, Meeting, Reminder
 from outbox.models import Email
 from tests import factories
@@ -381,3 +383,14 @@ def test_who_comes_back_or_answers_for_another_school_is_invited_again_once(cast
 
     (subject,) = told()[cast.member.email]
     assert ("is Moss Bank coming?" if who_moves == "school" else "is Ferndale coming?") in subject
+
+
+def test_a_school_that_is_added_from_a_day_long_gone_is_invited_even_after_a_reminder(cast, meeting, emails_to):
+    school, head = factories.school(), factories.person()
+    factories.post(head, school)
+    put_in(cast.cluster, [school], starts_on=timezone.localdate() - timedelta(days=30), by=cast.officer)
+    please_answer(meeting, to=[head], once="today")
+
+    tasks.invite_newcomers()
+
+    assert [bool(email.attachments) for email in emails_to(head)] == [False, True]

@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+from django.conf import settings
 from django.core.files import File
 from django.core.files.storage import default_storage
 from django.core.management import call_command
@@ -26,7 +27,12 @@ class Command(BaseCommand):
         if connection.introspection.table_names():
             raise CommandError("The database isn’t empty. Make a new one, and name it in DATABASE_URL.")
         if next(stored_files(), None):
-            raise CommandError("There are uploaded files already. Empty the folder that MEDIA_ROOT names.")
+            empty = (
+                "Name a new, empty bucket in MEDIA_BUCKET"
+                if settings.MEDIA_BUCKET
+                else "Empty the folder that MEDIA_ROOT names"
+            )
+            raise CommandError(f"There are uploaded files already. {empty}.")
 
         def load(part):
             into = ["--no-owner", "--no-privileges", "--no-comments", "--exit-on-error", "--jobs=2", "--dbname="]

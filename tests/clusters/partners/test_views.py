@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from clusters.models import School
+from clusters.partners.actions import why_not_led
 from clusters.permissions.table import Job
 from tests import factories
 from tests.pages import queries, send, text, today_in
@@ -105,3 +106,11 @@ def test_nor_does_it_get_the_name_of_a_school_later(cast, sign_in):
     said = text(send(sign_in(cast.principal), page, local_name="Moss Bank Primary School"))
 
     assert "There is a school with this name" in said
+
+
+def test_a_working_party_does_not_stop_the_lead_from_inviting_the_first_leader(cast):
+    college = factories.partner("South College", area=cast.ashworth)
+    for group in (cast.partnership, factories.working_party(cast.partnership)):
+        factories.membership(group, college)
+
+    assert not why_not_led(college, cast.partnership, by=cast.lead)

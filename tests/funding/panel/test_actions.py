@@ -10,9 +10,11 @@ from clusters.models import HistoryLine, Post
 from clusters.permissions.table import Job
 from funding.models import CostLine, FundingRequest
 from funding.panel import actions
+from funding.panel.actions import choose
 from funding.requests import actions as requests
 from funding.requests.actions import send_back
 from ledger.funds.actions import enter
+from outbox.models import Email
 from tests import factories
 from tests.pages import hidden, text
 
@@ -145,3 +147,34 @@ def test_whoever_left_the_school_gets_no_email_about_its_pupil(money, cast, emai
     assert "asks or answers something" in news_to(cast.sbm)[0]
     assert emails_to(senco) == []
     assert "EH-4471" in emails_to(cast.sbm)[-1].subject
+
+
+def test_only_those_who_can_decide_an_urgent_request_are_sent_it(cast, money, told):
+    senco = factories.person()
+    factories.post(senco, cast.ferndale, "senco")  # a job that has no seat in the group any more
+    for person, school in ((cast.member, cast.moss_bank), (cast.third, cast.ferndale), (senco, cast.ferndale)):
+        money.sits(person, school, awards_reserve=True)
+    told()
+
+    money.request(50_000, is_urgent=True, by=cast.sbm)
+
+    assert told().keys() - {cast.organiser.email} == {cast.third.email}
+
+
+def test_only_the_school_that_asked_reads_that_it_can_disagree(cast, money, emails_to):
+    asks = money.request(kind="project", partners=[cast.ferndale])
+    people = cast.member, cast.third
+
+    money.award(asks, by=cast.organiser, outcome="part", pence=100)
+
+    assert ["If you disagree" in emails_to(person)[-1].text for person in people] == [True, False]
+
+
+def test_someone_taken_off_the_panel_before_they_answer_is_told_and_not_invited(cast, money, emails_to, news_to):
+    third, member = cast.third.posts.get(), cast.member.posts.get()
+    choose(money.budget, [third, member], by=cast.organiser)
+
+    choose(money.budget, [member], by=cast.organiser)
+
+    assert emails_to(cast.third)[-1].state != Email.State.QUEUED
+    assert "no longer asked to join the panel" in news_to(cast.third)[-1]

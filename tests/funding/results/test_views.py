@@ -12,7 +12,7 @@ from funding.models import Budget, Review
 from funding.results.area import Totals
 from tests import factories
 from tests.funding.conftest import written
-from tests.pages import confirm, day_in, pages_in, press, queries, text, words
+from tests.pages import confirm, day_in, pages_in, press, queries, submit, text, words
 
 at = pages_in("funding")
 
@@ -122,3 +122,21 @@ def test_in_september_the_council_still_sees_what_is_running_or_due(cast, money,
 
     assert "Pay £1,000.00" in shown
     assert ("given to groups" in shown) == is_running
+
+
+def test_a_school_that_joins_does_not_change_last_years_figures(cast, money, sign_in):
+    Budget.objects.update(first_day=date(2025, 9, 1), last_day=date(2026, 8, 31))
+    factories.membership(cast.cluster, factories.school("Newfield Primary School"), starts_on=date(2026, 9, 1))
+
+    shown = words(sign_in(cast.officer).get(reverse("funding:area", args=[cast.ashworth.code]), {"year": 2025}))
+
+    assert "Moss Bank" in shown
+    assert "Newfield" not in shown
+
+
+def test_giving_money_warns_of_a_school_without_pupil_numbers(cast, sign_in):
+    factories.membership(cast.cluster, factories.school("Newfield Primary School", pupils=None))
+
+    shown = submit(sign_in(cast.officer), "funding:give", cast.ashworth.code, groups=[cast.cluster.pk], per_pupil="10")
+
+    assert "how many pupils there are at Newfield" in words(shown)

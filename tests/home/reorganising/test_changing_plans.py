@@ -1,17 +1,20 @@
 """Plans wait for months, while schools convert, officers leave and colleagues change them."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
+import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Group, Reorganisation, School, Succession
+from clusters.people.actions import decline
 from clusters.reorganisations import actions
 from clusters.reorganisations.followers import codes_now
 from config.tasks import reorganise
 from funding.models import Question
-from outbox.models import Email
+from outbox.models import Email, News
 from tests import factories
+from tests.home.reorganising.conftest import split
 from tests.pages import press, submit, text, words
 
 
@@ -141,3 +144,19 @@ def test_a_council_that_has_groups_keeps_its_own_funding_form(cast):
     agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, takes_rest=True)
     midnight()
     assert not Question.objects.of_authority(cast.elsewhere).exists()
+
+
+@pytest.mark.parametrize("what", ["withdrawn", "left out", "declined"])
+def test_whoever_reads_that_a_plan_fell_through_can_open_its_link(county, sign_in, what):
+    plan = split(county, date(2027, 4, 1), agreed=what != "declined")
+    part = plan.parts.get(authority__name="East Wood")
+    post = part.authority.posts.get()
+    reader = county.officer if what == "declined" else post.user
+
+    {
+        "withdrawn": lambda: actions.withdraw(plan, by=county.officer),
+        "left out": lambda: actions.leave_out(part, by=county.officer),
+        "declined": lambda: decline(post, by=post.user),
+    }[what]()
+
+    assert sign_in(reader).get(News.objects.filter(reader=reader).latest("pk").url, follow=True).status_code == 200

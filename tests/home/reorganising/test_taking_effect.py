@@ -1,6 +1,6 @@
 """A county of 400 schools becomes two councils, at midnight and once."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -12,6 +12,7 @@ from clusters.models import Group, HistoryLine, ImportRun, LocalAuthority, Post,
 from clusters.permissions.table import Job
 from clusters.register import actions as register
 from clusters.reorganisations import actions
+from clusters.reorganisations.division import Division
 from config.tasks import reorganise
 from meetings.models import Term
 from meetings.tasks import invite_newcomers
@@ -247,3 +248,14 @@ def test_withdrawing_a_plan_dismisses_nobody_at_a_council_that_it_did_not_make(c
     actions.withdraw(plan, by=cast.officer)
 
     assert cast.elsewhere.posts.current().get().user == cast.outsider
+
+
+def test_a_partner_goes_to_the_council_that_takes_its_only_cluster(county):
+    college = factories.partner("Alder College", area=county.authority)
+    factories.membership(county.clusters[1], college)
+
+    parts = Division(split(county, date(2027, 4, 1), agreed=False)).parts
+
+    (part,) = [part for part in parts if college in part.its_partners]
+    assert county.clusters[1] in part.its_groups
+    assert not part.takes_rest

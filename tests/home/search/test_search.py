@@ -205,3 +205,9 @@ def test_words_that_are_joined_by_a_sign_are_found(cast, title, typed):
         factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, title=each)
 
     assert names(cast.member, typed) == [("Meetings", title)]
+
+
+def test_a_partner_is_found_by_its_name(cast, sign_in):
+    page = cast.college.get_absolute_url()
+
+    assert page in text(sign_in(cast.organiser).get(reverse("search"), {"q": "East College"}))

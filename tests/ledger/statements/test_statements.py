@@ -15,9 +15,10 @@ from clusters.models import LocalAuthority, School
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.finance.files import file_of
-from ledger.models import PaymentTerms, Recharge, SharedInvoice
+from ledger.models import PaymentTerms, Recharge, Share, SharedInvoice
 from ledger.recharges.actions import set_terms
 from ledger.statements.statement import Statement, Year, years
+from ledger.vat import cost_of
 from tests import factories
 from tests.ledger.pages import page
 from tests.pages import queries, words
@@ -283,3 +284,13 @@ def test_a_commitment_of_march_stays_when_another_school_is_asked_again_in_april
     actions.redraft(invoice, parts=parts, payers={seven.schools[0]: (150_000, 0)}, by=seven.organiser)
 
     assert len(Statement(seven.schools[1], OLD).commitments) == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "month", "pence"), [("trust", 9, 10_000), ("council", 4, 10_000), ("employer", 4, 12_000)]
+)
+def test_the_year_of_a_partner_and_whether_vat_costs_it_anything(db, kind, month, pence):
+    partner = factories.partner("Oak", kind=kind)
+
+    assert years(partner, date(2026, 11, 23))[0].starts_on == date(2026, month, 1)
+    assert cost_of(Share(school=partner, net_pence=10_000, vat_pence=2_000)) == pence

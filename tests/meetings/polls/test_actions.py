@@ -11,6 +11,7 @@ from meetings import tasks
 from meetings.models import Meeting, Poll, PollAnswer
 from meetings.polls import actions, home
 from meetings.polls.grid import Grid, ruled_out_before
+from meetings.tasks import invite_newcomers
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
@@ -218,3 +219,15 @@ def test_a_poll_names_no_day_as_chosen_to_which_its_meeting_moved(cast, poll):
     move(meeting, hours=14 * 24, by=cast.organiser)
 
     assert "The meeting has changed since, and is on Tuesday 26 January" in Poll.objects.get().why_closed
+
+
+def test_only_who_joins_while_a_poll_is_open_is_asked_later_and_once(cast, poll, told):
+    school, head = factories.school(), factories.person()
+    factories.post(head, school)
+    factories.membership(cast.cluster, school, starts_on=timezone.localdate())
+    told()
+
+    invite_newcomers()
+    invite_newcomers()
+
+    assert told() == {head.email: [f"{poll}: which dates suit you?"]}

@@ -9,8 +9,9 @@ from ledger.corrections.actions import correct
 from ledger.models import Agreement
 from outbox.models import Email
 from partnerships import years
+from partnerships.models import FeeScheme
 from tests import factories
-from tests.pages import confirm, press, queries, send, text
+from tests.pages import confirm, press, queries, send, submit, text
 from tests.present import NOW
 
 YEAR = years.year_of(NOW)
@@ -95,3 +96,12 @@ def test_the_total_of_a_fee_follows_its_corrections(cast, collect, sign_in, part
     issued(correct(invoice, parts={cast.moss_bank: 25500}, totals=(25500, 0), reason="Brook Lane left", by=cast.lead))
     said = text(sign_in(cast.lead).get(reverse("partnerships:fee", args=[partnership.slug])))
     assert "£255.00" in said
+
+
+def test_the_check_names_a_school_that_is_left_out_because_it_joins_later(cast, sign_in):
+    FeeScheme.objects.get_or_create(group=cast.partnership, defaults={"school_pence": 15_000})
+    factories.membership(cast.partnership, factories.school("Newfield Primary School"), starts_on="2027-06-01")
+
+    shown = submit(sign_in(cast.lead), "partnerships:collect_fee", cast.partnership.slug, year="2027")
+
+    assert "haven’t joined yet: Newfield" in text(shown)

@@ -1,6 +1,7 @@
 """Two schools see together to the pupils who move from one to the other."""
 
 import pytest
+from django.urls import reverse
 
 from clusters.permissions.table import Job
 from partnerships.models import Move
@@ -72,3 +73,11 @@ def test_who_leads_both_schools_keeps_what_one_has_ticked(cast, move, sign_in):
     assert move.ticks.get(pk=first.pk).school_ticked
     send(sign_in(cast.member), at("move", move), steps=second.pk)
     assert move.ticks.get(pk=first.pk).school_ticked
+
+
+def test_a_list_that_is_removed_at_once_is_not_announced(cast, move, sign_in, news_to):
+    assert news_to(cast.organiser)
+
+    send(sign_in(cast.member), reverse("partnerships:remove_move", args=[move.pk]))
+
+    assert not news_to(cast.organiser)

@@ -1,6 +1,8 @@
 """The pages about cover."""
 
 import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from meetings.terms.models import ClosedDay
 from resources.cover import actions
@@ -215,3 +217,18 @@ def test_the_pages_take_few_queries(cast, need, site_manager, sign_in, count):
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 3]
     assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 4]
+
+
+def test_the_only_school_among_partners_reads_that_there_is_nobody_to_ask(cast, sign_in):
+    party = factories.partnership("Post-16 link", cast.moss_bank, cast.college)
+
+    assert "nobody to ask" in text(sign_in(cast.member).get(reverse("resources:ask_cover", args=[party.slug])))
+
+
+def test_a_partner_is_not_asked_and_cannot_accept(cast, sign_in, need):
+    client, cover = sign_in(cast.principal), actions.ask(need(qualification=""), by=cast.sbm)
+
+    assert "Can you cover at" not in text(client.get("/"))
+    assert "nobody there could come" in text(client.get(reverse("resources:offer_cover", args=[cover.pk])))
+    with pytest.raises(ValidationError, match="Only schools"):
+        actions.accept(cover, school=cast.college, name="Jo Bloggs", by=cast.principal)

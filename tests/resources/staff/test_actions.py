@@ -3,12 +3,14 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from django.utils import timezone
 
 from clusters.models import School
 from clusters.permissions.table import Permission
 from home.leaving import actions as leaving
 from ledger.models import Recharge, SharedInvoice
 from meetings.terms.models import ClosedDay, Term
+from outbox.models import Email
 from resources import tasks
 from resources.cover import actions as cover
 from resources.models import Absence, SharedPerson, WeeklyTime
@@ -342,3 +344,13 @@ def test_a_morning_that_is_over_is_not_charged_because_a_visit_is_still_to_come(
     actions.come_after_all(absence, by=cast.lender)
 
     assert charged_in(now, 2)["Moss Bank Primary School"] == 3 * 114_00
+
+
+def test_a_school_that_was_asked_hears_when_that_is_off(cast, therapist, add, emails_to, news_to):
+    add(cast.moss_bank)
+    actions.ask(therapist, by=cast.lender)
+
+    actions.stop(therapist, last_day=timezone.localdate(), by=cast.lender)
+
+    assert emails_to(cast.member)[-1].state != Email.State.QUEUED
+    assert "no longer asks Moss Bank" in news_to(cast.member)[-1]
