@@ -55,16 +55,16 @@ def _who_invited(invitation):
 def school_closed(membership, *, by):
     """Those who organise the group hear that one of its schools has closed."""
     line = f"{membership.school} has closed: its last day was {dates.day(membership.last_day)}"
-    _tell_of_going(line, membership, by=by)
+    _tell_organisers(line, membership, by=by)
 
 
-def _tell_of_going(line, membership, *, by):
+def _tell_organisers(line, membership, *, by):
     """If the school's people still have roles in the group, the officers hear it too: they may have moved to another
     school, so a person decides."""
     group, to = membership.group, members.organisers(membership.group)
-    if offices := members.offices_held_from(membership):
+    if offices := members.offices_of_school(membership):
         names = listed(sorted({str(office.user) for office in offices}))
-        line += f". Please check who has a role in the group: {names}, from that school"
+        line += f". Please check the roles that its staff still have in the group: {names}"
         to = [*to, *members.officers_of(group.authority)]
     outbox.tell(line, to=to, about=group, by=by)
 
@@ -80,4 +80,4 @@ def school_left(membership, *, successors=(), by):
     """Those who organise the group hear that a school leaves it, and which schools take its place."""
     line = f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"
     line += "".join(f". {school} takes its place: invite it if it should stay in the group" for school in successors)
-    _tell_of_going(line, membership, by=by)
+    _tell_organisers(line, membership, by=by)

@@ -219,18 +219,18 @@ def parts_of(group):
     return Group.objects.active().filter(managed_by=group, kind__in=PARTS).order_by("name")
 
 
-def offices_held_from(membership):
+def offices_of_school(membership):
     """The jobs in the group of `membership` that people of its school have."""
     staff = membership.school.posts.not_ended().values("user")
     offices = membership.group.posts.not_ended().accepted().filter(user__in=staff)
     return offices.select_related("user").order_by("user__name", "pk")
 
 
-def what_outlasts(membership):
+def what_stays_after(membership):
     """Sentences about what doesn't end with `membership`, and has to be ended by itself."""
     school, group = membership.school, membership.group
     offices = [
-        f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_held_from(membership)
+        f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_of_school(membership)
     ]
     return [*offices, *(f"{school} stays in {part}" for part in parts_of(group).joined_by([school]))]
 

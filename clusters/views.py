@@ -172,8 +172,8 @@ def take_out(request, membership):
         title=f"Remove {member} from {group}",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
-            *([f"From that day these people no longer sit in the group for it: {leaving}"] if leaving else []),
-            *members.what_outlasts(membership),
+            *([f"From that day these people no longer represent it in the group: {leaving}"] if leaving else []),
+            *members.what_stays_after(membership),
             "The school’s earlier answers and meetings are kept",
             "Nobody gets an email. Please tell the school yourself",
         ],

@@ -42,6 +42,6 @@ app.conf.beat_schedule = {
     "resources-cover": {"task": "resources.tasks.widen_cover", "schedule": 300},
     "resources-contracts": {"task": "resources.tasks.remind_of_contracts", "schedule": 3600},
     "resources-staff": {"task": "resources.tasks.charge_for_shared_staff", "schedule": 3600},
-    "training-free-places": {"task": "training.tasks.free_places", "schedule": 3600},
+    "training-clear-places": {"task": "training.tasks.clear_places", "schedule": 3600},
     "training-remind": {"task": "training.tasks.remind", "schedule": 600},
 }

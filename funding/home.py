@@ -19,7 +19,7 @@ def waiting_for(user):
 
 def _panels(user):
     """Panels that ask the person to join, and requests on which they haven't voted."""
-    seats = list(PanelMember.objects.asking_of(user))
+    seats = list(PanelMember.objects.of_person(user))
     for member in seats:
         if not member.accepted_at:
             text, group = f"Will you join the panel for {member.budget}?", member.budget.group

@@ -10,7 +10,6 @@ from meetings.terms import actions as terms
 from outbox import actions as outbox
 from resources.bookings import actions as bookings
 from resources.cover import actions as cover
-from resources.models import CoverRequest
 from training import actions as training
 from training.events import actions as events
 from training.models import Event
@@ -20,10 +19,7 @@ from training.models import Event
 def close_group(group, *, reason, by):
     """Close `group`. Cancel its meetings, courses and events that have not begun, and requests for cover that nobody
     has accepted. Raises ValidationError if it is closed already."""
-    for request in (
-        CoverRequest.objects.of_group(group).open().select_for_update(no_key=True, of=["self"]).order_by("pk")
-    ):
-        cover.cancel(request, reason=f"{group} has closed", by=by)
+    cover.cancel_with_group(group, by=by)
     group = groups.close(group, reason=reason, by=by)
     for meeting in Meeting.objects.of_group(group).open():
         rooms.cancel(meeting, reason=reason, by=by)

@@ -19,8 +19,8 @@ NEW_FOR = timedelta(days=60)
 """So long the home page leads to it."""
 GROUPS = 12
 DECISIONS = 10
-NOTES = 3
-"""The notes of so many people are shown: someone may have stood in for a few weeks."""
+NOTES, ACTING_FOR = 3, timedelta(days=366)
+"""Earlier notes are shown too where the last person stayed for less than this: they may only have been acting."""
 
 
 def school_taken_over_by(user):
@@ -42,10 +42,11 @@ def page_of(school, user):
     runs_groups = Post.objects.current().accepted().in_groups().filter(group__in=groups).exclude(user=user)
     colleagues = Post.objects.current().accepted().filter(school=school).exclude(user=user)
     papers = Document.objects.where(user, may=Permission.DOCUMENT_VIEW).filter(group__in=groups)
+    former = list(_former(school, job, user)[:NOTES])
     return {
         "school": school,
-        "former": _former(school, job, user).first(),
-        "notes": [post for post in _former(school, job, user)[:NOTES] if post.note],
+        "former": next(iter(former), None),
+        "notes": [post for post in former if post.note and former[0].ends_on - post.ends_on < ACTING_FOR],
         "to_do": person.to_do_of(user),
         "waiting": sum(map(meetings.is_waiting, ahead.values())),
         "diary": diary[: person.DATES * 2],

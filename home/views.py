@@ -321,10 +321,10 @@ def leave_group(request, membership):
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[
             f"Nobody at {school} is invited to its meetings from that day",
-            *members.what_outlasts(membership),
+            *members.what_stays_after(membership),
             "Places on courses, bookings and cover stay, and are charged as usual",
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
-            "Its organisers see this in their daily summary",
+            "Its organisers, and anyone else who has to act on it, see this in their daily summary",
         ],
         refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
         button="Leave the group",

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from django.utils import timezone
 from django.utils.functional import cached_property
 
 from accounts.models import User
@@ -61,9 +62,10 @@ def seated_since(group, invited):
     """{person's id: the latest day on which they began to sit in `group` for one of the `invited` schools}."""
     joined_on, since = dict(group.memberships.current().values_list("school", "starts_on")), {}
     for school, posts in invited.posts.items():
-        for post in posts:
-            days = [post.starts_on, joined_on.get(school.pk), since.get(post.user_id)]
-            since[post.user_id] = max(filter(None, days))
+        for person in _holders(posts):
+            held = [post for post in posts if post.user_id == person and post.accepted_at]
+            first = min(max(post.starts_on, timezone.localdate(post.accepted_at)) for post in held)
+            since[person] = max(first, joined_on.get(school.pk, first), since.get(person, first))
     return since
 
 

@@ -5,7 +5,6 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
 from clusters import actions as groups
-from clusters import members
 from clusters import members as group_members
 from clusters.forms import PutInForm, TakeOutForm
 from clusters.models import Group, LocalAuthority, Membership
@@ -214,7 +213,7 @@ def end_membership(request, membership):
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             "From that day its people no longer see the partnership’s pages for members",
-            *members.what_outlasts(membership),
+            *group_members.what_stays_after(membership),
             "Fees and other costs from before stay as they are",
         ],
         told=actions.who_is_told([school])[school.pk],

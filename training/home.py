@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from django.db.models import F
+from django.db.models import F, Prefetch
 from django.urls import reverse
 from django.utils import timezone
 
@@ -31,7 +31,8 @@ def diary(user):
     """An Entry for each day of the next sessions in which the person has a place, or that their school hosts, and for
     each event for which they can book."""
     states, hosts = _states_of(user), roles_of(user).places_with("school", BUDGET_HOLDERS)
-    sessions = Session.objects.in_diary(list(states), hosts=hosts).prefetch_related("course__other_groups")
+    for_permission = "course__other_groups", Prefetch("course__places", Place.objects.only("course", "school"))
+    sessions = Session.objects.in_diary(list(states), hosts=hosts).prefetch_related(*for_permission)
     own = ("uid", "starts_at", "ends_at", "days", "room", "event__session")
     of_course = ("course__title", "course__commissioned_by", "course__group__authority")
     for session in sessions.only(*own, *of_course, *school_names("host_school"))[:AT_MOST]:

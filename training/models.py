@@ -12,7 +12,7 @@ from clusters import members
 from clusters.models import Group
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import roles_of
-from clusters.permissions.scope import Scope, ScopedQuerySet
+from clusters.permissions.scope import BELONGING, Scope, ScopedQuerySet
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission, Role
 from common import dates
 from common.money import LARGEST, pounds
@@ -98,7 +98,7 @@ class CourseQuerySet(ScopedQuerySet):
         """Courses that concern `user` and that they may confirm or cancel."""
         own, roles = roles_of(user), WHO_MAY[Permission.COURSE_RUN]
         groups, authorities = own.places_with("group", roles), own.places_with("authority", roles)
-        may_run = Q(group__in=groups) | Q(commissioned_by=user)
+        may_run = Q(group__in=groups) | Q(commissioned_by=user, group__in=own.places_with("group", BELONGING))
         if authorities:
             may_run |= Q(group__authority__in=authorities)
         return self.concerning(user).filter(may_run)

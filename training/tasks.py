@@ -21,9 +21,9 @@ def remind():
 
 
 @shared_task(expires=3600)
-def free_places():
+def clear_places():
     """Give up places that nobody is left to use or to cancel, so that schools that wait get them; and take people off
     the places of schools that they have left."""
     if tasks.is_daytime():
-        tasks.for_each(Place.objects.of_leavers().for_guard(), places.unname_leaver)
+        tasks.for_each(Place.objects.of_leavers().for_guard(), places.remove_leaver)
         tasks.for_each(Place.objects.of_deserted_schools().for_guard(), places.cancel_with_school)

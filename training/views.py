@@ -22,7 +22,8 @@ from meetings.terms import closures
 from outbox.models import Email
 from resources.bookings.views import room_page
 from training import actions
-from training.costs.actions import invoice_of, warnings_of_cancelling
+from training.costs.actions import invoice_of
+from training.costs.views import warnings_of_cancelling
 from training.emails import told_of_opening
 from training.forms import (
     CancelCourseForm,

@@ -220,7 +220,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         end(post, ends_on=ends_on, by=by)
     post = Post.objects.locked(post)
     if note is not None:
-        leave_note(post, note=note)
+        post.note = note
+        post.save(update_fields=["note"])
     for office in offices:
         office = Post.objects.locked(office)
         gone = members.gone_from(office.group, post)
@@ -235,11 +236,6 @@ def leave(post, *, successors, ends_on=None, note=None, by):
                 raise ValidationError(f"{taken.user} has already agreed to take over as {office.title}.")
             follows = {"starts_on": office.ends_on, "replaces": office}
             _offer(Post(user=to, group=office.group, job=office.job, **follows), by=by)
-
-
-def leave_note(post, *, note):
-    """Keep what the next person who has the job of `post` should know."""
-    Post.objects.filter(pk=post.pk).update(note=note)
 
 
 def _stop(post, ends_on, *, keeps_successor=False, by):

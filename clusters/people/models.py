@@ -26,6 +26,7 @@ from clusters.permissions.table import (
 from common import dates
 from common.wording import lower_first
 
+WITH_HANDOVER = (Job.HEAD, Job.SBM)
 PERSON = settings.AUTH_USER_MODEL
 # Time enough to elect or appoint someone at the next meeting of a governing body, which meets each half term.
 TERM_NOTICE = timedelta(days=60)
@@ -79,9 +80,9 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those offered so lately that their person can still accept them."""
         return self.offered().filter(offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
 
-    def with_handover(self):
+    def leading_a_school(self):
         """Those whose people lead a school today, and can leave a note for the next person."""
-        return self.current().accepted().filter(job__in=[Job.HEAD, Job.SBM], school__isnull=False)
+        return self.current().accepted().filter(job__in=WITH_HANDOVER, school__isnull=False)
 
     def offered_to(self, user):
         """Those that `user` can still accept."""
@@ -359,6 +360,11 @@ class Post(Dated, models.Model):
         if self.has_expired:
             return f"This invitation expired on {dates.day(self.last_day_to_accept)}. Ask for a new one."
         return ""
+
+    @property
+    def has_handover(self):
+        """Whether its holder can write a note for the next person."""
+        return bool(self.school_id) and self.job in WITH_HANDOVER
 
     def may_be_changed_by(self, user):
         """Whether `user`, who has POST_CHANGE, may change or end this very post. Leaders, those who oversee them, and

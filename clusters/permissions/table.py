@@ -129,7 +129,7 @@ class Permission(TextChoices):
     JOB_HAND_OVER = "clusters.hand_over", "Hand over a role in a group"
     POST_VIEW = "clusters.view_post", "See who does what at a school or in a group"
     POST_ANSWER = "clusters.answer_post", "Accept or decline a post"
-    POST_NOTE = "clusters.leave_note", "Leave a note for the next person in one's own role"
+    POST_NOTE = "clusters.write_note", "Leave a note for the next person in one's own role"
     POST_CHANGE = "clusters.change_post", "Invite people again, renew their terms and remove them"
     SCHOOL_INVITE_PEOPLE = "clusters.invite_to_school", "Invite people to roles at a school"
     LEADER_INVITE = "clusters.invite_leader", "Invite those who lead a school or a group, and remove them"
@@ -367,7 +367,7 @@ WHO_MAY = {
     Permission.HELP_OFFER: {Role.LENDER},
     Permission.NOTICE_VIEW: PARTICIPANTS,
     Permission.NOTICE_POST: {Role.OFFICER},
-    Permission.FUNDING_VIEW: {Role.HEAD, Role.SBM, Role.ADVISER} | PARTICIPANTS,
+    Permission.FUNDING_VIEW: {Role.SELF, Role.HEAD, Role.SBM, Role.ADVISER} | PARTICIPANTS,
     Permission.FUNDING_SET: {Role.OFFICER} | MONEY_MANAGERS,
     Permission.FUNDING_RUN: {Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER},
     Permission.FUNDING_ASK: {Role.MEMBER, Role.DELEGATE, Role.BUDGET_HOLDER},

@@ -84,7 +84,8 @@ class Division:
 
     def _move_partners(self):
         part_of = {group.pk: part for part in self.parts for group in part.its_groups}
-        members, numbers = Membership.objects.not_ended(), defaultdict(Counter)
+        members, numbers = Membership.objects.not_ended().filter(group__closed_at=None), defaultdict(Counter)
+        members = members.exclude(school__kind=School.Kind.COUNCIL)  # a council's own teams stay with the rest of it
         members = members.filter(school__in=self._rest.its_partners, group__authority=self.plan.authority_id)
         for partner, group in members.order_by("pk").values_list("school", "group"):
             numbers[partner][part_of[group]] += 1

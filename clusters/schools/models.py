@@ -63,6 +63,10 @@ class SchoolQuerySet(ScopedQuerySet):
         """Open schools, without those whose successor has taken over while the register is late."""
         return self.open().exclude(_is_followed(), closes_on__lt=timezone.localdate())
 
+    def without_successor(self):
+        """Those that no other school is confirmed to follow."""
+        return self.exclude(_is_followed())
+
     def gone(self):
         """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor
         counts too; a proposal alone doesn't."""

@@ -93,13 +93,14 @@ def declare(request, *, person, interest, by):
 
 
 def _seat_of(person, request, *, by, refuses_interest=False):
-    seat = next((seat for seat in seats_of(request) if seat.member.person_id == person.pk), None)
-    if seat is None:
-        raise ValidationError(f"{person} is not on the panel.")
-    if refuses_interest and seat.interest:
-        raise ValidationError(f"{person} takes no part in this: {seat.interest}")
+    """`person` may be any user of the portal, so nothing is said of them to someone who may not record for them."""
     if person != by and not may_record(by, request):
         raise ValidationError("You can only answer for yourself.")
+    seat = next((seat for seat in seats_of(request) if seat.member.person_id == person.pk), None)
+    if seat is None:
+        raise ValidationError("You’re not on the panel." if person == by else "That person is not on the panel.")
+    if refuses_interest and seat.interest:
+        raise ValidationError(f"{person} takes no part in this: {seat.interest}")
 
 
 @transaction.atomic

@@ -12,7 +12,7 @@ def invited_to_panel(member, *, by):
 def taken_off(member, *, by):
     """The person, in their summary. An invitation that hasn't gone out stays here."""
     outbox.withdraw(about=member)
-    line = "You’re no longer on the panel" if member.accepted_at else "You’re no longer asked to join the panel"
+    line = "You’re no longer on the panel" if member.accepted_at else "Your invitation to the panel was withdrawn"
     outbox.tell(line, to=[member.person], about=member.budget, by=by)
 
 

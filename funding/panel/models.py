@@ -23,6 +23,7 @@ class PanelMemberQuerySet(ScopedQuerySet):
         """Those who work at the school for which they decide, in a job that the group is open to, while the school is
         in the group."""
         posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
+        # Django can't tell that an outer column is a list, so it's told.
         posts = posts.alias(seats=ExpressionWrapper(OuterRef("budget__group__seats"), Group._meta.get_field("seats")))
         stands_in = Q(job=Job.DEPUTY, seats__contains=[Job.HEAD])
         posts = posts.filter(Q(seats__contains=[F("job")]) | Q(job__in=BUDGET_HOLDERS) | stands_in)
@@ -33,7 +34,7 @@ class PanelMemberQuerySet(ScopedQuerySet):
         """Those who said yes, and are `still_there`."""
         return self.still_there().filter(accepted_at__isnull=False)
 
-    def asking_of(self, user):
+    def of_person(self, user):
         """The seats of `user` in groups that are open, accepted or not."""
         return self.still_there().filter(person=user, budget__group__closed_at=None).select_related("budget__group")
 

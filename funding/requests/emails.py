@@ -12,9 +12,10 @@ def asked(request, *, by):
 
 
 def urgent(request, *, by):
-    """Those who award the reserve and have no interest, now."""
+    """Those who award the reserve and have no interest, now. If there is none, those who choose them."""
     to = [seat.member.person for seat in seats_of(request) if seat.member.awards_reserve and not seat.interest]
-    outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
+    template, to = ("urgent", to) if to else ("nobody_decides", who_runs(request.budget))
+    outbox.send(f"funding/requests/emails/{template}", to=to, about=request, by=by, request=request)
 
 
 def named(request, schools, *, by):

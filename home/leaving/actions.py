@@ -3,8 +3,8 @@
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import members
-from clusters.models import Group
+from clusters import history, members
+from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.people import emails
 from clusters.permissions.table import Job, Permission
@@ -47,3 +47,12 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
         people.offer(post.school, job=Job.HEAD, email=next_email, name=next_name, starts_on=ends_on, by=by)
     elif next_email:
         emails.successor_suggested(post, next_name, next_email, by=by)
+
+
+@transaction.atomic
+def write_note(post, *, note, by):
+    """Keep what the next person who has the job of `post` should know. Nobody is told."""
+    post = Post.objects.locked(post)
+    post.note = note
+    post.save(update_fields=["note"])
+    history.record(f"wrote a note for the next {post.job_in_text}", by=by, school=post.school, about=post)

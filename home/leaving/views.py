@@ -57,17 +57,17 @@ def withdraw_invitation(request, post):
     )
 
 
-@requires(Permission.POST_NOTE, on=Post.objects.for_guard().with_handover())
-def leave_note(request, post):
+@requires(Permission.POST_NOTE, on=Post.objects.for_guard().leading_a_school())
+def write_note(request, post):
     """Write what the next head teacher or business manager should know. A business manager has no leaving page: the
     head teacher says when their role ends."""
     return form_page(
         request,
         NoteForm(request.POST or None, initial={"note": post.note}),
-        lambda form: people.leave_note(post, **form.cleaned_data),
+        lambda form: actions.write_note(post, **form.cleaned_data, by=request.user),
         title=f"A note for the next {post.job_in_text}",
         lead=str(post.school),
-        happens=["Nobody reads it until your last day has been saved", "You can change it until you leave"],
+        happens=["Nobody sees it until your leaving date is entered", "You can change it until you leave"],
         done="Your note is saved.",
         back="accounts:settings",
         back_name="Your account",

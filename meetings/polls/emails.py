@@ -18,7 +18,8 @@ def asked(poll, *, by):
 
 def asked_later(poll):
     """The same for those who have had no email about it."""
-    _ask("asked", poll, by=None, but=[poll.asked_by, *Email.objects.about(poll).readers()])
+    written_to = Email.objects.about(poll).values_list("recipient", flat=True)
+    _ask("asked", poll, by=None, but={poll.asked_by_id, *written_to})
 
 
 def added(poll, date, *, by):
@@ -50,11 +51,11 @@ def time_to_choose(poll):
 
 
 def _ask(template, poll, *, by, once="", but=(), **context):
-    grid, schools, but = Grid(poll), {}, set(but)
+    grid, schools = Grid(poll), {}
     waiting, choosers = [school for school, _ in grid.waiting], who_chooses(poll)
     for school in waiting:
         for post in grid.posts[school]:
-            if post.accepted_at and post.user not in but and school not in schools.setdefault(post.user, []):
+            if post.accepted_at and post.user_id not in but and school not in schools.setdefault(post.user, []):
                 schools[post.user].append(school)
     outbox.send(
         f"meetings/polls/emails/{template}",

@@ -36,7 +36,7 @@ def for_readers(view):
         story, user = Story.objects.find(pk), request.user
         if story and (
             story.is_public
-            or user.has_perm(Permission.STORY_CHANGE, story)
+            or user.has_perm(Permission.STORY_WITHDRAW, story)
             or (user.has_perm(Permission.PARTNERSHIP_VIEW, story) and not story.withdrawn_at)
         ):
             return view(request, story)
@@ -133,7 +133,7 @@ def withdraw_story(request, story):
         lambda _: actions.withdraw(story, by=request.user),
         title=f"Withdraw “{story}”?",
         happens=[
-            "Only the person who shared it and the group’s leaders can still read it",
+            "Only the person who shared it and the leaders of its school and the group can still read it",
             "You can’t put it back, but you can share it again",
             "Nobody gets an email",
         ],

@@ -123,6 +123,14 @@ def cancel(cover, *, reason, by):
     return cover
 
 
+@transaction.atomic
+def cancel_with_group(group, *, by):
+    """Cancel the requests that nobody has accepted, because `group` closes. The schools that asked are told too."""
+    waiting = CoverRequest.objects.of_group(group).open()
+    for cover in waiting.select_for_update(no_key=True, of=["self"]).order_by("pk"):
+        emails.cancelled_with_group(cancel(cover, reason=f"{group} has closed", by=by), by=by)
+
+
 def _save(cover):
     """Store a new state, and take back emails about the one before that haven't gone out."""
     constraints.save(cover)

@@ -69,6 +69,11 @@ def cancelled(cover, *, by):
     _text(f"{cover.school.short_name} no longer needs cover: {cover}.", cover, to=[each for each in told if each != by])
 
 
+def cancelled_with_group(cover, *, by):
+    """The school that asked, which still needs someone."""
+    _send("group_closed", cover, to=members.budget_holders([cover.school]), by=by)
+
+
 def _send(template, cover, *, to, by, **context):
     outbox.send(
         f"resources/cover/emails/{template}",

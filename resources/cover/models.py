@@ -314,7 +314,7 @@ class CoverRequest(Used):
             return f"This request was cancelled on {dates.day(self.cancelled_at)}: {self.reason}"
         if self.lender_id:
             return "Another school has already accepted. Nobody else is needed."
-        return "This request is over, so it can no longer be accepted." if self.is_over else ""
+        return "This request is over, so it can no longer be accepted." if self.is_over else self.group.why_closed
 
     @property
     def can_be_withdrawn(self):

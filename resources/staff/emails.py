@@ -18,7 +18,7 @@ def no_longer_asked(sharing, shared, *, by):
     """The leaders of a school that was asked and hasn't answered, in their summary."""
     if Email.objects.about(sharing).exists():
         outbox.withdraw(about=sharing)
-        line = f"{shared.employer} no longer asks {sharing.school} to share a member of staff"
+        line = f"{shared.employer} has withdrawn its request to share a member of staff with {sharing.school}"
         outbox.tell(line, to=members.budget_holders([sharing.school]), about=shared.group, by=by)
 
 

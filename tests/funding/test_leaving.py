@@ -20,7 +20,10 @@ page = pages_in("funding")
 
 
 def test_a_school_that_left_sees_its_own_request_and_no_other(cast, money, sign_in):
-    own, other = money.request(), money.request(school=cast.brook_lane, by=cast.organiser, title="A quiet room")
+    own, other = (
+        money.request(by=cast.deputy),
+        money.request(school=cast.brook_lane, by=cast.organiser, title="A quiet room"),
+    )
     school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
     head = sign_in(cast.member)
 
@@ -30,6 +33,7 @@ def test_a_school_that_left_sees_its_own_request_and_no_other(cast, money, sign_
     assert other.title not in shown
     assert f'"{money.budget.get_absolute_url()}"' not in shown
     assert head.get(other.get_absolute_url()).status_code == 404
+    assert sign_in(cast.deputy).get(own.get_absolute_url()).status_code == 200
     assert "The request is withdrawn" in text(send(head, page("withdraw", own)))
 
 

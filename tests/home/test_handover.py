@@ -82,7 +82,7 @@ def test_the_note_reaches_the_next_head_after_an_acting_one(cast, sign_in, time_
 
 def test_a_business_manager_leaves_a_note_for_the_next_one(cast, sign_in):
     post, client = cast.sbm.posts.get(), sign_in(cast.sbm)
-    page, successor = reverse("leave_note", args=[post.pk]), factories.person()
+    page, successor = reverse("write_note", args=[post.pk]), factories.person()
     assert page in text(client.get(reverse("accounts:settings")))
 
     send(client, page, note="The journal sheet goes in on the 25th.")

@@ -86,7 +86,7 @@ def test_roles_in_the_group_carry_on_and_the_officers_are_asked_to_check_them(ca
     press(client, shown)
 
     assert f"{cast.organiser} stays organiser until that role is ended" in text(shown)
-    assert f"Please check who has a role in the group: {cast.organiser}" in news_to(cast.officer)[-1]
+    assert f"roles that its staff still have in the group: {cast.organiser}" in news_to(cast.officer)[-1]
 
 
 def test_the_page_names_the_working_parties_in_which_the_school_stays(cast, sign_in):

@@ -87,7 +87,7 @@ def test_the_last_agreement_says_that_the_recharges_can_be_issued(seven, news_to
         agree(share, by=head)
 
     lines = news_to(seven.organiser)
-    assert [line.endswith("you can issue the recharges") for line in lines] == [False] * 5 + [True]
+    assert [line.endswith("the recharges can be issued") for line in lines] == [False] * 5 + [True]
 
 
 def test_a_decision_of_the_group_does_not_make_the_first_agreement_the_last(seven, news_to):
@@ -131,7 +131,7 @@ def test_a_question_on_the_last_day_to_answer_is_emailed_with_its_reason(seven, 
     email = emails_to(seven.organiser)[-1]
     assert email.subject == "School 102 has a question about “IOSH Managing Safely”"
     assert "We booked <one> place" in email.text
-    assert "You can’t issue the recharges until School 102 has agreed." in email.text
+    assert "The recharges can’t be issued until School 102 has agreed." in email.text
     assert news_to(seven.organiser) == []
 
 

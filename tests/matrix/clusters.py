@@ -13,7 +13,7 @@ clusters:edit_group               in   -   -    -   no  no  no   no   yes yes   
 clusters:features                 in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  yes
 end_post                          in   -   no   no  no  no  yes  no   no  no    no   no   no    -    -     no  yes
 end_post@group                    in   -   -    -   no  no  no   no   yes yes   no   no   no    -    -     no  yes
-leave_note                        in   -   no   no  yes no  no   no   no  no    no   no   no    -    -     no  no
+write_note                        in   -   no   no  yes no  no   no   no  no    no   no   no    -    -     no  no
 withdraw_invitation               in   -   no   no  no  no  yes  no   no  no    no   no   no    -    -     no  no
 clusters:group_history            in   -   -    -   no  no  yes  no   yes yes   yes  yes  yes   no   no    no  yes
 clusters:hand_over                in   -   -    -   no  no  no   no   yes no    no   no   no    -    -     no  yes
@@ -71,7 +71,7 @@ def stage(cast):
         "clusters:invite_leader": cast.cluster.memberships.get(school=cast.college).pk,
         "clusters:take_out": cast.cluster.memberships.get(school=cast.moss_bank).pk,
         "end_post": at_school.pk,
-        "leave_note": at_school.pk,
+        "write_note": at_school.pk,
         "end_post@group": in_group.pk,
         "withdraw_invitation": offered.pk,
         "clusters:hand_over": in_group.pk,

@@ -10,7 +10,7 @@ from django.db import connection, transaction
 from django.utils import timezone
 
 from clusters.actions import put_in
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Post
 from clusters.permissions.table import Job
 from common.editing import Overtaken
 from meetings import actions, tasks
@@ -394,3 +394,26 @@ def test_a_school_that_is_added_from_a_day_long_gone_is_invited_even_after_a_rem
     tasks.invite_newcomers()
 
     assert [bool(email.attachments) for email in emails_to(head)] == [False, True]
+
+
+def test_a_second_job_at_the_same_school_brings_no_second_invitation(cast, draft, now, told):
+    actions.schedule(draft(group=cast.governors), by=cast.officer)
+    now.move_to(timezone.now() + timedelta(days=1))
+    factories.post(cast.governor, cast.moss_bank, "chair_of_governors", starts_on=timezone.localdate())
+    told()
+
+    tasks.invite_newcomers()
+
+    assert not told()
+
+
+def test_a_head_is_invited_for_a_second_school_once_they_have_accepted_it(cast, meeting, now, emails_to):
+    now.move_to(timezone.now() + timedelta(days=1))
+    offer = factories.post(cast.member, cast.ferndale, starts_on=timezone.localdate(), accepted_at=None)
+    actions.invite_newcomers(meeting)
+    now.move_to(timezone.now() + timedelta(days=2))
+    Post.objects.filter(pk=offer.pk).update(accepted_at=timezone.now())
+
+    actions.invite_newcomers(meeting)
+
+    assert ["Ferndale" in email.text for email in emails_to(cast.member)] == [False, True]

@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
+import pytest
 from django.urls import reverse
 
 from accounts.models import User
@@ -10,6 +11,7 @@ from clusters.permissions.roles import roles_of
 from tests.training.changing import name
 from tests.training.events.typed import publish
 from training import actions, home
+from training.home import diary
 from training.places import actions as places
 from training.tickets import actions as tickets
 
@@ -102,3 +104,13 @@ def test_an_event_is_in_the_diary_of_those_it_invites(cast, now):
     tickets.book(event, [], by=cast.member)
     assert [entry.state for entry in home.diary(cast.member)] == ["On the waiting list"]
     assert list(home.diary(cast.outsider)) == []
+
+
+@pytest.mark.parametrize("number", [1, 5])
+def test_the_diary_takes_few_queries(cast, opened, on, django_assert_num_queries, number):
+    for day in range(number):
+        opened(on(11 + day), title=f"Day {day}")
+    user = User.objects.get(pk=cast.organiser.pk)
+
+    with django_assert_num_queries(7):
+        assert len(list(diary(user))) == number

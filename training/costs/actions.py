@@ -60,13 +60,6 @@ def invoice_of(course):
     return invoices.filter(credit_note__isnull=True).order_by("pk").first()
 
 
-def warnings_of_cancelling(course):
-    """What whoever cancels `course` must know about its cost, as a list."""
-    invoice = invoice_of(course)
-    stays = "The schools still owe their shares until someone withdraws or credits it"
-    return [f"Its cost has already been shared, in shared invoice number {invoice.number}. {stays}."] if invoice else []
-
-
 def same_invoices(course, reference, user):
     """Shared invoices that `user` may see with the provider of `course` and the invoice number `reference`."""
     invoice = SharedInvoice(supplier=course.provider, invoice_reference=reference)

@@ -54,3 +54,10 @@ def _may_still_change(course):
         return []
     until = dates.near_day(max(days))
     return [f"Places can be cancelled for free until {until}. If one is, you’ll have to change this invoice."]
+
+
+def warnings_of_cancelling(course):
+    """What whoever cancels `course` must know about its cost, as a list."""
+    invoice = actions.invoice_of(course)
+    stays = "The schools still owe their shares until someone withdraws or credits it"
+    return [f"Its cost has already been shared, in shared invoice number {invoice.number}. {stays}."] if invoice else []

@@ -18,7 +18,7 @@ from common.pages import form_page
 from common.wording import count, lower_first
 from meetings.terms import closures
 from outbox.models import Email
-from training.costs.actions import warnings_of_cancelling
+from training.costs.views import warnings_of_cancelling
 from training.events import actions
 from training.events.calendars import entry_of
 from training.events.forms import ChangeEventForm, EventForm

@@ -55,11 +55,11 @@ class PlaceQuerySet(ScopedQuerySet):
 
     def of_leavers(self):
         """Those on courses whose person has left the school, unless their session has begun. The people of a school
-        that closed keep theirs: they have usually moved on together."""
+        that has closed or become an academy keep theirs: they have usually moved on together."""
         posts = Post.objects.not_ended().filter(user=OuterRef("person"), school=OuterRef("school"))
-        named = self.held().unmarked().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
-        ahead = named.exclude(session__starts_at__lte=timezone.now())
-        return ahead.filter(~Exists(posts), ~Exists(School.objects.gone().filter(pk=OuterRef("school"))))
+        same = School.objects.without_successor().open().filter(pk=OuterRef("school"))
+        named = self.held().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
+        return named.filter(~Exists(posts), Exists(same)).exclude(session__starts_at__lte=timezone.now())
 
     def of_person(self, user):
         return self.filter(person=user)

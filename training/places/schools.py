@@ -1,6 +1,6 @@
 """The places of a course, school by school."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import timedelta
 from itertools import groupby
 
@@ -47,7 +47,7 @@ def schools_of(course, places):
 
 def own_schools(course, rows, user):
     """The same for the schools for which `user` reserves places, also if they have none yet: first their own, then
-    those whose training they book. A school that has left keeps its places, and gets no more."""
+    those whose training they book. A school that has left keeps the places it holds, and gets no more."""
     roles = roles_for(user, {Role.HELPER})
     budgets, helped = (
         {school for group in course.groups for school in schools.get(group.pk, ())}
@@ -57,7 +57,11 @@ def own_schools(course, rows, user):
     own += School.objects.filter(pk__in=helped - budgets) if helped else []
     found = {row.school: row for row in rows}
     led = roles.places_with("school", BUDGET_HOLDERS)
-    left = [replace(row, allowed=0) for row in rows if row.school.pk in led and row.school not in own]
+    left = [
+        SchoolRow(row.school, [place for place in row.places if place.is_held], allowed=0)
+        for row in rows
+        if row.school.pk in led and row.school not in own and row.held
+    ]
     return [found.get(school) or _row(course, school, []) for school in own] + left
 
 

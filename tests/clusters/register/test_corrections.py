@@ -89,7 +89,7 @@ def test_officers_are_told_once_who_of_a_closed_school_still_has_a_role_in_its_g
         bring_in(closed(cast.brook_lane.urn, "Brook Lane"), name=name)
 
     (line,) = [line for line in news_to(cast.officer) if line.startswith("North cluster")]
-    assert f"Please check who has a role in the group: {cast.organiser}, from that school" in line
+    assert f"Please check the roles that its staff still have in the group: {cast.organiser}" in line
 
 
 def test_a_school_that_takes_its_old_name_back_was_not_formerly_called_so(db, bring_in):

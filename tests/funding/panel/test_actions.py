@@ -177,4 +177,12 @@ def test_someone_taken_off_the_panel_before_they_answer_is_told_and_not_invited(
     choose(money.budget, [member], by=cast.organiser)
 
     assert emails_to(cast.third)[-1].state != Email.State.QUEUED
-    assert "no longer asked to join the panel" in news_to(cast.third)[-1]
+    assert "invitation to the panel was withdrawn" in news_to(cast.third)[-1]
+
+
+def test_the_organisers_are_emailed_an_urgent_request_that_nobody_can_decide(cast, money, emails_to):
+    money.sits(cast.member, awards_reserve=True)
+
+    money.request(50_000, is_urgent=True, by=cast.sbm)
+
+    assert "Choose who can award from the reserve" in emails_to(cast.organiser)[-1].text

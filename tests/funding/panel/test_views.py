@@ -220,3 +220,15 @@ def test_the_count_of_a_decision_stays(money, cast, sign_in):
     Membership.objects.filter(school=cast.ferndale).update(ends_on="2027-01-11")
     page = words(sign_in(cast.member).get(at("request", request)))
     assert "2 for and 1 against" in page
+
+
+def test_a_vote_for_someone_else_tells_neither_their_name_nor_their_interest(cast, money, sign_in):
+    asks, stranger = money.request(), factories.person("x@far.example", "Zebedee Stranger")
+    money.sits(cast.third, cast.ferndale)
+    panel.declare(asks, person=cast.third, interest="The therapist is my sister", by=cast.third)
+
+    def answer(person, by):
+        return words(sign_in(by).post(at("vote", asks), {"person": person.pk, "answer": "for"}, follow=True))
+
+    assert "Zebedee" not in answer(stranger, cast.organiser)
+    assert "my sister" not in answer(cast.third, cast.member)

@@ -225,6 +225,7 @@ def test_only_who_joins_while_a_poll_is_open_is_asked_later_and_once(cast, poll,
     school, head = factories.school(), factories.person()
     factories.post(head, school)
     factories.membership(cast.cluster, school, starts_on=timezone.localdate())
+    Email.objects.to(cast.member).update(state=Email.State.FAILED)
     told()
 
     invite_newcomers()

@@ -227,12 +227,13 @@ def test_nobody_is_asked_again_where_both_schools_have_closed(cast, third, need,
     assert not told()
 
 
-def test_a_request_that_nobody_accepted_is_cancelled_when_its_group_closes(cast, need, site_manager):
+def test_a_request_that_nobody_accepted_is_cancelled_when_its_group_closes(cast, need, site_manager, emails_to):
     cover = actions.ask(need(), by=cast.sbm)
 
     close_group(cast.cluster, reason="It merges", by=cast.officer)
 
     assert "North cluster has closed" in CoverRequest.objects.get(pk=cover.pk).why_closed
+    assert "Please find cover another way" in emails_to(cast.sbm)[-1].text
 
 
 def test_nobody_is_asked_again_in_a_group_that_has_closed(cast, need, site_manager, third, emails_to):

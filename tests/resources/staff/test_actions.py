@@ -353,4 +353,4 @@ def test_a_school_that_was_asked_hears_when_that_is_off(cast, therapist, add, em
     actions.stop(therapist, last_day=timezone.localdate(), by=cast.lender)
 
     assert emails_to(cast.member)[-1].state != Email.State.QUEUED
-    assert "no longer asks Moss Bank" in news_to(cast.member)[-1]
+    assert "has withdrawn its request" in news_to(cast.member)[-1]

@@ -21,7 +21,7 @@ from training import actions
 from training.models import Course, Session
 from training.places import actions as places
 from training.places.models import Place
-from training.tasks import free_places
+from training.tasks import clear_places
 
 CALLED = "Managing safely (North cluster)"
 
@@ -408,11 +408,11 @@ def test_the_places_of_a_closed_school_go_to_those_that_wait_once_nobody_is_left
     places.reserve(course, cast.moss_bank, number=2, by=cast.sbm)
     places.reserve(course, cast.brook_lane, by=cast.organiser)
     converts(cast.moss_bank, by=cast.officer)
-    free_places()
+    clear_places()
     assert course.places.held().of_school(cast.moss_bank).count() == 2
 
     now.move_to(LATER)
-    free_places()
+    clear_places()
 
     assert [place.school for place in course.places.paid()] == [cast.brook_lane]
 
@@ -435,6 +435,6 @@ def test_a_closed_school_keeps_its_places_on_a_course_that_is_over(cast, course,
     converts(cast.moss_bank, by=cast.officer)
     now.move_to(LATER)
 
-    free_places()
+    clear_places()
 
     assert course.places.held().count() == 1

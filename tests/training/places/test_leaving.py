@@ -3,13 +3,15 @@
 from django.urls import reverse
 
 from accounts.models import User
+from clusters.models import School
 from tests.closing import converts
 from tests.leaving import person_leaves, school_leaves
 from tests.pages import pages_in, text
 from tests.training.changing import fresh, name
 from training import actions
 from training.home import waiting_for
-from training.tasks import free_places
+from training.places import actions as places
+from training.tasks import clear_places
 
 page = pages_in("training")
 
@@ -26,7 +28,7 @@ def test_a_school_that_left_keeps_its_places_and_gets_no_more(cast, course, rese
     assert sign_in(cast.third).get(course.get_absolute_url()).status_code == 404
 
 
-def test_a_school_that_left_is_not_promised_a_place_from_the_waiting_list(cast, course, reserve, told):
+def test_a_school_that_left_is_not_promised_a_place_from_the_waiting_list(cast, course, reserve, told, sign_in):
     for school, number in ((cast.brook_lane, 2), (cast.ferndale, 1), (cast.moss_bank, 1)):
         reserve(school, number)
     school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
@@ -35,6 +37,7 @@ def test_a_school_that_left_is_not_promised_a_place_from_the_waiting_list(cast, 
     actions.confirm(course, by=cast.organiser)
 
     assert cast.sbm.email not in told()
+    assert "On the waiting list" not in text(sign_in(cast.sbm).get(course.get_absolute_url()))
 
 
 def test_the_school_says_who_goes_instead_of_someone_who_has_left(cast, course, reserve, told):
@@ -44,12 +47,13 @@ def test_the_school_says_who_goes_instead_of_someone_who_has_left(cast, course, 
     person_leaves(cast.member, cast.moss_bank)
     told()
 
-    free_places()
-    free_places()
+    clear_places()
+    clear_places()
 
     news = told()
     assert [len(news[person.email]) for person in (cast.member, cast.sbm)] == [1, 1]
     assert fresh(place).is_held
+    assert "who has left" in cast.moss_bank.history.latest("pk").text
     assert [each.text for each in waiting_for(User.objects.get(pk=cast.sbm.pk))] == [f"{course}: who’s going?"]
 
 
@@ -57,9 +61,33 @@ def test_people_keep_their_places_when_their_school_becomes_an_academy(cast, cou
     (place,) = reserve(cast.moss_bank)
     name(place, person=cast.deputy, by=cast.sbm)
     converts(cast.moss_bank, by=cast.officer)
+    School.objects.filter(pk=cast.moss_bank.pk).update(
+        status=School.Status.OPEN, closes_on=None
+    )  # the register is late
     now.move_to("2026-11-25T10:00Z")
 
-    free_places()
+    clear_places()
 
     assert not cast.deputy.posts.not_ended().filter(school=cast.moss_bank)
     assert fresh(place).person == cast.deputy
+
+
+def test_nobody_is_asked_to_fill_a_place_on_a_course_that_is_over(cast, opened, on, now, told):
+    course = opened(on(14), on(21))
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    name(place, person=cast.deputy, by=cast.sbm)
+    actions.confirm(course, by=cast.organiser)
+    now.move_to("2027-07-20T10:00Z")
+    person_leaves(cast.deputy, cast.moss_bank)
+    told()
+    clear_places()
+    assert told() == {}
+
+
+def test_who_commissioned_a_course_and_left_is_not_asked_to_decide_it(cast, opened, on, now):
+    places.reserve(opened(on(), by=cast.member), cast.moss_bank, by=cast.sbm)
+    school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+
+    now.move_to("2026-12-14T10:00Z")
+
+    assert waiting_for(User.objects.get(pk=cast.member.pk)) == []
