@@ -21,6 +21,16 @@ def people_of(panel):
     return [member.person for member in panel.select_related("person")]
 
 
+def nobody_decides(budget, *, about, is_urgent=False):
+    """Whoever chooses the panel or, where there is no such person, the officers."""
+    runs = list(who_runs(budget))
+    to, said = (
+        runs or members.officers_of(budget.group.authority),
+        {"is_urgent": is_urgent, "has_organiser": bool(runs)},
+    )
+    outbox.send("funding/emails/nobody_decides", to=to, about=about, budget=budget, **said)
+
+
 def set_up(budget, *, by):
     """Whoever runs it, and whoever holds the money."""
     line = f"The group can award {budget.amount}. Next, plan when a panel meets"

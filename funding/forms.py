@@ -10,6 +10,7 @@ from clusters.models import Group, Membership, School
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
 from common.school_days import year_in_words, year_of
+from common.wording import listed
 from funding import formula
 from funding.models import Budget
 
@@ -129,6 +130,8 @@ class GiveForm(forms.Form):
             self.budgets.append(
                 Budget(group=group, amount_pence=pence, how_worked_out=how, reserve_pence=reserve, **days)
             )
-        if not all(budget.amount_pence for budget in self.budgets):
+        if not any(formula_.values()):
             self.add_error("per_school", "Enter how much each cluster gets per school, per pupil or per FSM pupil")
+        elif empty := [str(budget.group) for budget in self.budgets if not budget.amount_pence]:
+            self.add_error("groups", f"Untick {listed(empty)}: at these rates there is nothing to give")
         return cleaned

@@ -203,7 +203,7 @@ def withdraw(invoice, *, by):
 
 def earliest_answer_day(invoice):
     """The first day that can be the last day to answer for schools that are asked to agree `invoice` today."""
-    return closures.school_day_after(timezone.localdate(), DAYS_TO_ANSWER, authority=invoice.group.authority)
+    return closures.school_day_for_all(timezone.localdate(), DAYS_TO_ANSWER, group=invoice.group)
 
 
 @transaction.atomic
@@ -247,12 +247,16 @@ def _agree_own(shares, *, by):
     return others
 
 
-def who_cannot_agree(shares, recharges=()):
+def who_cannot_agree(shares, recharges=(), *, but=()):
     """A sentence that names the partners who would pay one of `shares` or `recharges`, though nobody there has joined;
-    empty if there are none."""
+    empty if there are none `but` those that have agreed already."""
     payers = [share.school for share in shares if share.gross_pence] + [recharge.payer for recharge in recharges]
     partners = dict.fromkeys(payer for payer in payers if isinstance(payer, School) and payer.is_partner)
-    names = [str(partner) for partner, people in members.budget_holders_by_school(partners) if not people]
+    names = [
+        str(partner)
+        for partner, people in members.budget_holders_by_school(partners)
+        if not people and partner not in but
+    ]
     if not names:
         return ""
     them = "them" if len(names) > 1 else "it"
@@ -278,7 +282,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     lock_parties(invoice, [*silent, *(recharge.creditor for recharge in recharges)])
     with_silence(shares)
     _refuse(why_not_issued(invoice, shares))
-    _refuse(who_cannot_agree(shares, recharges))
+    _refuse(who_cannot_agree(shares, recharges, but=[share.school for share in shares if share.answer]))
     _refuse(_why_not_alone(shares, recharges, by=by))
     outbox.withdraw(about=invoice)
     _make_final(invoice, recharges, by=by, posting_on=posting_on)

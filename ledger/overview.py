@@ -156,7 +156,7 @@ class Overview:
         if self.invoice.is_payout:
             return f"{self.invoice.into_fund} pays {self.invoice.total} to {schools}."
         if self.invoice.is_fee:
-            return f"{schools} pay {pounds(self.invoice.gross_pence)} into {self.invoice.into_fund}."
+            return f"{self.invoice.into_fund} gets {pounds(self.invoice.gross_pence)} from {schools}."
         payers = listed(str(line.school) for line in self.paid)
         if self.invoice.items:
             borrowers = listed(str(share.school) for share in self.shares)

@@ -1,6 +1,7 @@
 """The emails about meetings: who is told what."""
 
 from django.conf import settings
+from django.utils import timezone
 from django.utils.text import capfirst
 
 from common import calendars, dates
@@ -41,7 +42,8 @@ def please_answer(meeting, *, to, once, by=None):
 
 def reminder(meeting, *, to):
     """The day before, remind everyone who may come."""
-    _send("reminder", meeting, to=to, once="the day before")
+    is_today = timezone.localdate(meeting.starts_at) == timezone.localdate()  # after an outage
+    _send("reminder", meeting, to=to, once="the day before", is_today=is_today)
 
 
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):
@@ -101,4 +103,5 @@ def _coming(people):
     """ "Daniel Okafor and Priya Nair are", or how many schools are."""
     if len(people) > MOST_NAMES:
         return f"{len(people)} schools are"
+    people = list(dict.fromkeys(people))  # someone may come for two schools
     return f"{listed(people)} {'is' if len(people) == 1 else 'are'}" if people else ""

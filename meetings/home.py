@@ -97,7 +97,8 @@ def _decisions(user):
         if decision.missed_by in seats.get(decision.meeting.group_id, ()):
             url = f"{reverse('meetings:reply', args=[decision.pk])}?school={decision.missed_by}"
             group = decision.meeting.group
-            yield ToDo(f"Decided: {decision}", "Reply for your school", "Reply", url, decision.object_by, group)
+            school = roles_of(user).schools[decision.missed_by] if len(seats[group.pk]) > 1 else "your school"
+            yield ToDo(f"Decided: {decision}", f"Reply for {school}", "Reply", url, decision.object_by, group)
 
 
 def _followups(user):

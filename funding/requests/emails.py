@@ -1,7 +1,7 @@
 """The emails about a request until it's decided."""
 
 from clusters import members
-from funding.emails import who_asks, who_runs
+from funding.emails import nobody_decides, who_asks, who_runs
 from funding.panel.seats import seats_of
 from outbox import actions as outbox
 
@@ -14,8 +14,10 @@ def asked(request, *, by):
 def urgent(request, *, by):
     """Those who award the reserve and have no interest, now. If there is none, those who choose them."""
     to = [seat.member.person for seat in seats_of(request) if seat.member.awards_reserve and not seat.interest]
-    template, to = ("urgent", to) if to else ("nobody_decides", who_runs(request.budget))
-    outbox.send(f"funding/requests/emails/{template}", to=to, about=request, by=by, request=request)
+    if to:
+        outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
+    else:
+        nobody_decides(request.budget, about=request, is_urgent=True)
 
 
 def named(request, schools, *, by):

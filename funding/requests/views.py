@@ -11,6 +11,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import checksum, form_page
+from common.pagination import id_in
 from common.wording import count
 from funding.models import Budget, FundingRequest
 from funding.payments.sharing import describe_parts
@@ -52,8 +53,8 @@ def ask(request, budget):
     asks = FundingRequest(budget=budget, school=members.one_of(own, request.GET.get("school")))
     lines, partners = [], []
     if copied := request.GET.get("copy"):
-        number = copied if copied.isdecimal() and len(copied) < 10 else 0
-        earlier = get_object_or_404(FundingRequest.objects.of_schools(own).sent().for_guard(), pk=number)
+        seen = FundingRequest.objects.where(request.user, may=Permission.FUNDING_VIEW)
+        earlier = get_object_or_404(seen.of_schools(own).sent().for_guard(), pk=id_in(copied))
         lines, partners = list(earlier.lines.all()), earlier.partners.all()
         for name in RequestForm.Meta.fields:
             if name != "partners":
@@ -158,7 +159,7 @@ def _answered(sent):
     if name := data.get("no_child"):
         data["not_names"] = ",".join(filter(None, [data.get("not_names", ""), name]))
     if data.get("step") == "line":
-        data["line-TOTAL_FORMS"] = int(data.get("line-TOTAL_FORMS", LINES)) + 1
+        data["line-TOTAL_FORMS"] = (id_in(data.get("line-TOTAL_FORMS", "")) or LINES) + 1
     return data
 
 

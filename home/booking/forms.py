@@ -1,6 +1,6 @@
 """The form by which a meeting is booked and moved."""
 
-from datetime import date, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 
 from django import forms
 from django.utils import timezone
@@ -42,10 +42,16 @@ class DaysField(forms.TypedMultipleChoiceField):
     """Days that are ticked, of whatever month."""
 
     def __init__(self, **kwargs):
-        super().__init__(coerce=date.fromisoformat, empty_value=[], **kwargs)
+        super().__init__(coerce=likely_day, empty_value=[], **kwargs)
 
     def valid_value(self, value):
         return True
+
+
+def likely_day(text):
+    if day := dates.day_in(text):
+        return day
+    raise ValueError(text)
 
 
 def read_day(text):

@@ -298,6 +298,8 @@ class PreviewOfSeveral(Preview):
     def warnings(self):
         """None about clashes: beside each day stands how many schools are free."""
         days = weekdays(timezone.localdate(), self.answer_by) if self.day else ()
+        if not self._availability.schools:
+            return ["This group has no schools yet, so nobody can answer. Add schools first."]
         if self.day and not any(map(self._availability.is_school_day, days)):
             return [NO_DAY_TO_ANSWER, *self._about_term_dates]
         return self._about_term_dates

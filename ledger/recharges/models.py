@@ -16,6 +16,7 @@ from common.money import pounds
 from common.wording import count
 from ledger.parties import code_of, side_of
 
+TO_INVOICE = ("invoice", "invoice__corrects", "invoice__cancels__corrects")
 PARTIES = ("debtor_school", "debtor_fund", "creditor_school", "creditor_fund")
 UNRECORDED = Abs(F("left_pence") - F("to_confirm_pence"))
 
@@ -39,9 +40,13 @@ class RechargeQuerySet(ScopedQuerySet):
     def of_group(self, group):
         return self.filter(invoice__group=group)
 
-    def with_changes(self, invoice):
-        """Those of `invoice`, of its corrections, and of the credits that cancelled these."""
-        return self.any_of(Q(invoice=invoice), Q(invoice__corrects=invoice), Q(invoice__cancels__corrects=invoice))
+    def with_changes(self, *invoices):
+        """Those of `invoices`, of their corrections, and of the credits that cancelled these."""
+        return self.any_of(*(Q(**{f"{path}__in": invoices}) for path in TO_INVOICE))
+
+    def invoice_ids(self):
+        """The ids of their invoices, and of those that these change."""
+        return {pk for row in self.values_list(*TO_INVOICE) for pk in row}
 
     def paid_lately(self):
         """Those that were paid, the latest first."""

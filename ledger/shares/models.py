@@ -1,5 +1,6 @@
 """Each school's share of an invoice, who paid the supplier, and what the schools answer."""
 
+from collections import defaultdict
 from datetime import timedelta
 
 from django.conf import settings
@@ -15,6 +16,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
 from ledger.allocation import place_of
+from outbox.models import Email, label_of
 
 A_YEAR = timedelta(days=365)
 DELIVERED_ON = Coalesce("invoice__delivered_on", "invoice__invoiced_on")
@@ -196,8 +198,8 @@ def with_silence(shares):
     is over.
 
     It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
-    can answer; and if the share and all that the school left unanswered in the last 12 months are within its limit. A
-    change of shares always needs an answer.
+    can answer, unless its emails failed; and if the share and all that the school left unanswered in the last 12 months
+    are within its limit. A change of shares always needs an answer.
     """
     shares = list(shares)
     for share in shares:
@@ -212,16 +214,39 @@ def with_silence(shares):
     members = Membership.objects.current().filter(school__in=schools, group__in=groups, accepted_at__isnull=False)
     accepted = {(school, group): at for school, group, at in members.values_list("school", "group", "accepted_at")}
     leaders = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS).order_by()
-    led = {}
-    for school, accepted_at, starts_on in leaders.values_list("school", "accepted_at", "starts_on"):
+    led, people = {}, defaultdict(set)
+    for school, user, accepted_at, starts_on in leaders.values_list("school", "user", "accepted_at", "starts_on"):
         since = max(accepted_at, dates.midnight(starts_on))
         led[school] = min(since, led.get(school, since))
+        people[school].add(user)
     for share in silent:
         since = accepted.get((share.school_id, share.invoice.group_id)), led.get(share.school_id)
         could_answer = all(at and at <= share.invoice.asked_at for at in since)
         pence = share.gross_pence + unanswered.get(share.school_id, 0)
         share.silence_counts = could_answer and 0 < share.school.silence_limit_pence >= pence
+    for share in _not_reached(
+        [each for each in silent if each.silence_counts and each.invoice.is_past_answers], people
+    ):
+        share.silence_counts = False
     return shares
+
+
+def _not_reached(shares, people):
+    """Those of `shares` about which emails to the `people` of their school failed, and none arrived."""
+    if not shares:
+        return []
+    tried = Email.objects.about(*{share.invoice for share in shares}).tried()
+    tried, found = list(tried.values_list("about", "recipient", "state", "created_at", named=True)), []
+    for share in shares:
+        since = [
+            each
+            for each in tried
+            if each.about == label_of(share.invoice) and each.created_at >= share.invoice.asked_at
+        ]
+        states = {each.state for each in since if each.recipient in people[share.school_id]}
+        if states and Email.State.SENT not in states:
+            found.append(share)
+    return found
 
 
 class Agreement(models.Model):

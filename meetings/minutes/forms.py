@@ -178,7 +178,7 @@ class FoundForm(forms.Form):
     def wanted(self):
         """What the action takes that records it; None if it's left out."""
         given = {name: value for name, value in self.cleaned_data.items() if not name.startswith("is_")}
-        return given if self.cleaned_data["is_wanted"] else None
+        return given if self.cleaned_data.get("is_wanted") else None
 
 
 class ReadNoteForm(forms.Form):

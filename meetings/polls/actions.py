@@ -160,6 +160,9 @@ def ask_newcomers(poll):
     poll = Poll.objects.locked(poll)
     if not poll.why_closed:
         emails.asked_later(poll)
+        if poll.told_at and Grid(poll).waiting:  # whoever asked hears again once these have answered
+            poll.told_at = None
+            poll.save(update_fields=["told_at"])
 
 
 @transaction.atomic

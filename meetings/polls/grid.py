@@ -119,6 +119,11 @@ class Grid:
         """How many schools have answered every date."""
         return sum(not self.left(school) for school in self.posts)
 
+    @property
+    def all_answered(self):
+        """Whether every school has, even those where nobody had signed up and for which nobody waits."""
+        return 0 < self.answered == len(self.posts)
+
     @cached_property
     def best(self):
         """The Column that suits most schools, of the dates that lie ahead; the earliest of several."""
@@ -132,7 +137,7 @@ class Grid:
             return ""
         if self.best.no or self.best.maybe:
             return f"{self.best.date.day} suits most: {self.best.summary}"
-        return f"{self.best.date.day} suits {'everyone who has answered' if self.waiting else 'them all'}"
+        return f"{self.best.date.day} suits {'them all' if self.all_answered else 'everyone who has answered'}"
 
 
 def ruled_out_before(grid):

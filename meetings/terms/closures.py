@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import pairwise
 
+from django.db.models import Q
 from django.utils import timezone
 
 from clusters.models import LocalAuthority
@@ -155,9 +156,28 @@ def _summer_after(terms):
 
 
 def school_day_after(day, number, *, authority):
-    """As common.school_days.after, without the holidays of `authority` as far as its terms are known. One query."""
-    last = day + timedelta(days=2 * number) + LONGEST_HOLIDAYS
-    return school_days.after(day, number, closed=_by_authority([authority.pk], day, last)[authority.pk])
+    """As common.school_days.after, without the holidays of `authority`. One query."""
+    return _latest_after(day, number, [authority.pk])
+
+
+def school_day_for_all(day, number, *, group):
+    """The same for the members of `group`, which may be in several councils: the latest of their days."""
+    of_members = Q(pk__in=group.memberships.current().values("school__authority"))
+    return _latest_after(day, number, LocalAuthority.objects.filter(of_members | Q(pk=group.authority_id)))
+
+
+def _latest_after(day, number, authorities):
+    """Where terms aren't known, the weeks in which most schools are closed don't count either."""
+    last, found = day + timedelta(days=2 * number) + 2 * LONGEST_HOLIDAYS, []
+    usual = [each for each in school_days.weekdays(day, last) if _is_usually_closed(each)]
+    for nation, terms in _terms_in(authorities).values():
+        unknown = {each for each in usual if not any(term.first_day <= each <= term.last_day for term in terms)}
+        found.append(school_days.after(day, number, closed=unknown.union(_holidays(nation, terms, day, last))))
+    return max(found)
+
+
+def _is_usually_closed(day):
+    return (7, 22) <= (day.month, day.day) <= (8, 31) or not (1, 2) < (day.month, day.day) < (12, 22)
 
 
 def next_school_day(school):

@@ -14,7 +14,7 @@ from django.db.models.functions import Lower, Now, TruncDate
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Post, Qualification, School
+from clusters.models import Membership, Post, Qualification, School
 from clusters.permissions.scope import Scope
 from clusters.permissions.table import Permission
 from common import dates
@@ -108,9 +108,9 @@ class CoverRequestQuerySet(UsedQuerySet):
         return over.order_by("starts_at", "pk")
 
     def of_others(self, schools, *, groups):
-        """Open requests of other schools than `schools` in `groups`; none if all of `schools` are partners."""
-        is_asked = Exists(School.objects.schools().filter(pk__in=schools))
-        return self.open().filter(is_asked, group__in=groups).exclude(school__in=schools)
+        """Open requests in `groups` that ask one of `schools`: it's in the group, no partner, and not who asks."""
+        asked = Membership.objects.current().of_schools().filter(group=OuterRef("group"), school__in=schools)
+        return self.open().filter(Exists(asked.exclude(school=OuterRef("school"))), group__in=groups)
 
     def coverable_by(self, schools, *, groups):
         """Those that ask for no qualification, or for one that staff of `schools` hold."""
@@ -119,9 +119,10 @@ class CoverRequestQuerySet(UsedQuerySet):
             "last_day": TruncDate("ends_at", tzinfo=dates.LONDON),
         }
         staff = Post.objects.on(OuterRef(OuterRef("last_day"))).filter(school__in=schools)
+        staff = staff.exclude(school=OuterRef(OuterRef("school")))
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
         is_held = Exists(held.filter(user__in=staff.values("user"))) | Exists(
-            held.filter(user=None, school__in=schools)
+            held.filter(user=None, school__in=schools).exclude(school=OuterRef("school"))
         )
         return self.of_others(schools, groups=groups).alias(**days).filter(Q(qualification="") | is_held)
 

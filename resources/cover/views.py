@@ -45,15 +45,16 @@ def cover(request, group):
 @requires(Permission.COVER_ASK, on=Group)
 def ask_cover(request, group):
     """Ask the other schools for cover, on one page. A second one says who is asked, but only where a school is closed
-    that day, where not every school can help, where one asks for one of several schools, or where a specialist on the
-    group's list could come. The address may say when: ?date=2027-01-14&start=9am&end=4pm."""
+    that day, where not every school can help or none has signed up, where one asks for one of several schools, or where
+    a specialist on the group's list could come. The address may say when: ?date=2027-01-14&start=9am&end=4pm."""
     own, day = own_schools(request.user, group), dates.day_in(request.GET.get("date"))
 
     def check(form):
         cover, schools = form.instance, actions.schools_to_ask(form.instance)
         warnings = closures.warnings([cover.school, *schools], cover.first_day, cover.last_day)
         people = SupplyPerson.objects.for_cover(cover)
-        if not (warnings or cover.qualification or len(own) > 1 or (people and cover.work == Work.SPECIALIST)):
+        has_more_to_say = len(own) > 1 or (people and cover.work == Work.SPECIALIST)
+        if not (warnings or cover.qualification or has_more_to_say or not members.with_budget_holders(schools)):
             return None
         page = {"title": "Check before you ask", "rows": _rows(cover), "warnings": warnings, "button": "Ask for cover"}
         page |= {"about": "resources/supply/_listed.html", "people": people, "day": cover.first_day}

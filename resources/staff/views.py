@@ -142,14 +142,22 @@ def add_weekly_time(request, shared):
 def ask_to_share(request, shared):
     """Ask the schools that are new in the timetable."""
     schools = [each.school for each in shared.schools.all() if not (each.asked_at or each.agreed_at)]
-    nobody = [school for school, people in members.budget_holders_by_school(schools) if not people]
+    leaders = members.budget_holders_by_school(schools)
+    nobody = [school for school, people in leaders if not people]
+    own = [school for school, people in leaders if people == [request.user] and not shared.is_free]
     return form_page(
         request,
         None,
         lambda _: actions.ask(shared, by=request.user),
         title=f"Ask {count(len(schools), 'school')} to agree",
         rows=[("Schools", "\n".join(map(str, schools)))],
-        warnings=[f"{school} hasn’t signed up yet. Please contact them" for school in nobody],
+        warnings=[
+            *(f"{school} hasn’t signed up yet. Please contact them" for school in nobody),
+            *(
+                f"Only you can agree for {school}, and not if you ask. Let a colleague at {shared.employer} ask"
+                for school in own
+            ),
+        ],
         happens=[
             "Each school sees its times and what it would pay",
             "Nothing starts, and it pays nothing, until it agrees",

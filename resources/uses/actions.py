@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history
+from clusters import history, members
 from clusters.models import Group
 from common import constraints, dates
 from ledger import actions as ledger
@@ -43,7 +43,7 @@ def state(row, *, quantity, by):
     school, is_early = row.answers_for(by), row.ends_at > timezone.now()
     is_agreed = row.is_free or (bool(school) and row.used_quantity == quantity)
     if not (school and is_agreed):
-        school = school or row.sides_of(by)[0]
+        school = side_of(by, row)
         row.used_quantity, row.stated_by, row.stated_for = quantity, by, school
     if is_agreed:
         row.agreed_by, row.agreed_at = by, timezone.now()
@@ -57,6 +57,17 @@ def state(row, *, quantity, by):
     else:
         emails.stated(row, school, by=by)
     return row
+
+
+def side_of(user, row):
+    """The school for which `user` speaks about `row`. Whoever leads both speaks for the one that leaves someone else to
+    confirm it."""
+    sides = row.sides_of(user)
+    if answers := row.answers_for(user):
+        return answers
+    if sides[1:] and members.budget_holders([row.school]) == [user]:
+        return row.school
+    return sides[0] if sides else row.school
 
 
 @transaction.atomic

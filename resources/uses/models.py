@@ -19,11 +19,13 @@ def first_of_month():
 
 
 class UsedQuerySet(ScopedQuerySet):
-    def to_agree(self, schools):
-        """Those that wait for one of `schools`: to say how much was used, or to confirm what the other school said."""
+    def to_agree(self, user):
+        """Those that wait for a school of `user`: to say how much was used, or to confirm what someone else said for
+        the other school."""
+        schools = roles_of(user).places_with("school", BUDGET_HOLDERS)
         rows, sides = self.took_place().filter(agreed_at=None).order_by(), []
         for side in ("school", self.model.LENDER):  # one query for each, so that each has its index
-            answers = Q(stated_for__isnull=False) & ~Q(stated_for__in=schools)
+            answers = Q(stated_for__isnull=False) & ~Q(stated_for=F(side)) & ~Q(stated_by=user)
             first = Q(stated_for=None) if side == self.model.SAYS_FIRST else Q()
             sides.append(rows.filter(answers | first, **{f"{side}__in": schools}).values("pk"))
         return self.filter(pk__in=sides[0].union(sides[1])).order_by("starts_at", "pk")

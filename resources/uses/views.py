@@ -2,19 +2,22 @@
 
 from django.utils import timezone
 
+from clusters import members
 from common.pages import form_page
 from resources.prices import Unit, amount
 from resources.uses import actions
 from resources.uses.forms import UsedForm
 
 USUAL_MILES, HOURS_A_DAY = 500, 10
+ALONE = "Only you lead these two schools, and a second person has to confirm this. Invite a business manager first."
 
 
 def used_page(request, row, *, title, rows):
     """Say how much of `row` was used, or confirm with the same button what the other school said."""
     answers = row.answers_for(request.user)
-    own = answers or next(iter(row.sides_of(request.user)), row.school)
-    other = row.other_side(own)
+    other = row.other_side(actions.side_of(request.user, row))
+    leads_both = len(row.sides_of(request.user)) > 1
+    is_alone = leads_both and not (answers or row.is_free) and members.budget_holders([other]) == [request.user]
     happens = [f"{other} confirms it or enters its own figure. Nothing is charged until you both agree"]
     if answers:
         happens = [
@@ -50,6 +53,7 @@ def used_page(request, row, *, title, rows):
         lead=f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else "",
         shows=(row.used_amount if row.stated_for else "nothing", "Someone has entered another figure since. Check it."),
         rows=rows,
+        warnings=[ALONE] if is_alone else [],
         happens=happens,
         button="Confirm" if answers else "Save",
         check=check,

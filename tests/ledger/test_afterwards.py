@@ -12,7 +12,7 @@ from clusters.models import School
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
-from ledger.models import Payment, Recharge
+from ledger.models import Payment, Recharge, SharedInvoice, with_status
 from ledger.payments.actions import confirm_several, record, undo
 from tests import factories
 from tests.ledger.pages import of, row_of
@@ -71,6 +71,7 @@ def test_a_corrected_invoice_is_not_paid_while_the_difference_is_owed(seven, sig
     shown = sign_in(seven.heads[1]).get(invoice.get_absolute_url())
     assert "Paid £250.00" not in row_of(shown, "School 102").replace("Why ", "")
     assert "All paid" not in words(shown)
+    assert [each.status for each in with_status(SharedInvoice.objects.filter(pk=invoice.pk))] == ["Issued"]
 
 
 def test_a_share_is_not_cancelled_once_its_correction_is(seven, sign_in):

@@ -424,7 +424,7 @@ def test_queries_of_each_step(seven, sign_in, schools):
     drafted, agreed, issued = seven.drafted(parts=parts), seven.agreed(parts=parts), seven.issued(parts=parts)
 
     steps = [("change", drafted), ("ask", drafted), ("withdraw", drafted), ("issue", agreed), ("cancel", issued)]
-    assert [queries(client, page(name, invoice)) for name, invoice in steps] == [11, 8, 5, 7, 8]
+    assert [queries(client, page(name, invoice)) for name, invoice in steps] == [11, 7, 5, 7, 8]
 
 
 def test_an_auditor_follows_a_decision_to_its_last_payment_on_one_page_and_in_one_file(seven, sign_in):

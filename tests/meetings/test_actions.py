@@ -271,7 +271,7 @@ def test_after_an_outage_the_latest_reminder_goes_out_alone(meeting, now):
 
     tasks.remind()
 
-    assert {begins for _, begins in reminded()} == {"Tomorrow"}
+    assert {begins for _, begins in reminded()} == {"Today"}
 
 
 def test_reminders_follow_a_meeting_that_moves_and_end_with_one_that_is_cancelled(cast, meeting, now):

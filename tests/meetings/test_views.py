@@ -9,6 +9,8 @@ from django.urls import reverse
 from clusters.models import Grant, School
 from meetings import actions
 from meetings.answers.actions import answer
+from meetings.answers.actions import answer as give_answer
+from meetings.emails import reminder
 from meetings.models import Answer, Meeting
 from tests import factories
 from tests.meetings.changing import move
@@ -191,3 +193,16 @@ def test_a_meeting_that_was_moved_meanwhile_is_shown_again_before_it_is_cancelle
     assert not Meeting.objects.get().cancelled_at
     press(client, again)
     assert Meeting.objects.get().cancel_reason == "Snow"
+
+
+def test_a_head_of_two_schools_is_named_once_and_sends_a_view_for_each(cast, meeting, sign_in, emails_to):
+    factories.post(cast.member, cast.ferndale)
+    for school in (cast.moss_bank, cast.ferndale):
+        give_answer(meeting, school, choice="coming", by=cast.member)
+
+    reminder(meeting, to=[cast.organiser])
+
+    assert emails_to(cast.organiser)[-1].text.count(str(cast.member)) == 1
+    shown = text(sign_in(cast.member).get(meeting.get_absolute_url()))
+    assert "Send Moss Bank’s view" in shown
+    assert "Send Ferndale’s view" in shown

@@ -15,6 +15,7 @@ from django.utils import timezone
 from accounts.models import User
 from clusters import history
 from clusters.models import Post
+from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing
 from common.wording import count
 from training.models import Course, Session
@@ -77,7 +78,7 @@ def stop_waiting(course, *, by):
     Raises ValidationError if none waits: it may have moved up.
     """
     course = Course.objects.locked(course)
-    place = course.places.waiting().of_school(school_that_sends(by, course)).asked_for_themselves(by).first()
+    place = course.places.waiting().filter(school__in=roles_of(by).jobs).asked_for_themselves(by).first()
     if place is None:
         raise ValidationError("You’re no longer on the waiting list. Your school may have the place now.")
     cancel(place, by=by)

@@ -66,9 +66,13 @@ def own_schools(course, rows, user):
 
 
 def school_that_sends(user, course):
-    """The school for which `user` sits in one of the groups of `course`, and which pays for their own place."""
+    """The school for which `user` sits in one of the groups of `course`, and which pays for their own place. Of
+    several, the one with the fewest places."""
     seats = roles_of(user).seats
-    return course.schools().filter(pk__in=[pk for group in course.groups for pk in seats.get(group.pk, ())]).first()
+    own = list(course.schools().filter(pk__in=[pk for group in course.groups for pk in seats.get(group.pk, ())]))
+    if own[1:]:
+        own.sort(key=lambda school: course.places.not_cancelled().of_school(school).count())
+    return own[0] if own else None
 
 
 def _row(course, school, places):

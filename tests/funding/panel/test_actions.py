@@ -185,4 +185,4 @@ def test_the_organisers_are_emailed_an_urgent_request_that_nobody_can_decide(cas
 
     money.request(50_000, is_urgent=True, by=cast.sbm)
 
-    assert "Choose who can award from the reserve" in emails_to(cast.organiser)[-1].text
+    assert "Choose who decides" in emails_to(cast.organiser)[-1].text

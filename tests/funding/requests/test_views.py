@@ -3,7 +3,8 @@
 import pytest
 from django.urls import reverse
 
-from funding.models import FundingRequest, Question
+from funding.actions import set_up
+from funding.models import Budget, FundingRequest, Question
 from funding.questions import actions as questions
 from tests.funding.conftest import WORDS
 from tests.pages import hidden, pages_in, press, text
@@ -108,3 +109,20 @@ def test_the_answer_to_a_removed_question_stays(money, cast, sign_in):
     request.refresh_from_db()
     assert request.title == "Talking groups"
     assert request.answers == [["Who else helps?", "The outreach team"]]
+
+
+def test_a_copy_shows_no_request_that_one_may_not_read(cast, money, sign_in):
+    sent, days = money.request(), {"first_day": money.budget.first_day, "last_day": money.budget.last_day}
+    cast.governors.features = cast.cluster.features
+    cast.governors.save()
+    other = set_up(Budget(group=cast.governors, name="For governors", amount_pence=100_000, **days), by=cast.officer)
+    client, url = sign_in(cast.governor), reverse("funding:ask", args=[other.pk])
+
+    assert client.get(url).status_code == 200
+    assert client.get(url, {"copy": sent.pk}).status_code == 404
+
+
+def test_another_cost_line_survives_a_forged_count(cast, money, sign_in):
+    sent = {"step": "line", "line-TOTAL_FORMS": "x"}
+
+    assert sign_in(cast.member).post(reverse("funding:ask", args=[money.budget.pk]), sent).status_code == 200

@@ -140,3 +140,11 @@ def test_giving_money_warns_of_a_school_without_pupil_numbers(cast, sign_in):
     shown = submit(sign_in(cast.officer), "funding:give", cast.ashworth.code, groups=[cast.cluster.pk], per_pupil="10")
 
     assert "how many pupils there are at Newfield" in words(shown)
+
+
+def test_giving_money_names_the_cluster_that_would_get_nothing(cast, sign_in):
+    groups = [cast.cluster.pk, factories.cluster("New cluster").pk]
+
+    shown = submit(sign_in(cast.officer), "funding:give", cast.ashworth.code, groups=groups, per_pupil="10")
+
+    assert "Untick New cluster" in words(shown)

@@ -2,7 +2,9 @@
 
 from datetime import date, timedelta
 
+import pytest
 import time_machine
+from django.utils import timezone
 
 from funding.models import Budget
 from funding.rounds.dates import suggested
@@ -73,3 +75,17 @@ def test_a_panel_with_nothing_left_to_read_gets_no_email(money, cast, emails_to)
     with time_machine.travel(f"{money.round.closes_on + timedelta(days=1)}T10:00Z"):
         tell_panels()
     assert [e.subject for e in emails_to(cast.organiser)] == []
+
+
+@pytest.mark.parametrize("has_organiser", [True, False])
+def test_someone_hears_that_requests_wait_for_a_panel_with_nobody_on_it(cast, money, emails_to, has_organiser):
+    money.request()
+    reader = cast.organiser if has_organiser else cast.officer
+    if not has_organiser:
+        cast.cluster.posts.all().delete()
+
+    with time_machine.travel(timezone.now() + timedelta(days=15)):
+        tell_panels()
+
+    assert "nobody is on the panel" in emails_to(reader)[-1].text
+    assert ("Invite an organiser" in emails_to(reader)[-1].text) != has_organiser

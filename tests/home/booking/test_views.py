@@ -409,3 +409,15 @@ def test_a_new_title_leaves_the_answers_where_the_host_has_left(cast, sign_in, m
     saved = Meeting.objects.get()
     assert (saved.title, saved.schedule_version) == ("Another title", meeting.schedule_version)
     assert saved.where == "Hall, Ferndale Primary School, BL6 5DJ"
+
+
+def test_days_that_no_page_offers_are_refused(cast, sign_in):
+    sent = {"mode": "several", "days": ["9999-12-31", "0001-01-01"]}
+
+    assert sign_in(cast.organiser).post(reverse("book_meeting", args=[cast.cluster.slug]), sent).status_code == 200
+
+
+def test_a_poll_of_a_group_without_schools_says_to_add_some(cast, sign_in):
+    url = reverse("book_meeting", args=[factories.cluster("New cluster").slug])
+
+    assert "Add schools first" in text(sign_in(cast.officer).get(url, {"mode": "several"}))

@@ -1,6 +1,6 @@
 """What schools answer about their share, and when no answer counts as agreement."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 import time_machine
@@ -15,7 +15,9 @@ from ledger.models import Share, SharedInvoice
 from ledger.shares.actions import agree, query, remind, remind_in_time, reply, set_silence_limit
 from ledger.shares.models import with_silence
 from ledger.tasks import remind_of_shares
-from outbox.models import label_of
+from meetings.terms.models import Term
+from outbox.models import Email, label_of
+from tests import factories
 from tests.ledger.pages import let_the_day_pass, share_of
 
 # --- answering ----------------------------------------------------------------------------------------
@@ -243,3 +245,29 @@ def test_a_written_reply_stays_when_the_share_rises(seven):
     invoice = add_to_invoice(seven, 700)
 
     assert share_of(invoice, seven.schools[1]).answer.reply == "It is shared equally"
+
+
+@pytest.mark.parametrize(("state", "counts"), [("failed", False), ("sent", True)])
+def test_silence_does_not_count_where_the_email_failed(seven, invoice, time_machine, state, counts):
+    Email.objects.to(seven.heads[1]).update(state=state, sent_at=timezone.now() if counts else None)
+
+    time_machine.move_to(timezone.now() + timedelta(days=20))
+
+    assert bool(SharedInvoice.objects.ready_to_issue()) == counts
+
+
+def test_the_days_to_answer_skip_august_where_term_dates_are_missing(seven, time_machine):
+    time_machine.move_to("2027-08-01T09:00Z")
+
+    assert seven.asked().answer_by == date(2027, 9, 14)
+
+
+def test_a_school_of_another_council_has_ten_of_its_own_school_days(seven, time_machine):
+    other = factories.authority("803", "Earlyshire")
+    factories.membership(seven.cluster, factories.school("Early School", area=other))
+    for authority, last, first in (seven.cluster.authority, 23, date(2027, 9, 2)), (other, 9, date(2027, 8, 16)):
+        Term.objects.create(authority=authority, first_day=date(2027, 6, 7), last_day=date(2027, 7, last))
+        Term.objects.create(authority=authority, first_day=first, last_day=date(2027, 10, 15))
+    time_machine.move_to("2027-07-09T15:00Z")
+
+    assert seven.asked().answer_by == date(2027, 8, 27)

@@ -232,3 +232,19 @@ def test_only_who_joins_while_a_poll_is_open_is_asked_later_and_once(cast, poll,
     invite_newcomers()
 
     assert told() == {head.email: [f"{poll}: which dates suit you?"]}
+
+
+def test_schools_that_have_not_signed_up_are_not_said_to_agree_and_are_heard_later(cast, poll, told, emails_to, now):
+    quiet, head = factories.school(), factories.person()
+    factories.membership(cast.cluster, quiet)
+    for school, _ in Grid(poll).waiting:
+        actions.say_all_suit(poll, school, seen=str(poll.dates.offered().count()), by=cast.organiser)
+    assert "The others haven’t signed up yet" in emails_to(cast.organiser)[-1].text
+    assert "suits everyone who has answered" in emails_to(cast.organiser)[-1].text
+    factories.post(head, quiet, accepted_at=timezone.now())
+    invite_newcomers()
+    told()
+
+    actions.say_all_suit(poll, quiet, seen=str(poll.dates.offered().count()), by=head)
+
+    assert told() == {cast.organiser.email: [f"{poll}: everyone has answered, choose a date"]}

@@ -114,12 +114,12 @@ def test_what_comes_next_at_a_school(cast, terms, inset):
     ]
 
 
-def test_holidays_are_no_school_days_where_terms_are_known(cast, terms):
+def test_holidays_are_no_school_days_and_christmas_is_assumed_where_terms_are_missing(cast, terms):
     def after(authority):
         return closures.school_day_after(date(2026, 12, 17), 3, authority=authority)
 
     assert after(cast.ashworth) == date(2027, 1, 5)
-    assert after(cast.elsewhere) == date(2026, 12, 22)
+    assert after(cast.elsewhere) == date(2027, 1, 4)
 
 
 def test_the_next_school_day_is_one_on_which_the_school_itself_is_open(cast, terms):

@@ -8,7 +8,7 @@ from meetings.terms.models import ClosedDay
 from resources.cover import actions
 from resources.models import CoverRequest, SupplyPerson
 from tests import factories
-from tests.pages import confirm, press, queries, send, text
+from tests.pages import confirm, press, queries, send, submit, text
 from tests.resources.helpers import at, boxes, certify, page
 
 TYPED = boxes("date", "14 1 2027") | {
@@ -232,3 +232,19 @@ def test_a_partner_is_not_asked_and_cannot_accept(cast, sign_in, need):
     assert "nobody there could come" in text(client.get(reverse("resources:offer_cover", args=[cover.pk])))
     with pytest.raises(ValidationError, match="Only schools"):
         actions.accept(cover, school=cast.college, name="Jo Bloggs", by=cast.principal)
+
+
+def test_a_head_of_two_schools_is_asked_whether_the_second_can_cover_at_the_first(cast, need, sign_in):
+    factories.post(cast.member, cast.ferndale)
+
+    url = reverse("resources:offer_cover", args=[actions.ask(need(qualification=""), by=cast.sbm).pk])
+
+    assert [url in text(sign_in(each).get(reverse("to_do"))) for each in (cast.member, cast.sbm)] == [True, False]
+
+
+def test_whoever_asks_reads_first_that_no_other_school_has_signed_up(cast, sign_in):
+    group = factories.cluster("New cluster", cast.moss_bank, factories.school("Quiet Primary School"))
+
+    shown = submit(sign_in(cast.member), "resources:ask_cover", group.slug, work="teacher")
+
+    assert "Quiet Primary School hasn’t signed up yet" in text(shown)

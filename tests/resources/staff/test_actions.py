@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School
@@ -15,7 +16,10 @@ from resources import tasks
 from resources.cover import actions as cover
 from resources.models import Absence, SharedPerson, WeeklyTime
 from resources.staff import actions
+from resources.tasks import charge_for_shared_staff
 from tests import factories
+from tests.leaving import person_leaves
+from tests.pages import text
 from tests.resources.helpers import refusal_of
 
 
@@ -354,3 +358,27 @@ def test_a_school_that_was_asked_hears_when_that_is_off(cast, therapist, add, em
 
     assert emails_to(cast.member)[-1].state != Email.State.QUEUED
     assert "has withdrawn its request" in news_to(cast.member)[-1]
+
+
+def test_whoever_alone_leads_the_school_that_they_would_ask_is_warned(cast, therapist, add, sign_in):
+    factories.post(cast.organiser, cast.ferndale)
+    add(cast.ferndale)
+
+    shown = sign_in(cast.organiser).get(reverse("resources:ask_to_share", args=[therapist.pk]))
+
+    assert "Only you can agree for Ferndale" in text(shown)
+
+
+def test_the_month_is_charged_though_a_partner_has_lost_its_leader(cast, therapist, add, now):
+    leaders = {cast.moss_bank: cast.sbm, cast.college: cast.principal}
+    for weekday, school in enumerate(leaders):
+        add(school, weekday=weekday)
+    for sharing in actions.ask(therapist, by=cast.lender).schools.filter(agreed_at=None):
+        actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=leaders[sharing.school])
+    now.move_to("2027-01-29T09:00Z")
+    person_leaves(cast.principal, cast.college)
+    now.move_to("2027-02-08T09:00Z")
+
+    charge_for_shared_staff()
+
+    assert {each.debtor for each in Recharge.objects.all()} == set(leaders)

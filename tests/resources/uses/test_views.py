@@ -3,12 +3,16 @@
 from datetime import UTC, datetime
 
 import pytest
+from django.urls import reverse
 
+from accounts.models import User
 from ledger.models import Recharge
+from resources.bookings.actions import approve, book
 from resources.cover import actions as cover
 from resources.models import Booking, CoverRequest
 from resources.uses import actions
-from tests.pages import confirm, press, queries, send, text
+from tests import factories
+from tests.pages import confirm, press, queries, send, submit, text
 from tests.resources.helpers import at, page
 
 
@@ -118,3 +122,18 @@ def test_cover_for_several_days_ends_early_once_both_schools_agree_the_hours(
 
     assert told()[site_manager.email][-1].startswith("Cover has ended early")
     assert CoverRequest.objects.get().ends_at == at(15, 16)
+
+
+@pytest.mark.parametrize("head_is_first", [True, False])
+def test_a_head_of_both_schools_and_one_business_manager_agree_it(cast, draft, now, sign_in, head_is_first):
+    factories.post(cast.organiser, cast.ferndale)  # its only leader, and head teacher of the lender too
+    booking = book(draft(school=cast.ferndale), by=User.objects.get(pk=cast.organiser.pk))
+    approve(booking, by=cast.lender)
+    now.move_to(booking.ends_at)
+    first, second = (cast.organiser, cast.lender) if head_is_first else (cast.lender, cast.organiser)
+
+    submit(sign_in(first), "resources:used", booking.pk, quantity="2")
+
+    url = reverse("resources:used", args=[booking.pk])
+    assert [url in text(sign_in(each).get(reverse("to_do"))) for each in (first, second)] == [False, True]
+    assert "Both schools have agreed it" in text(submit(sign_in(second), "resources:used", booking.pk, quantity="2"))

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import hidden, pages_in, press, send, text, words
+from tests.pages import hidden, pages_in, press, send, submit, text, words
 from tests.together import at_once
 from tests.training.changing import fresh, name, numbers
 from training import actions as courses
@@ -283,3 +283,13 @@ def test_a_school_that_left_the_group_does_not_move_up(cast, course, reserve, si
 
     assert fresh(waits).is_waiting
     assert "First in the queue" not in text(sign_in(cast.sbm).get(course.get_absolute_url()))
+
+
+def test_a_governor_of_two_schools_books_for_the_one_that_has_a_place_left(cast, opened, on, sign_in):
+    factories.post(cast.governor, cast.brook_lane, "governor")
+    course = opened(on(), group=cast.governors, by=cast.officer, places_per_school=1)
+    actions.reserve(course, cast.brook_lane, by=cast.organiser)
+
+    submit(sign_in(cast.governor), "training:take", course.pk)
+
+    assert course.places.get(person=cast.governor).school == cast.moss_bank
