@@ -19,7 +19,8 @@ NEW_FOR = timedelta(days=60)
 """So long the home page leads to it."""
 GROUPS = 12
 DECISIONS = 10
-NOTES, ACTING_FOR = 3, timedelta(days=366)
+NOTES = 3
+ACTING_FOR = timedelta(days=366)
 """Earlier notes are shown too where the last person stayed for less than this: they may only have been acting."""
 
 

@@ -31,10 +31,6 @@ class EmailQuerySet(OutgoingQuerySet):
         """Those that did not arrive, whether or not they can still be sent again."""
         return self.filter(state=Email.State.FAILED)
 
-    def tried(self):
-        """Those that arrived, and those that a mail server was offered in vain."""
-        return self.filter(Q(state__in=[Email.State.SENT, Email.State.FAILED]) | Q(attempts__gt=0))
-
     def due_since(self):
         """Since when the longest-waiting email has been due; None when none is."""
         return self.due().order_by().aggregate(since=Min("next_try_at"))["since"]

@@ -1,7 +1,7 @@
 """The emails about the days on which a panel meets."""
 
 from clusters import members
-from funding.emails import nobody_decides, people_of
+from funding.emails import nobody_decides, people_of, who_runs
 from outbox import actions as outbox
 
 
@@ -13,7 +13,7 @@ def planned(budget, days, *, by):
 def to_read(round):
     """The panel, with what the schools have sent."""
     requests, to = round.requests.undecided().for_listing(), people_of(round.budget.panel.accepted())
-    if requests and not to:
+    if requests and not to and (round.budget.has_votes or not who_runs(round.budget)):
         nobody_decides(round.budget, about=round)
     elif requests:
         outbox.send("funding/rounds/emails/to_read", to=to, about=round, round=round, requests=requests)

@@ -1,6 +1,6 @@
 """The form by which a meeting is booked and moved."""
 
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 
 from django import forms
 from django.utils import timezone

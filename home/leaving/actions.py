@@ -3,7 +3,7 @@
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history, members
+from clusters import members
 from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.people import emails
@@ -50,9 +50,9 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
 
 
 @transaction.atomic
-def write_note(post, *, note, by):
-    """Keep what the next person who has the job of `post` should know. Nobody is told."""
+def write_note(post, *, note):
+    """Keep what the next person who has the job of `post` should know. It stays out of the school's history:
+    colleagues may not know yet that someone is leaving."""
     post = Post.objects.locked(post)
     post.note = note
     post.save(update_fields=["note"])
-    history.record(f"wrote a note for the next {post.job_in_text}", by=by, school=post.school, about=post)

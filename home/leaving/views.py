@@ -64,7 +64,7 @@ def write_note(request, post):
     return form_page(
         request,
         NoteForm(request.POST or None, initial={"note": post.note}),
-        lambda form: actions.write_note(post, **form.cleaned_data, by=request.user),
+        lambda form: actions.write_note(post, **form.cleaned_data),
         title=f"A note for the next {post.job_in_text}",
         lead=str(post.school),
         happens=["Nobody sees it until your leaving date is entered", "You can change it until you leave"],

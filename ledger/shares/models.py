@@ -198,8 +198,8 @@ def with_silence(shares):
     is over.
 
     It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
-    can answer, unless its emails failed; and if the share and all that the school left unanswered in the last 12 months
-    are within its limit. A change of shares always needs an answer.
+    can answer, and an email reached them; and if the share and all that the school left unanswered in the last 12
+    months are within its limit. A change of shares always needs an answer.
     """
     shares = list(shares)
     for share in shares:
@@ -232,21 +232,18 @@ def with_silence(shares):
 
 
 def _not_reached(shares, people):
-    """Those of `shares` about which emails to the `people` of their school failed, and none arrived."""
-    if not shares:
-        return []
-    tried = Email.objects.about(*{share.invoice for share in shares}).tried()
-    tried, found = list(tried.values_list("about", "recipient", "state", "created_at", named=True)), []
+    """Those of `shares` about which the `people` of their school were emailed, and nothing arrived by the last day. If
+    the school was asked again, only the emails since then count."""
+    emails = defaultdict(list)
+    rows = Email.objects.about(*{share.invoice for share in shares}) if shares else Email.objects.none()
+    for row in rows.values_list("about", "recipient", "created_at", "sent_at", named=True):
+        emails[row.about, row.recipient].append(row)
     for share in shares:
-        since = [
-            each
-            for each in tried
-            if each.about == label_of(share.invoice) and each.created_at >= share.invoice.asked_at
-        ]
-        states = {each.state for each in since if each.recipient in people[share.school_id]}
-        if states and Email.State.SENT not in states:
-            found.append(share)
-    return found
+        invoice = share.invoice
+        theirs = [row for person in people[share.school_id] for row in emails[label_of(invoice), person]]
+        theirs = [row for row in theirs if row.created_at >= invoice.asked_at] or theirs
+        if theirs and not any(row.sent_at and timezone.localdate(row.sent_at) <= invoice.answer_by for row in theirs):
+            yield share
 
 
 class Agreement(models.Model):

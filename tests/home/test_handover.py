@@ -86,6 +86,7 @@ def test_a_business_manager_leaves_a_note_for_the_next_one(cast, sign_in):
     assert page in text(client.get(reverse("accounts:settings")))
 
     send(client, page, note="The journal sheet goes in on the 25th.")
+    assert not cast.moss_bank.history.exists()
     send(sign_in(cast.member), reverse("end_post", args=[post.pk]), **today_in("last_on"))
 
     factories.post(successor, cast.moss_bank, Job.SBM)

@@ -6,6 +6,7 @@ from datetime import timedelta
 from django.utils import timezone
 
 from ledger.models import SharedInvoice
+from outbox.models import Email
 from tests.pages import pages_in, text
 
 page = pages_in("ledger")
@@ -22,7 +23,8 @@ def share_of(invoice, school):
 
 
 def let_the_day_pass():
-    """Let the last day to answer of every invoice be yesterday."""
+    """Let the last day to answer of every invoice be yesterday, and the emails have arrived by then."""
+    Email.objects.filter(state="queued").update(state="sent", sent_at=timezone.now() - timedelta(days=2))
     SharedInvoice.objects.filter(asked_at__isnull=False, issued_at=None).update(
         answer_by=timezone.localdate() - timedelta(days=1)
     )

@@ -1,13 +1,12 @@
 """Nobody owes, pays back or is paid by someone else's word alone."""
 
-from datetime import timedelta
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from ledger.models import Payment, Recharge, SharedInvoice
 from tests import factories
+from tests.ledger.pages import let_the_day_pass
 from tests.pages import words
 from tests.trust.costs import LATER, Costs, invoice, page
 
@@ -54,7 +53,7 @@ def test_a_school_that_never_answers_is_not_made_to_pay_by_many_small_costs(here
     costs = [organiser.record(here.cluster, {debtor: 499}, here.school) for _ in range(5)]
     for cost in costs:
         organiser.ask(cost)
-    SharedInvoice.objects.update(answer_by=timezone.localdate() - timedelta(days=1))
+    let_the_day_pass()
 
     for cost in costs:
         organiser.post(cost)

@@ -202,9 +202,8 @@ def cancel_with_school(place):
 @transaction.atomic
 def remove_leaver(place):
     """Let the school name someone else for `place`, whose person has left it. A second run does nothing."""
-    course = Course.objects.locked(place.course)
-    before = Place.objects.of_leavers().for_guard().filter(pk=place.pk).first()
-    if before and _takes_people(course):
+    Course.objects.locked(place.course)
+    if before := Place.objects.of_leavers().for_guard().filter(pk=place.pk).first():
         Place.objects.filter(pk=place.pk).update(person=None, job="", version=F("version") + 1)
         before.version += 1
         text = f"took {before.person}, who has left, off a place on “{before.course}”"

@@ -67,11 +67,13 @@ def own_schools(course, rows, user):
 
 def school_that_sends(user, course):
     """The school for which `user` sits in one of the groups of `course`, and which pays for their own place. Of
-    several, the one with the fewest places."""
+    several, the one for which they have asked already, or else that with the fewest places."""
     seats = roles_of(user).seats
     own = list(course.schools().filter(pk__in=[pk for group in course.groups for pk in seats.get(group.pk, ())]))
     if own[1:]:
-        own.sort(key=lambda school: course.places.not_cancelled().of_school(school).count())
+        places = course.places.not_cancelled()
+        asked = places.asked_for_themselves(user).values_list("school", flat=True).first()
+        own.sort(key=lambda school: (school.pk != asked, places.of_school(school).count()))
     return own[0] if own else None
 
 

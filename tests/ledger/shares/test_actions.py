@@ -166,6 +166,7 @@ def test_silence_does_not_count(seven, invoice, reason):
 
 def test_silence_does_not_count_for_a_school_that_was_asked_between_two_heads(seven, invoice, time_machine):
     seven.heads[1].posts.update(starts_on=timezone.localdate() + timedelta(days=42))
+    Email.objects.all().delete()  # nobody was there to be written to
 
     time_machine.move_to(timezone.now() + timedelta(days=42))
 
@@ -247,9 +248,10 @@ def test_a_written_reply_stays_when_the_share_rises(seven):
     assert share_of(invoice, seven.schools[1]).answer.reply == "It is shared equally"
 
 
-@pytest.mark.parametrize(("state", "counts"), [("failed", False), ("sent", True)])
-def test_silence_does_not_count_where_the_email_failed(seven, invoice, time_machine, state, counts):
-    Email.objects.to(seven.heads[1]).update(state=state, sent_at=timezone.now() if counts else None)
+@pytest.mark.parametrize(("arrives_after", "counts"), [(None, False), (1, True), (19, False)])
+def test_silence_counts_only_if_an_email_arrived_by_the_last_day(seven, invoice, time_machine, arrives_after, counts):
+    if arrives_after:
+        Email.objects.update(state="sent", sent_at=timezone.now() + timedelta(days=arrives_after))
 
     time_machine.move_to(timezone.now() + timedelta(days=20))
 

@@ -4,6 +4,7 @@ from django.urls import reverse
 
 from accounts.models import User
 from clusters.models import School
+from tests import factories
 from tests.closing import converts
 from tests.leaving import person_leaves, school_leaves
 from tests.pages import pages_in, text
@@ -91,3 +92,17 @@ def test_who_commissioned_a_course_and_left_is_not_asked_to_decide_it(cast, open
     now.move_to("2026-12-14T10:00Z")
 
     assert waiting_for(User.objects.get(pk=cast.member.pk)) == []
+
+
+def test_someone_who_left_a_partner_is_taken_off_its_place(cast, opened, on):
+    college, principal = cast.college, cast.principal
+    course = opened(on())
+    tutor = factories.person()
+    factories.post(tutor, college, "deputy")
+    (place,) = places.reserve(course, college, by=principal)
+    name(place, person=tutor, by=principal)
+    person_leaves(tutor, college)
+
+    clear_places()
+
+    assert fresh(place).person is None
