@@ -6,6 +6,7 @@ from itertools import chain
 from crispy_forms.layout import Fieldset
 from django import forms
 from django.core.exceptions import ValidationError
+from django.db.models import Q
 from django.utils import timezone
 
 from clusters.models import School
@@ -112,8 +113,9 @@ class SessionForm(forms.ModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         session, host_school = self.instance, self.fields["host_school"]
-        hosts_now = School.objects.filter(pk=session.host_school_id)  # it may have left the group
-        host_school.queryset = (session.course.schools() | hosts_now).order_by("name", "urn")
+        hosts_now = Q(pk=session.host_school_id)  # it may have left the group
+        hosts = School.objects.any_of(Q(pk__in=session.course.schools()), hosts_now)
+        host_school.queryset = hosts.order_by("name", "urn")
         host_school.empty_label = "No host school"
         host_school.error_messages["invalid_choice"] = f"Choose a school that is in {session.course.for_whom}"
         if session.pk:
