@@ -117,6 +117,8 @@ class Overview:
             return "No reply, which counts as agreement", "yes"
         if not self.invoice.is_asked:
             return "Not asked yet", "none"
+        if share.email_is_lost and not may_answer:
+            return "No reply: our email didn’t arrive", "away"
         return ("Your turn", "wait") if may_answer else ("No reply yet", "none")
 
     @property

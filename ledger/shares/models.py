@@ -157,6 +157,9 @@ class Share(Line):
     weight = models.DecimalField(max_digits=20, decimal_places=6)
     needs_agreement = models.BooleanField(default=False, help_text="Whether the school would pay, so that it is asked")
 
+    email_is_lost = False
+    """Whether its silence would count, if the email had arrived. `with_silence` finds that out."""
+
     objects = ShareQuerySet.as_manager()
 
     class Meta:
@@ -224,26 +227,26 @@ def with_silence(shares):
         could_answer = all(at and at <= share.invoice.asked_at for at in since)
         pence = share.gross_pence + unanswered.get(share.school_id, 0)
         share.silence_counts = could_answer and 0 < share.school.silence_limit_pence >= pence
-    for share in _not_reached(
-        [each for each in silent if each.silence_counts and each.invoice.is_past_answers], people
-    ):
-        share.silence_counts = False
+    over = [share for share in silent if share.silence_counts and share.invoice.is_past_answers]
+    reached = _who_was_reached({share.invoice for share in over}) if over else {}
+    for share in over:
+        share.silence_counts = bool(people[share.school_id] & reached[share.invoice])
+        share.email_is_lost = not share.silence_counts
     return shares
 
 
-def _not_reached(shares, people):
-    """Those of `shares` about which the `people` of their school were emailed, and nothing arrived by the last day. If
-    the school was asked again, only the emails since then count."""
-    emails = defaultdict(list)
-    rows = Email.objects.about(*{share.invoice for share in shares}) if shares else Email.objects.none()
-    for row in rows.values_list("about", "recipient", "created_at", "sent_at", named=True):
-        emails[row.about, row.recipient].append(row)
-    for share in shares:
-        invoice = share.invoice
-        theirs = [row for person in people[share.school_id] for row in emails[label_of(invoice), person]]
-        theirs = [row for row in theirs if row.created_at >= invoice.asked_at] or theirs
-        if theirs and not any(row.sent_at and timezone.localdate(row.sent_at) <= invoice.answer_by for row in theirs):
-            yield share
+def _who_was_reached(invoices):
+    """{invoice: ids of the people at whom the latest email that asks them arrived by the last day}. Reminders leave too
+    little time to count."""
+    asking = Email.objects.about(*invoices).filter(template="ledger/emails/asked", once="").order_by("pk")
+    rows = asking.values_list("about", "recipient", "state", "sent_at", named=True)
+    latest = {(row.about, row.recipient): row for row in rows}
+    by_label, reached = {label_of(invoice): invoice for invoice in invoices}, defaultdict(set)
+    for row in latest.values():
+        invoice = by_label[row.about]
+        if row.state == Email.State.SENT and timezone.localdate(row.sent_at) <= invoice.answer_by:
+            reached[invoice].add(row.recipient)
+    return reached
 
 
 class Agreement(models.Model):

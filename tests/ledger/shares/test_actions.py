@@ -19,6 +19,7 @@ from meetings.terms.models import Term
 from outbox.models import Email, label_of
 from tests import factories
 from tests.ledger.pages import let_the_day_pass, share_of
+from tests.pages import text
 
 # --- answering ----------------------------------------------------------------------------------------
 
@@ -166,7 +167,7 @@ def test_silence_does_not_count(seven, invoice, reason):
 
 def test_silence_does_not_count_for_a_school_that_was_asked_between_two_heads(seven, invoice, time_machine):
     seven.heads[1].posts.update(starts_on=timezone.localdate() + timedelta(days=42))
-    Email.objects.all().delete()  # nobody was there to be written to
+    Email.objects.update(state="sent", sent_at=timezone.now())
 
     time_machine.move_to(timezone.now() + timedelta(days=42))
 
@@ -248,14 +249,25 @@ def test_a_written_reply_stays_when_the_share_rises(seven):
     assert share_of(invoice, seven.schools[1]).answer.reply == "It is shared equally"
 
 
-@pytest.mark.parametrize(("arrives_after", "counts"), [(None, False), (1, True), (19, False)])
-def test_silence_counts_only_if_an_email_arrived_by_the_last_day(seven, invoice, time_machine, arrives_after, counts):
-    if arrives_after:
-        Email.objects.update(state="sent", sent_at=timezone.now() + timedelta(days=arrives_after))
+EMAILS = {
+    "arrived": lambda: Email.objects.update(state="sent", sent_at=timezone.now()),
+    "still waits": lambda: None,
+    "came back": lambda: Email.objects.update(state="failed", sent_at=timezone.now()),
+    "arrived too late": lambda: Email.objects.update(state="sent", sent_at=timezone.now() + timedelta(days=19)),
+    "was only a reminder": lambda: Email.objects.update(state="sent", sent_at=timezone.now(), once="reminder"),
+    "was never written": lambda: Email.objects.all().delete(),
+}
+
+
+@pytest.mark.parametrize("email", EMAILS)
+def test_silence_counts_only_if_the_email_arrived_by_the_last_day(seven, invoice, time_machine, sign_in, email):
+    EMAILS[email]()
 
     time_machine.move_to(timezone.now() + timedelta(days=20))
 
-    assert bool(SharedInvoice.objects.ready_to_issue()) == counts
+    assert bool(SharedInvoice.objects.ready_to_issue()) == (email == "arrived")
+    shown = text(sign_in(seven.organiser).get(invoice.get_absolute_url()))
+    assert ("our email didn’t arrive" in shown) == (email != "arrived")
 
 
 def test_the_days_to_answer_skip_august_where_term_dates_are_missing(seven, time_machine):
