@@ -28,11 +28,8 @@ def _posts(user):
     if not roles_of(user).has_offers:
         return
     named = ("offered_by__name", "offered_by__email", "group__name", "authority__name", *school_names("school"))
-    for post in (
-        Post.objects.offered_to(user)
-        .filter(group__closed_at=None)
-        .only("job", "starts_on", "offered_at", *named)[:AT_MOST]
-    ):
+    offers = Post.objects.offered_to(user).filter(group__closed_at=None)
+    for post in offers.only("job", "starts_on", "offered_at", *named)[:AT_MOST]:
         by = f"{post.offered_by} invites you" if post.offered_by else "You’re invited"
         yield ToDo(post.question, by, "Reply", post.answer_url, post.last_day_to_accept, post.place)
 

@@ -24,10 +24,8 @@ def people_of(panel):
 def nobody_decides(budget, *, about, is_urgent=False):
     """Whoever chooses the panel or, where there is no such person, the officers."""
     runs = list(who_runs(budget))
-    to, said = (
-        runs or members.officers_of(budget.group.authority),
-        {"is_urgent": is_urgent, "has_organiser": bool(runs)},
-    )
+    to = runs or members.officers_of(budget.group.authority)
+    said = {"is_urgent": is_urgent, "has_organiser": bool(runs)}
     outbox.send("funding/emails/nobody_decides", to=to, about=about, budget=budget, **said)
 
 

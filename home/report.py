@@ -79,9 +79,10 @@ def _figures(group, during, year, user):
     if user.has_perm(Permission.ACCOUNTS_VIEW, group):
         bought = SharedInvoice.objects.of_group(group).issued().not_cancelled()
         # Neither fees, nor awards that a fund pays out, nor a month's cover and bookings.
-        first = bought.filter(into_fund=None, items=[], corrects=None)
-        first = first.filter(posting_on__gte=date(year, 9, 1), posting_on__lt=date(year + 1, 9, 1))
-        if net := bought.filter(Q(pk__in=first) | Q(corrects__in=first)).aggregate(net=Sum("net_pence"))["net"]:
+        originals = bought.filter(into_fund=None, items=[], corrects=None)
+        originals = originals.filter(posting_on__gte=date(year, 9, 1), posting_on__lt=date(year + 1, 9, 1))
+        with_corrections = bought.filter(Q(pk__in=originals) | Q(corrects__in=originals))
+        if net := with_corrections.aggregate(net=Sum("net_pence"))["net"]:
             yield pounds(net), "bought together, without VAT"
 
 

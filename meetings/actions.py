@@ -202,8 +202,8 @@ def _by_answer(meeting):
 
 @transaction.atomic
 def invite_newcomers(meeting):
-    """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. So
-    too those who have come back, or answer for another school, since they last heard of it."""
+    """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. Those
+    who have come back since, or now answer for another school, are invited again."""
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from accounts.models import Invitation
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, TIME_TO_ACCEPT, Dated, DatedQuerySet, ends_after_it_starts
+from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import (
     AT_PARTNERS,
@@ -26,7 +27,6 @@ from clusters.permissions.table import (
 from common import dates
 from common.wording import lower_first
 
-WITH_HANDOVER = (Job.HEAD, Job.SBM)
 PERSON = settings.AUTH_USER_MODEL
 # Time enough to elect or appoint someone at the next meeting of a governing body, which meets each half term.
 TERM_NOTICE = timedelta(days=60)
@@ -82,7 +82,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def leading_a_school(self):
         """Those whose people lead a school today, and can leave a note for the next person."""
-        return self.current().accepted().filter(job__in=WITH_HANDOVER, school__isnull=False)
+        return self.current().accepted().filter(job__in=BUDGET_HOLDERS, school__isnull=False)
 
     def offered_to(self, user):
         """Those that `user` can still accept."""
@@ -364,7 +364,7 @@ class Post(Dated, models.Model):
     @property
     def has_handover(self):
         """Whether its holder can write a note for the next person."""
-        return bool(self.school_id) and self.job in WITH_HANDOVER
+        return bool(self.school_id) and self.job in BUDGET_HOLDERS
 
     def may_be_changed_by(self, user):
         """Whether `user`, who has POST_CHANGE, may change or end this very post. Leaders, those who oversee them, and

@@ -83,6 +83,7 @@ class Division:
                 self.divided.append(group)
 
     def _move_partners(self):
+        """Each partner goes to the part that takes most of its open groups. In a tie it stays with the rest."""
         part_of = {group.pk: part for part in self.parts for group in part.its_groups}
         members, numbers = Membership.objects.not_ended().filter(group__closed_at=None), defaultdict(Counter)
         members = members.exclude(school__kind=School.Kind.COUNCIL)  # a council's own teams stay with the rest of it

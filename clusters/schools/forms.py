@@ -75,8 +75,8 @@ class AreaForm(forms.Form):
         own = [known[each.code] for each in LocalAuthority.objects.home_of(request.user) if each.code in known]
         first = list(known.values())[:1] if len(known) <= A_FEW else []
         asked = request.GET.get("authority", "")
-        is_known = asked in known or not asked.isalnum()
-        self.ended = None if is_known else LocalAuthority.objects.filter(code=asked[:3], ended_on__isnull=False).first()
+        ended = LocalAuthority.objects.filter(ended_on__isnull=False)
+        self.ended = ended.filter(code=asked[:3]).first() if asked.isalnum() and asked not in known else None
         shown = known.get(asked) or next(iter([*own, *first]), None)
         self.authority = shown and LocalAuthority(**shown)
         prompt = [] if shown else [("", "Choose yours")]

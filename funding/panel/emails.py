@@ -10,7 +10,7 @@ def invited_to_panel(member, *, by):
 
 
 def taken_off(member, *, by):
-    """The person, in their summary. An invitation that hasn't gone out stays here."""
+    """The person, in their summary. An invitation that hasn't gone out yet isn't sent."""
     outbox.withdraw(about=member)
     line = "You’re no longer on the panel" if member.accepted_at else "Your invitation to the panel was withdrawn"
     outbox.tell(line, to=[member.person], about=member.budget, by=by)

@@ -26,9 +26,9 @@ class Totals:
     def of_year(cls, authority, year):
         budgets = list(Budget.objects.of_authority(authority).in_year(year).with_sums().for_listing())
         budgets.sort(key=lambda budget: (budget.group.name, budget.name))
-        groups = {budget.group_id for budget in budgets}
         if not budgets:
             return cls([], [])
+        groups = {budget.group_id for budget in budgets}
         day = min(timezone.localdate(), max(budget.last_day for budget in budgets))
         return cls(budgets, list(members.schools_in(groups, day).schools()))
 

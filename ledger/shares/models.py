@@ -236,8 +236,8 @@ def with_silence(shares):
 
 
 def _who_was_reached(invoices):
-    """{invoice: ids of the people at whom the latest email that asks them arrived by the last day}. Reminders leave too
-    little time to count."""
+    """{invoice: ids of the people whose latest email asking them to agree arrived by the last day}. A reminder doesn't
+    count: it leaves too little time."""
     asking = Email.objects.about(*invoices).filter(template="ledger/emails/asked", once="").order_by("pk")
     rows = asking.values_list("about", "recipient", "state", "sent_at", named=True)
     latest = {(row.about, row.recipient): row for row in rows}

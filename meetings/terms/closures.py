@@ -177,7 +177,9 @@ def _latest_after(day, number, authorities):
 
 
 def _is_usually_closed(day):
-    return (7, 22) <= (day.month, day.day) <= (8, 31) or not (1, 2) < (day.month, day.day) < (12, 22)
+    """From 22 July to 31 August, and from 22 December to 2 January."""
+    in_year = day.month, day.day
+    return (7, 22) <= in_year <= (8, 31) or in_year >= (12, 22) or in_year <= (1, 2)
 
 
 def next_school_day(school):

@@ -61,7 +61,7 @@ def ask_cover(request, group):
         return page | _asked(schools, by=request.user)
 
     cover = CoverRequest(group=group, school=own[0] if own else None, asked_by=request.user)
-    first = asked(cover) if len(own) == 1 else None
+    to_ask = asked(cover) if len(own) == 1 else []  # of several schools, the form says which one asks
     form = AskForm(
         request.POST or None,
         instance=cover,
@@ -80,8 +80,8 @@ def ask_cover(request, group):
         people=SupplyPerson.objects.of_group(group).agreed().on(form.initial["date"]),
         day=form.initial["date"],
         listed_for=f"Supply and specialist staff for {dates.near_day(form.initial['date'])}",
-        told=_asked(first, by=request.user)["told"] if first else None,
-        refusal=actions.NOBODY_TO_ASK.format(group) if first == [] else "",
+        told=_asked(to_ask, by=request.user)["told"] if to_ask else None,
+        refusal=actions.NOBODY_TO_ASK.format(group) if len(own) == 1 and not to_ask else "",
         button="Ask them now",
         check=check,
         done="We’re asking the schools that could help. You’ll get an email when one accepts.",

@@ -65,7 +65,7 @@ def side_of(user, row):
     sides = row.sides_of(user)
     if answers := row.answers_for(user):
         return answers
-    if sides[1:] and members.budget_holders([row.school]) == [user]:
+    if len(sides) > 1 and members.budget_holders([row.school]) == [user]:
         return row.school
     return sides[0] if sides else row.school
 

@@ -18,8 +18,8 @@ BOOKED, ATTENDED = SharedInvoice.Split.PLACES.value, SharedInvoice.Split.ATTENDE
 @transaction.atomic
 def share_cost(course, *, split, payer, by, **invoice):
     """Draft the shared invoice of `course`, split by places BOOKED or ATTENDED. `payer` is the school that pays the
-    provider; `invoice` has the other fields, such as `net_pence`. No school is asked to agree yet. A course
-    that took place is owed for, even if the group has closed since.
+    provider; `invoice` has the other fields, such as `net_pence`. No school is asked to agree yet. Schools pay
+    for a course that took place, even if the group has closed since.
 
     Raises ValidationError if the course has a shared invoice already, or no school has a part in it.
     """

@@ -57,12 +57,11 @@ class PlaceQuerySet(ScopedQuerySet):
         """Those on courses to come whose person has left the school, unless their session has begun. The people of a
         school that has closed or become an academy keep theirs: they have usually moved on together."""
         posts = Post.objects.not_ended().filter(user=OuterRef("person"), school=OuterRef("school"))
-        same = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=OuterRef("school"))
+        goes_on = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=OuterRef("school"))
         named = self.held().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
-        ahead = named.filter(course__sessions__starts_at__gt=timezone.now()).exclude(
-            session__starts_at__lte=timezone.now()
-        )
-        return self.filter(~Exists(posts), Exists(same), pk__in=ahead.values("pk"))
+        now = timezone.now()
+        ahead = named.filter(course__sessions__starts_at__gt=now).exclude(session__starts_at__lte=now)
+        return self.filter(~Exists(posts), Exists(goes_on), pk__in=ahead.values("pk"))
 
     def of_person(self, user):
         return self.filter(person=user)

@@ -70,7 +70,7 @@ def school_that_sends(user, course):
     several, the one for which they have asked already, or else that with the fewest places."""
     seats = roles_of(user).seats
     own = list(course.schools().filter(pk__in=[pk for group in course.groups for pk in seats.get(group.pk, ())]))
-    if own[1:]:
+    if len(own) > 1:
         places = course.places.not_cancelled()
         asked = places.asked_for_themselves(user).values_list("school", flat=True).first()
         own.sort(key=lambda school: (school.pk != asked, places.of_school(school).count()))
