@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from imaplib import IMAP4
 
 from devtools.services import AS_OWNER, HOME, OWNER, make_private, stopping_with_us
-from tests.mail_server import free_port
+from tests.ports import free_port
 from tests.programs import installed
 
 PASSWORD = "pa:ss/word"

@@ -1,12 +1,13 @@
 """A mail server for tests that answers as the reader's address says: 550@… refuses, hangs-up-after-data@… hangs up."""
 
 import asyncio
-import socket
 from base64 import b64encode
 from email import message_from_bytes, policy
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
+
+from tests.ports import free_port
 
 
 class Script:
@@ -84,10 +85,3 @@ def start(script, port=0, **options):
     controller = Controller(script, hostname="127.0.0.1", port=port or free_port(), decode_data=False, **options)
     controller.start()
     return controller
-
-
-def free_port():
-    """A port that nobody listens on."""
-    with socket.socket() as trial:
-        trial.bind(("127.0.0.1", 0))
-        return trial.getsockname()[1]

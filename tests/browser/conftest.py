@@ -12,6 +12,7 @@ from devtools.install import find_chromium
 from tests import mail_server, notify_server, programs
 from tests.browser import post_office
 from tests.browser.axe import DESKTOP, assert_scripts_ran, listen
+from tests.ports import free_port
 
 
 def pytest_collection_modifyitems(items):
@@ -73,14 +74,14 @@ def sign_in_page(sign_in, live_server):
 @pytest.fixture(scope="session")
 def notify_port():
     """Where the worker looks for GOV.UK Notify."""
-    return mail_server.free_port()
+    return free_port()
 
 
 @pytest.fixture(scope="session")
 def worker(django_db_setup, live_server, media_root, tmp_path_factory, notify_port):
     """A worker of the portal, and the port at which it looks for its mail server. It sleeps while no test asks for
     `mail`: it would do the tasks of other tests too, and meddle with them."""
-    port = mail_server.free_port()
+    port = free_port()
     environment = os.environ | {
         "DATABASE_URL": f"{os.environ['DATABASE_URL'].rpartition('/')[0]}/{connection.settings_dict['NAME']}",
         "EMAIL_URL": f"smtp://127.0.0.1:{port}",

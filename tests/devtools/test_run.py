@@ -4,7 +4,6 @@ import http.client
 import os
 import shutil
 import signal
-import socket
 import subprocess
 from contextlib import closing
 from pathlib import Path
@@ -13,6 +12,7 @@ import pytest
 
 from devtools.install import CHECKOUT, HOME, POSTGRESQL, VALKEY
 from devtools.services import command_of
+from tests.ports import free_port
 
 LEFT_OUT = shutil.ignore_patterns(".*", "node_modules", "build", "tests", "docs", "__pycache__")
 SET_BY_RUN = ["DATABASE_URL", "REDIS_URL", "DEBUG", "SECRET_KEY", "PORTAL_URL", "ALLOWED_HOSTS", "HOST", "PORT"]
@@ -28,9 +28,7 @@ class Portal:
 
     def __init__(self, folder):
         self.folder = folder
-        with socket.socket() as trial:
-            trial.bind(("127.0.0.1", 0))
-            self.port = trial.getsockname()[1]
+        self.port = free_port()
         self.environment = {name: value for name, value in os.environ.items() if name not in SET_BY_RUN}
         self.environment["PORT"] = str(self.port)
         self.home = self.python("-c", "from devtools import services; print(services.HOME)").communicate()[0].strip()

@@ -13,7 +13,7 @@ from django.db import connection
 
 from devtools.install import HOME, install_program
 from devtools.services import Services, migrated_template
-from tests.mail_server import free_port
+from tests.ports import free_port
 from tests.trials.field import FULL, Field, sql
 
 SEAWEEDFS = "seaweedfs-4.18"

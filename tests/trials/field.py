@@ -14,7 +14,7 @@ import environ
 from django.db.utils import ConnectionHandler
 
 from devtools.services import stopping_with_us
-from tests.mail_server import free_port
+from tests.ports import free_port
 
 # `make trials` asks for the full dose, CI for a small one.
 FULL = os.environ.get("TRIALS") == "full"

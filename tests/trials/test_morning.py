@@ -11,7 +11,7 @@ import pytest
 import requests
 
 from tests.factories import PASSWORD
-from tests.mail_server import free_port
+from tests.ports import free_port
 from tests.programs import installed
 from tests.trials.field import answers
 

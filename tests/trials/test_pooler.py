@@ -9,7 +9,7 @@ from django.conf import settings
 
 from clusters.schools.search import CLOSE_ENOUGH
 from devtools.services import AS_OWNER, make_private
-from tests.mail_server import free_port
+from tests.ports import free_port
 from tests.programs import installed
 from tests.trials.field import Field, ask, sql
 

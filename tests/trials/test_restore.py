@@ -13,7 +13,7 @@ from config.copies import named_files
 from devtools.services import postgres_program
 from tests import factories
 from tests.ledger.conftest import assemble
-from tests.mail_server import free_port
+from tests.ports import free_port
 from tests.trials.field import Field, sql
 
 pytestmark = pytest.mark.trial

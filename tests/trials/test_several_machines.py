@@ -14,7 +14,7 @@ from collections import Counter
 import pytest
 
 from tests.documents.files import PDF
-from tests.mail_server import free_port
+from tests.ports import free_port
 from tests.programs import installed
 from tests.trials.field import answers, ask
 
