@@ -72,6 +72,7 @@ urlpatterns = [
     path("schools/<int:pk>/interests/", interests.interests, name="interests"),
     path("schools/<int:pk>/history/", schools.school_history, name="school_history"),
     path("schools/<int:pk>/name/", schools.rename_school, name="rename_school"),
+    path("schools/<int:pk>/address/", partners.partner_address, name="partner_address"),
     path("schools/<int:pk>/people/new/", people.invite_to_school, name="invite_to_school"),
     path("posts/<int:pk>/invite-again/", people.invite_again, name="invite_again"),
     path("posts/<int:pk>/hand-over/", people.hand_over, name="hand_over"),

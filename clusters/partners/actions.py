@@ -1,15 +1,18 @@
-"""Put partners in groups, and say who leads them."""
+"""Put partners in groups, and say who leads them and where they are."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from clusters import actions as groups
-from clusters import members
+from clusters import history, members
 from clusters.models import Group
 from clusters.people import actions as posts
 from clusters.permissions.table import Job, Permission
-from common import constraints
+from common import constraints, editing
+from common.wording import listed
 from outbox import actions as outbox
+
+ADDRESS = ["street", "town", "postcode", "telephone"]
 
 
 @transaction.atomic
@@ -56,3 +59,13 @@ def why_not_led(partner, group, *, by):
     if has_people or partner.memberships.exclude(group=group).exclude(group__in=members.parts_of(group)).exists():
         return f"{partner} is already known here. Ask a governance officer at {partner.authority} to invite its leader."
     return ""
+
+
+@transaction.atomic
+def change_address(partner, *, seen, by):
+    """Keep the address and phone number set on `partner` since its version `seen`. Raises editing.Overtaken."""
+    stored = editing.claim(partner, seen=seen)
+    changed = [name for name in ADDRESS if getattr(partner, name) != getattr(stored, name)]
+    if changed:
+        partner.save(update_fields=[*changed, "version"])
+        history.record(f"changed the {listed(changed)} of {partner}", by=by, school=partner)

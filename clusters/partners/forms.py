@@ -1,4 +1,4 @@
-"""Forms that put partners in groups and say who leads them."""
+"""Forms that put partners in groups, and say who leads them and where they are."""
 
 from crispy_forms.layout import Fieldset
 from django import forms
@@ -7,10 +7,15 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.models import School
+from clusters.partners.actions import ADDRESS
 from clusters.people.forms import AddressField, NameField
 from clusters.schools.forms import refuse_name_of_school
-from common.forms import DateField, FormLayout
+from clusters.schools.search import WHOLE_POSTCODE
+from common.editing import SharedForm
+from common.forms import Choice, DateField, FormLayout
 from common.validators import refuse_links, refuse_unlikely
+
+NEW = "new"
 
 
 class LeaderForm(forms.Form):
@@ -21,7 +26,10 @@ class LeaderForm(forms.Form):
 
 
 class PartnerForm(forms.Form):
-    """A partner from the list or, where the portal doesn't know it yet, its name and kind; and who leads it."""
+    """A partner from the list or, where the portal doesn't know it yet, its name and kind; and who leads it.
+
+    The list is the council's own. A name that a partner of another council has comes back as a question.
+    """
 
     organisation = forms.ModelChoiceField(
         required=False,
@@ -67,12 +75,31 @@ class PartnerForm(forms.Form):
         field = self.fields["organisation"]
         field.queryset = self.known
         field.choices = [("", field.empty_label), *((partner.pk, str(partner)) for partner in self.offered)]
+        name = " ".join(self.data.get("name", "").replace("\0", "").split())
+        self.namesakes = {str(partner.pk): partner for partner in self._elsewhere(name)} if name else {}
+        if self.namesakes:
+            self._ask_which(name)
+
+    def _elsewhere(self, name):
+        """The partners of other councils called `name` that have a leader to ask."""
+        return School.objects.partners().called(name).led().outside(self.group.authority).select_related("authority")
+
+    def _ask_which(self, name):
+        hint = "It already uses the portal. Its own leader is asked"
+        choices = [(pk, Choice(f"{each}, {each.authority}", hint)) for pk, each in self.namesakes.items()]
+        self.fields["namesake"] = forms.ChoiceField(
+            label=f"Which “{name}” do you mean?",
+            choices=[*choices, (NEW, "Another organisation with this name")],
+            widget=forms.RadioSelect,
+            error_messages=dict.fromkeys(["required", "invalid_choice"], "Choose which organisation you mean"),
+        )
+        self.helper = FormLayout("namesake", *self.helper.layout)
 
     def clean_name(self):
         """The name without spare spaces, unless the list or a school has it."""
         name = " ".join(self.cleaned_data["name"].split())
         refuse_name_of_school(name, self.group.authority)
-        if name and (found := self.known.filter(name__iexact=name).first()):
+        if name and (found := self.known.called(name).first()):
             if found in self.offered:
                 raise ValidationError("There’s already an organisation with this name. Choose it from the list")
             raise ValidationError(f"{found} is already a member")
@@ -84,7 +111,9 @@ class PartnerForm(forms.Form):
         chosen, name, kind = (cleaned.get(field) for field in ("organisation", "name", "kind"))
         if chosen and name:
             self.add_error("organisation", "Choose an organisation from the list or enter another name, not both")
-        elif name and not kind:
+        elif namesake := self.namesakes.get(cleaned.get("namesake")):
+            return cleaned | {"organisation": namesake, "leader_email": ""}
+        elif name and not kind and "namesake" not in self.errors:
             self.add_error("kind", "Choose what sort of organisation it is")
         elif name:
             cleaned["organisation"] = School(name=name, kind=kind, authority=self.group.authority)
@@ -102,3 +131,28 @@ class PartnerForm(forms.Form):
         said = self.cleaned_data
         leader = (said["leader_name"], said["leader_email"]) if said["leader_email"] else None
         return {"partner": said["organisation"], "starts_on": said["starts_on"], "leader": leader}
+
+
+class AddressForm(SharedForm, forms.ModelForm):
+    """Where a partner is. The register says that of schools."""
+
+    marks_optional = False
+
+    class Meta:
+        model = School
+        fields = ADDRESS
+        labels = {"street": "Building and street", "town": "Town or city", "telephone": "Phone number (optional)"}
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        for name in ("street", "town", "telephone"):
+            self.fields[name].validators.append(refuse_links)
+
+    def clean_postcode(self):
+        """In capitals, with its one space. An address without one isn't shown."""
+        typed = self.cleaned_data["postcode"]
+        if found := WHOLE_POSTCODE.fullmatch(typed.upper().replace(" ", "")):
+            return f"{found[1]} {found[2]}"
+        if typed or self.cleaned_data.get("street") or self.cleaned_data.get("town"):
+            raise ValidationError("Enter a full UK postcode, like BL3 4BG")
+        return ""

@@ -1,10 +1,10 @@
-"""Pages that put partners in groups and say who leads them."""
+"""Pages that put partners in groups, and say who leads them and where they are."""
 
 from django.urls import reverse
 
-from clusters.models import Group, Membership
+from clusters.models import Group, Membership, School
 from clusters.partners import actions
-from clusters.partners.forms import LeaderForm, PartnerForm
+from clusters.partners.forms import AddressForm, LeaderForm, PartnerForm
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import form_page
@@ -48,6 +48,20 @@ def invite_leader(request, membership):
         button="Send the invitation",
         done="The invitation is on its way.",
         back=_members_of(group),
+    )
+
+
+@requires(Permission.SCHOOL_EDIT, on=School.objects.partners())
+def partner_address(request, partner):
+    """Say where a partner is."""
+    return form_page(
+        request,
+        AddressForm(request.POST or None, instance=partner),
+        lambda form: actions.change_address(form.instance, seen=form.seen, by=request.user),
+        title=f"Where is {partner}?",
+        lead="Anyone can see this on its page. It also goes on invoices, and on invitations to meetings there.",
+        done="The address is saved.",
+        back=partner,
     )
 
 

@@ -136,7 +136,7 @@ class Permission(TextChoices):
     SCHOOL_SEE_HISTORY = "clusters.see_school_history", "Read a school's history"
     INTERESTS_VIEW = "clusters.view_interests", "Read a school's register of interests"
     SCHOOL_TAKE_OVER = "clusters.take_over_school", "Read what a new head teacher or business manager needs to know"
-    SCHOOL_EDIT = "clusters.edit_school", "Correct a school's name as used locally"
+    SCHOOL_EDIT = "clusters.edit_school", "Correct a school's name as used locally, and a partner's address"
     SCHOOL_JOIN_GROUP = "clusters.join_group", "Accept or decline an invitation of a school to a group"
     SCHOOL_LEAVE_GROUP = "clusters.leave_group", "Take one's school out of a group"
     SCHOOL_TRANSFER = "clusters.transfer_school", "Agree that a school moves to another authority"

@@ -2,7 +2,6 @@
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.db.models import Q
 
 from clusters.models import LocalAuthority, School
 from clusters.schools.search import telling
@@ -14,8 +13,7 @@ A_FEW = 5
 
 def refuse_name_of_school(name, authority):
     """Refuse a partner the `name` of a school of `authority`, which others would take it for and pay."""
-    schools = School.objects.schools().of_authority(authority)
-    if name and schools.filter(Q(name__iexact=name) | Q(local_name__iexact=name)).exists():
+    if name and School.objects.schools().of_authority(authority).called(name).exists():
         raise ValidationError("There is a school with this name. Choose another name")
 
 

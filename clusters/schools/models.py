@@ -52,6 +52,16 @@ class SchoolQuerySet(ScopedQuerySet):
     def of_authority(self, authority):
         return self.filter(authority=authority)
 
+    def outside(self, authority):
+        return self.exclude(authority=authority)
+
+    def called(self, name):
+        return self.filter(Q(name__iexact=name) | Q(local_name__iexact=name))
+
+    def led(self):
+        """Those where someone is head teacher today."""
+        return self.filter(_has_head())
+
     def other_than(self, school):
         return self.exclude(pk=school.pk)
 

@@ -23,6 +23,7 @@ PAGES = table(
                            anon prin fin lect other head org off
 clusters:invite_leader     in   no   no  -    -     no   yes yes
 clusters:invite_to_school  in   yes  no  no   no    no   no  yes
+clusters:partner_address   in   yes  no  no   no    no   no  yes
 clusters:rename_school     in   yes  no  no   no    no   no  yes
 clusters:school_history    in   yes  yes yes  no    no   no  yes
 clusters:school_invitation in   yes  -   -    -     -    -   yes

@@ -114,3 +114,54 @@ def test_a_working_party_does_not_stop_the_lead_from_inviting_the_first_leader(c
         factories.membership(group, college)
 
     assert not why_not_led(college, cast.partnership, by=cast.lead)
+
+
+@pytest.fixture
+def add_east_college(cast, sign_in):
+    """Someone of another council types the name of the college."""
+    assert cast.principal
+    page, client = reverse("clusters:add_partner", args=[cast.foreign_cluster.slug]), sign_in(cast.outsider)
+    return lambda **typed: text(send(client, page, name="east college", **today_in("starts_on"), **typed))
+
+
+def test_a_partner_of_another_council_is_invited_and_keeps_its_leader(cast, add_east_college):
+    asked = add_east_college(kind="college")
+    assert "Choose which organisation you mean" in asked
+    assert "East College, Ashworth" in asked
+
+    said = add_east_college(namesake=cast.college.pk, leader_name="A Friend", leader_email="friend@example.org")
+
+    assert "East College has been invited" in said
+    assert School.objects.partners().get() == cast.college
+    assert not cast.foreign_cluster.memberships.filter(school=cast.college).exists()
+    assert cast.college.posts.get().user == cast.principal
+
+
+def test_two_councils_can_each_have_a_partner_of_one_name(cast, add_east_college):
+    assert "Choose what sort of organisation it is" in add_east_college(namesake="new")
+    assert "east college is in" in add_east_college(namesake="new", kind="college")
+    assert School.objects.partners().called("East College").count() == 2
+
+
+def test_a_partner_of_another_council_without_a_leader_is_not_put_in(cast, add_east_college):
+    west = factories.partner("West College", area=cast.ashworth)
+    assert "Choose which organisation you mean" in add_east_college(namesake=west.pk)
+
+    cast.college.posts.all().delete()
+    add_east_college(namesake=cast.college.pk, kind="college")
+
+    assert not cast.foreign_cluster.memberships.filter(school__in=[west, cast.college]).exists()
+
+
+def test_a_partner_says_where_it_is(cast, client, sign_in):
+    page, principal = reverse("clusters:partner_address", args=[cast.college.pk]), sign_in(cast.principal)
+    assert "Add the address" in text(principal.get(cast.college.get_absolute_url()))
+
+    assert "Enter a full UK postcode" in text(send(principal, page, street="1 Deane Road", postcode=""))
+    assert "Change the address" in text(send(principal, page, street="1 Deane Road", town="Bolton", postcode="bl35bg"))
+
+    assert "1 Deane Road, Bolton, BL3 5BG" in text(client.get(cast.college.get_absolute_url()))
+
+
+def test_the_address_of_a_school_is_the_registers(cast, sign_in):
+    assert sign_in(cast.member).get(reverse("clusters:partner_address", args=[cast.moss_bank.pk])).status_code == 404
