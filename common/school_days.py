@@ -29,8 +29,10 @@ def year_in_words(year=None):
 
 @lru_cache
 def bank_holidays(year, nation="ENG"):
-    """{day: name} of the bank holidays of `year` in a LocalAuthority.Nation."""
-    return dict(holidays.country_holidays("GB", subdiv=nation, years=year))
+    """{day: name} of the bank holidays of `year` in a LocalAuthority.Nation. St Andrew's Day is left out: councils
+    that close their schools then say so in their term dates."""
+    found = holidays.country_holidays("GB", subdiv=nation, years=year)
+    return {day: name for day, name in found.items() if "Andrew" not in name}
 
 
 def next_weekday(day):

@@ -55,4 +55,5 @@ def change(budget, *, by):
     if more := budget.amount_pence - before.amount_pence:
         enter(before.fund, pence=more, text="More money to award" if more > 0 else "Less money to award", by=by)
         history.record(f"can award {budget.amount} now: {budget}", by=by, group=before.group, about=budget)
+        emails.amount_changed(budget, before, by=by)
     return budget

@@ -34,6 +34,15 @@ def set_up(budget, *, by):
     line = f"The group can award {budget.amount}. Next, plan when a panel meets"
     outbox.tell(line, to=who_runs(budget), about=budget, by=by)
     holder, authority = budget.holder, budget.group.authority
-    told = members.budget_holders([holder]) if holder else members.officers_of(authority)
     line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
-    outbox.tell(line, to=told, about=budget, by=by)
+    outbox.tell(line, to=_who_holds(budget), about=budget, by=by)
+
+
+def amount_changed(budget, before, *, by):
+    """The same people."""
+    line = f"{budget.group} can now award {budget.amount}. It was {before.amount}"
+    outbox.tell(line, to=[*who_runs(budget), *_who_holds(budget)], about=budget, by=by)
+
+
+def _who_holds(budget):
+    return members.budget_holders([budget.holder]) if budget.holder else members.officers_of(budget.group.authority)

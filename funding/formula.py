@@ -21,6 +21,6 @@ def work_out(schools, *, per_school=0, per_pupil=0, per_disadvantaged=0):
     return sum(number * pence for _, number, pence in parts), how
 
 
-def without_figures(schools):
-    """The names of those of `schools` of which the register doesn't say how many pupils they have."""
-    return [school.short_name for school in schools if not school.is_partner and school.pupils is None]
+def without_figure(schools, field):
+    """The names of those of `schools` of which the register doesn't say `field`."""
+    return [school.short_name for school in schools if not school.is_partner and getattr(school, field) is None]

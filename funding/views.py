@@ -13,7 +13,7 @@ from common.school_days import year_of
 from common.wording import count, listed
 from funding import actions
 from funding.forms import BudgetForm, GiveForm
-from funding.formula import without_figures
+from funding.formula import without_figure
 from funding.models import Budget
 
 DECIDED = 10
@@ -76,10 +76,17 @@ def change_budget(request, budget):
     )
 
 
-def _without_pupils(schools):
-    """A warning, as a list, where the formula counts nothing for the pupils of some of `schools`."""
-    missing = without_figures(schools)
-    return [f"The register doesn’t say how many pupils there are at {listed(missing)}."] if missing else []
+def _missing_figures(form):
+    """Warnings where the formula of `form` counts nothing for the pupils of some of its schools."""
+    figures = {"pupils": "there are"}
+    if form.cleaned_data.get("per_disadvantaged"):
+        figures["fsm_percent"] = "are eligible for free school meals"
+    missing = {words: without_figure(form.schools, field) for field, words in figures.items()}
+    return [
+        f"The register doesn’t say how many pupils {words} at {listed(names)}."
+        for words, names in missing.items()
+        if names
+    ]
 
 
 def _budget_page(request, form, act, **page):
@@ -90,7 +97,7 @@ def _budget_page(request, form, act, **page):
         return {
             "title": f"{budget.group} can award {budget.amount}",
             "lead": "",
-            "warnings": _without_pupils(form.schools) if budget.how_worked_out else [],
+            "warnings": _missing_figures(form) if budget.how_worked_out else [],
             "rows": [
                 *([("Worked out from", budget.how_worked_out)] if budget.how_worked_out else []),
                 ("Kept as a reserve", pounds(budget.reserve_pence)),
@@ -124,7 +131,7 @@ def give(request, authority):
             "title": f"{short_pounds(sum(each.amount_pence for each in form.budgets))} for "
             f"{count(len(form.budgets), 'cluster')}",
             "lead": "",
-            "warnings": _without_pupils(form.schools),
+            "warnings": _missing_figures(form),
             "rows": [(each.group, f"{each.amount}\n{each.how_worked_out}") for each in form.budgets],
             "happens": [
                 "The clusters’ chairs and organisers will see this in their daily summary",

@@ -9,7 +9,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.models import Group, School
+from clusters.models import Group, Post, School
 from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing, wording
 from common.money import pounds
@@ -111,6 +111,7 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     if before.is_asked:
         promise(invoice)
         emails.left_out(invoice, [share for school, share in stored.items() if school not in parts], by=by)
+        emails.put_back(invoice, [school for school in parts if school not in stored])
         _keep_answers(invoice, stored, recharges, by=by)
     return invoice
 
@@ -140,12 +141,26 @@ def _keep_answers(invoice, before, recharges_before, *, by):
             _reply_with_amount(old.answer, share, by=by)
     if again := _agree_own(again, by=by):
         _refuse(who_cannot_agree(invoice.shares.by_member(), new_recharges(invoice)))
-        invoice.asked_at, invoice.answer_by, invoice.reminded_at = timezone.now(), earliest_answer_day(invoice), None
+        invoice.asked_at, invoice.reminded_at = timezone.now(), None
+        invoice.answer_by = max(invoice.answer_by, earliest_answer_day(invoice))
         invoice.save(update_fields=["asked_at", "answer_by", "reminded_at"])
         people = members.budget_holders(share.school for share in again)
-        Email.objects.about(invoice).filter(recipient__in=people).withdraw()
-        shares = with_silence(invoice.shares.with_answers())
-        emails.asked(invoice, shares, new_recharges(invoice), only=again, before=before, why="Changed", by=by)
+        not_arrived = Email.objects.about(invoice).filter(recipient__in=people).exclude(state=Email.State.SENT)
+        # Someone who leads two schools gets one email about both, and the new one may name only one of them.
+        theirs = Post.objects.leading_a_school().filter(user__in=not_arrived.filter(once="").values("recipient"))
+        invoice.shares.filter(school__in=theirs.values("school")).update(must_answer=True)
+        not_arrived.withdraw()
+        _send_question(invoice, again, before=before, why="Changed", by=by)
+    emails.lowered(invoice, shares, before, by=by)
+
+
+def _send_question(invoice, only, **how):
+    """Email the schools of the shares `only`. Where that says that they must answer, it stays so."""
+    asked = invoice.shares.filter(school__in=[share.school for share in only])
+    asked.update(must_answer=False)
+    shares = with_silence(invoice.shares.with_answers())
+    asked.exclude(pk__in=[share.pk for share in shares if share.silence_counts]).update(must_answer=True)
+    emails.asked(invoice, shares, new_recharges(invoice), only=only, **how)
 
 
 def _reply_with_amount(answer, share, *, by):
@@ -227,10 +242,9 @@ def ask(invoice, *, by, answer_by=None):
     promise(invoice)
     invoice.asked_at, invoice.answer_by = timezone.now(), answer_by or earliest
     invoice.save(update_fields=["asked_at", "answer_by"])
-    _agree_own(invoice.shares.needing_agreement().by_member(), by=by)
+    others = _agree_own(invoice.shares.needing_agreement().by_member(), by=by)
     _record(f"asked the schools to agree “{invoice}”", invoice, by=by)
-    shares = with_silence(invoice.shares.with_answers())
-    emails.asked(invoice, shares, recharges, only=to_ask(shares, by=by), by=by)
+    _send_question(invoice, others, by=by)
     return invoice
 
 

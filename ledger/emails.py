@@ -1,6 +1,7 @@
 """Who is told about shared invoices and recharges. A school reads of its own share and its own payments alone."""
 
 from clusters import members
+from common.money import pounds
 from ledger.recharges.calculation import next_steps
 from outbox import actions as outbox
 
@@ -19,15 +20,43 @@ def withdrawn(invoice, *, by):
     """The schools that were asked read in their daily summary that there is nothing to pay."""
     schools = [share.school for share in invoice.shares.by_member() if share.needs_agreement]
     to = members.budget_holders(schools)
-    outbox.tell("Withdrawn: there is nothing to agree or pay", to=to, about=invoice, by=by)
+    line = "Withdrawn: there is nothing to agree or pay, unless you’ve been asked again since"
+    if invoice.corrects_id:
+        line = "The correction was withdrawn. The shared invoice stays as it was issued"
+    outbox.tell(line, to=to, about=invoice, by=by)
+
+
+def lowered(invoice, shares, before, *, by):
+    """The schools whose `shares` are less than those `before` ({school: share}), in their daily summary. What it was to
+    say of an amount that has changed again is taken back."""
+    now = {share.school: share.gross_pence for share in shares}
+    changed = [school for school, old in before.items() if old.needs_agreement and now.get(school) != old.gross_pence]
+    for school in changed:
+        outbox.take_back(_was_lowered(school, before[school].gross_pence), about=invoice)
+    less = [school for school in changed if school in now and now[school] < before[school].gross_pence]
+    for school, leaders in members.budget_holders_by_school(less):
+        outbox.tell(_was_lowered(school, now[school]), to=leaders, about=invoice, by=by)
+
+
+def _was_lowered(school, pence):
+    return f"The share of {school} was lowered to {pounds(pence)}, including any VAT"
 
 
 def left_out(invoice, shares, *, by):
     """The schools whose `shares` were taken off `invoice`, in their daily summary. They may no longer open it, so the
     line leads to the group."""
     for school, leaders in members.budget_holders_by_school([each.school for each in shares if each.needs_agreement]):
-        line = f"{school} no longer shares “{invoice}”: there is nothing to agree or pay"
-        outbox.tell(line, to=leaders, about=invoice.group, by=by)
+        outbox.tell(_no_longer_shares(school, invoice), to=leaders, about=invoice.group, by=by)
+
+
+def put_back(invoice, schools):
+    """Take back that `schools`, which share `invoice` again, were left out."""
+    for school in schools:
+        outbox.take_back(_no_longer_shares(school, invoice), about=invoice.group)
+
+
+def _no_longer_shares(school, invoice):
+    return f"{school} no longer shares “{invoice}”: there is nothing to agree or pay"
 
 
 def issued(invoice, shares, recharges, *, by):

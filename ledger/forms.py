@@ -104,7 +104,7 @@ class SharesForm:
 
     def clean_vat(self):
         """Refuse far more than any rate of VAT. Needs the field "net" before it."""
-        net, vat = self.cleaned_data.get("net"), self.cleaned_data["vat"]
+        net, vat = self.cleaned_data.get("net"), self.cleaned_data["vat"] or 0
         if net and vat > net * MOST_VAT:
             raise forms.ValidationError("The VAT is more than a quarter of the cost. Check both amounts")
         return vat
@@ -166,7 +166,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     invoiced_on = DateField(label="Invoice date", initial=timezone.localdate)
     delivered_on = DateField(label="Delivery date", required=False, help_text="Or the day of the training")
     net = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=1)
-    vat = PoundsField(label="VAT", called="the VAT")
+    vat = PoundsField(label="VAT", called="the VAT", required=False)
     payer = forms.ChoiceField(
         label="Who paid the supplier?", error_messages={"required": "Choose who paid the supplier"}
     )
@@ -206,7 +206,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.fields["payer"].choices = [("", "Choose who paid"), *names, (SEVERAL, "Several of them")]
         if invoice.is_fee:
             del self.fields["payer"]
-        at_first = {"payer": _only_one(schools, schools_of_user), "split": Split.EQUAL, "vat": 0}
+        at_first = {"payer": _only_one(schools, schools_of_user), "split": Split.EQUAL}
         self.initial |= self._stored() if saved else at_first
         for school in schools:
             self._add(school)

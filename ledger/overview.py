@@ -118,7 +118,7 @@ class Overview:
         if not self.invoice.is_asked:
             return "Not asked yet", "none"
         if share.email_is_lost and not may_answer:
-            return "No reply: our email didn’t arrive", "away"
+            return "No reply: nobody there now got our email", "away"
         return ("Your turn", "wait") if may_answer else ("No reply yet", "none")
 
     @property
@@ -194,11 +194,12 @@ class Overview:
         if invoice.is_asked and not invoice.is_issued:
             agreed += f", by {dates.short_day(invoice.answer_by)}"
         left = len({recharge.debtor if invoice.is_payout else recharge.payer for recharge in self.unpaid})
+        settled = "Cancelled" if invoice.is_issued and invoice.is_cancelled else "All paid"
         if invoice.is_payout:
-            paid = f"{left} still to be paid" if left else "All paid"
+            paid = f"{left} still to be paid" if left else settled
             day = dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"
             return [("Added", dates.short_day(invoice.drafted_at)), ("Issued", day), ("The fund pays", paid)]
-        paid = f"{left} still to pay" if left else "All paid"
+        paid = f"{left} still to pay" if left else settled
         return [
             ("Added", dates.short_day(invoice.drafted_at)),
             ("Shares agreed", agreed),

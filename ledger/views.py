@@ -250,15 +250,16 @@ def ask(request, invoice):
 @requires(Permission.INVOICE_CHANGE, on=SharedInvoice)
 def withdraw(request, invoice):
     """Withdraw one whose recharges aren't issued yet."""
+    owed = "the shared invoice stays as it was issued" if invoice.corrects_id else "nobody owes anything for it"
     return form_page(
         request,
         None,
         lambda form: actions.withdraw(invoice, by=request.user),
         title=f"Withdraw {invoice}?",
         happens=[
-            "It stays in the list as withdrawn, and nobody owes anything for it",
+            f"It stays in the list as withdrawn, and {owed}",
             "You can’t undo this. You can add it again",
-            *(["The schools will see in their daily summary that there’s nothing to pay"] if invoice.is_asked else []),
+            *(["The schools will see this in their daily summary"] if invoice.is_asked else []),
         ],
         refusal=invoice.why_closed,
         button="Withdraw it",

@@ -87,8 +87,14 @@ def send(
 
 def _without_repeats(emails, about):
     recent = Email.objects.about(about).filter(created_at__gt=timezone.now() - A_SECOND_PRESS).order_by("pk")
-    last = {email.address: _words(email) for email in recent.filter(address__in=[email.address for email in emails])}
-    return [email for email in emails if last.get(email.address) != _words(email)]
+    last = {email.address: email for email in recent.filter(address__in=[email.address for email in emails])}
+    return [email for email in emails if not (email.address in last and _repeats(email, last[email.address]))]
+
+
+def _repeats(email, last):
+    """Whether `email` says what the `last` one did, and no line for the summary has said something else since."""
+    since = News.objects.filter(reader=last.recipient_id, about=last.about, created_at__gt=last.created_at)
+    return _words(email) == _words(last) and not since.exists()
 
 
 def _words(email):

@@ -57,4 +57,5 @@ urlpatterns = [
     path("contracts/<int:pk>/trained/", contracts.add_trained_user, name="add_trained_user"),
     path("contracts/trained/<int:pk>/", contracts.trained_user, name="trained_user"),
     path("contracts/schools/<int:pk>/leave/", contracts.leave_contract, name="leave_contract"),
+    path("contracts/schools/<int:pk>/stay/", contracts.stay_in_contract, name="stay_in_contract"),
 ]

@@ -63,6 +63,7 @@ def list_(request):
         "bookings": bookings.only("state", "starts_at", "ends_at", "resource__name", *school_names("school"))[:10],
         "schools": [school for school in schools if user.has_perm(Permission.RESOURCE_OFFER, school)],
         "neighbours": neighbours_of(user),
+        "books_nothing": not free and not groups.exists(),
     }
     return render(request, "resources/list.html", context)
 

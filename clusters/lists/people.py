@@ -25,7 +25,7 @@ COLUMNS = {
 }
 HEADINGS = {
     "email": r"e-?mail",
-    "urn": r"urn",
+    "urn": r"urn|seed",
     "number": r"dfe|laestab|(?<!phone )number",
     "first": r"first|forename|given",
     "last": r"last|surname|family",
@@ -34,9 +34,11 @@ HEADINGS = {
     "name": r"name|head|head ?teacher|principal|contact",
 }
 """What stands above a column, in small letters. The first that fits counts."""
-CONTENT = {"email": r".+@.*", "urn": r"\d{5,7}", "number": r"(\d{3}/?)?\d{4}"}
+CONTENT = {"email": r".+@.*", "urn": r"\d{5,7}|\d{3}-\d{4}", "number": r"(\d{3}/?)?\d{4}"}
 """What stands in most cells of a column without a heading."""
-SCHOOLS = re.compile(r"school|primary|infant|junior|academy|high|college|nursery|c ?of ?e|catholic|\bst\b|saint", re.I)
+SCHOOLS = re.compile(
+    r"school|primary|infant|junior|academy|high|college|nursery|c ?of ?e|catholic|\bst\b|saint|ysgol|s[cg]oil", re.I
+)
 
 
 @dataclass(frozen=True)
@@ -103,12 +105,16 @@ def people_of(rows, kinds, authority, job):
     cells = [dict(zip(kinds, (" ".join(cell.split()) for cell in row), strict=False)) for row in rows]
     numbers = School.objects.of_authority(authority).open().exclude(establishment_number="")
     urns = dict(numbers.values_list("establishment_number", "urn"))
+    listed = set(
+        School.objects.of_authority(authority).open().filter(urn=None).values_list("register_number", flat=True)
+    )
     jobs = JOBS | {name.lower(): name for name in authority.added_jobs}
     found, texts = [], []
     for number, row in enumerate(cells, start=1):
         if any(row.values()):
             digits = row.get("number", "").replace("/", "")
             urn = row.get("urn") or (urns.get(digits[-4:], "") if digits[:-4] in ("", authority.code) else "")
+            urn = urn or (digits if digits in listed else "")
             texts.append(" ".join(f"{urn} {row.get('school', '')}".split()))
             found.append((number, row))
     lines = {line.text: line for line in read_lines(authority, "\n".join(texts))}
@@ -128,6 +134,7 @@ def people_of(rows, kinds, authority, job):
 JOBS = {job.label.lower(): job for job in SCHOOL_JOBS}
 JOBS |= {"head": Job.HEAD, "headteacher": Job.HEAD, "principal": Job.HEAD, "head of school": Job.HEAD}
 JOBS |= {"deputy head": Job.DEPUTY, "deputy headteacher": Job.DEPUTY, "assistant head": Job.DEPUTY}
+JOBS |= {"depute head": Job.DEPUTY, "depute head teacher": Job.DEPUTY}
 JOBS |= {"business manager": Job.SBM, "chair": Job.CHAIR_OF_GOVERNORS, "clerk": Job.GOVERNORS_CLERK}
 JOBS |= {"dsl": Job.SAFEGUARDING, "safeguarding lead": Job.SAFEGUARDING, "caretaker": Job.SITE_MANAGER}
 ACTING = re.compile(r"^(acting|executive|interim) ")

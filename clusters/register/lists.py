@@ -51,7 +51,10 @@ class ListImport(SchoolImport):
         codes = self.run.authority_codes
         if not code and not name and len(codes) == 1:
             return codes[0]
-        return code if code in self.authorities else self.by_name.get(_bare(name or code), code)
+        if code in self.authorities and _bare(self.authorities[code].name) == _bare(name):
+            return code
+        # Otherwise the name counts first: Scotland gives its councils codes that English ones have too.
+        return self.by_name.get(_bare(name or code), code)
 
     def read_row(self, row):
         """As for the register. Raises BadRow for what a second list couldn't find again, and for what has a URN."""

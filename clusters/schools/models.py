@@ -148,7 +148,7 @@ class SchoolQuerySet(ScopedQuerySet):
     def mentioned_in(self, typed):
         """Schools with the URN or the postcode; schools and partners with a name that holds every word that is `typed`,
         but for words that thousands of schools share."""
-        if typed.strip().isdecimal() or postcode(typed):
+        if typed.strip().replace("-", "").isdecimal() or postcode(typed):
             return self.search(typed)
         names = [Q(bare_names__contains=word) for word in words_to_find(typed).split() if len(word) > 2]
         return self.alias(bare_names=BARE_NAMES).filter(*names) if names else self.none()

@@ -84,6 +84,7 @@ def decide(request, asks):
         title=str(asks),
         lead=f"{asks.asks}.",
         refusal="This has already been decided." if asks.decided_at else why_not_decided_by(request.user, asks),
+        happens=["You can’t change a yes or a no afterwards. The school can disagree once"],
         check=check,
         button="Save the decision",
         done=lambda _: _what_was_decided(asks),

@@ -3,20 +3,23 @@
 from django import forms
 
 from clusters import members
-from clusters.models import School
 from funding.payments.actions import school_paid_for
 
 
 class MoveForm(forms.Form):
-    school = forms.ModelChoiceField(
-        School.objects.none(),
-        label="Which school needs it now?",
-        required=False,
-        empty_label="None: it can be awarded again",
+    school = forms.ChoiceField(
+        label="Which school needs it now?", error_messages={"required": "Choose a school, or none"}
     )
-    marks_optional = False
 
     def __init__(self, *args, request, **kwargs):
         super().__init__(*args, **kwargs)
-        schools = members.member_schools(request.budget.group)
-        self.fields["school"].queryset = schools.other_than(school_paid_for(request))
+        schools = members.member_schools(request.budget.group).other_than(school_paid_for(request))
+        self.schools = {str(school.pk): school for school in schools}
+        self.fields["school"].choices = [
+            ("", "Choose one"),
+            *self.schools.items(),
+            ("none", "None: it can be awarded again"),
+        ]
+
+    def clean_school(self):
+        return self.schools.get(self.cleaned_data["school"])

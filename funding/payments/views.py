@@ -57,7 +57,11 @@ def move_award(request, asks):
         lambda form: actions.move(asks, **form.cleaned_data, by=request.user),
         title="Has something changed?",
         lead=f"{pounds(left)} of “{asks}” is still to be paid to {actions.school_paid_for(asks)}.",
-        happens=["The schools concerned get an email", "Money already paid isn’t affected"],
+        happens=[
+            "The schools concerned get an email",
+            "Money already paid isn’t affected",
+            "If no school needs it, you can’t undo this",
+        ],
         refusal="" if left else "It’s all been paid.",
         done="The award has been changed.",
         back=asks,

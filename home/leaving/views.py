@@ -17,6 +17,7 @@ from common.pages import form_page
 from common.wording import count
 from home.leaving import actions
 from home.leaving.forms import EndForm, LeavingForm, NoteForm
+from resources.models import SharedPerson
 
 
 @requires(Permission.POST_CHANGE, on=Post)
@@ -119,6 +120,8 @@ def _ending(post, *, by):
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
+    if post.school_id and SharedPerson.objects.of_person(post.user_id).employed_by(post.school).not_ended().exists():
+        last.append("The timetable shared with other schools ends too. To share again, they must agree anew")
     if post.user == by:
         happens = [
             "You’ll lose the access that came with this role, and leave any groups you’re in because of it",

@@ -37,7 +37,11 @@ def cancel_meeting(request, meeting):
         about="home/rooms/_meeting.html",
         meeting=meeting,
         shows=(f"{meeting.when}, {people}, {following and following.when}", HAS_CHANGED),
-        happens=[f"We email {people} now", "It’s removed from everyone’s calendar"],
+        happens=[
+            f"We email {people} now",
+            "It’s removed from everyone’s calendar",
+            "You can’t undo this. You can book it again",
+        ],
         refusal=meeting.why_closed,
         button=f"Cancel and tell {people}",
         stops=True,

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 
+from clusters.forms import URN
 from clusters.models import Group, School
 from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import BY_SEAT
@@ -53,7 +54,9 @@ class Search:
             self._find(self.meant, only, show)
 
     def _find(self, typed, only, show):
-        schools = School.objects.mentioned_in(" ".join(self.words)).values_list("pk", flat=True)
+        schools = School.objects.mentioned_in(typed if URN.fullmatch(typed) else " ".join(self.words)).values_list(
+            "pk", flat=True
+        )
         self.may_open["schools"] = list(schools[:MOST_SCHOOLS])
         asked = {"query": _query(typed), "only": only, "show": show, "group": self.group}
         for kind, number, is_shown, *about in _ask(FIND, self.may_open | asked | QUOTED):

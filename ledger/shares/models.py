@@ -112,7 +112,7 @@ class ShareQuerySet(LineQuerySet):
     def for_status(self):
         """With no more than what says whether each is agreed, for lists of many invoices."""
         answer = ("agreement__agreed_at", "agreement__queried_at", "agreement__replied_at")
-        own = ("invoice", "net_pence", "vat_pence", "needs_agreement", "school__silence_limit_pence")
+        own = ("invoice", "net_pence", "vat_pence", "needs_agreement", "must_answer", "school__silence_limit_pence")
         return self.select_related("school", "agreement").only(*own, *answer)
 
     def promised_in(self, year):
@@ -156,6 +156,9 @@ class Share(Line):
     invoice = models.ForeignKey("ledger.SharedInvoice", on_delete=models.CASCADE, related_name="shares")
     weight = models.DecimalField(max_digits=20, decimal_places=6)
     needs_agreement = models.BooleanField(default=False, help_text="Whether the school would pay, so that it is asked")
+    must_answer = models.BooleanField(
+        default=False, db_default=False, help_text="Whether it was told, when it was asked, that silence won’t count"
+    )
 
     email_is_lost = False
     """Whether its silence would count, if the email had arrived. `with_silence` finds that out."""
@@ -202,13 +205,14 @@ def with_silence(shares):
 
     It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
     can answer, and an email reached them; and if the share and all that the school left unanswered in the last 12
-    months are within its limit. A change of shares always needs an answer.
+    months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`.
     """
     shares = list(shares)
     for share in shares:
         share.silence_counts = False
     open_ = [share for share in shares if share.invoice.is_asked and not share.invoice.why_closed]
-    silent = [share for share in open_ if share.needs_agreement and not share.answer and not share.invoice.corrects_id]
+    silent = [share for share in open_ if share.needs_agreement and not share.answer]
+    silent = [share for share in silent if not (share.must_answer or share.invoice.corrects_id)]
     if not silent:
         return shares
     schools, groups = {share.school_id for share in silent}, {share.invoice.group_id for share in silent}

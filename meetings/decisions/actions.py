@@ -87,7 +87,7 @@ def open_for_replies(meeting, *, by):
 def ask_late(meeting, school, *, by):
     """Give `school`, which wasn't at `meeting` after all, the usual time to reply. The caller has the lock."""
     meeting.decisions.update(object_by=_last_day_to_reply(meeting))
-    emails.what_you_missed(meeting, list(meeting.decisions.all()), [school], by=by)
+    emails.what_you_missed(meeting, list(meeting.decisions.all()), [school], is_late=True, by=by)
 
 
 def _last_day_to_reply(meeting):

@@ -6,9 +6,10 @@ from meetings.links import reply_link
 from outbox import actions as outbox
 
 
-def what_you_missed(meeting, decisions, schools, *, by):
+def what_you_missed(meeting, decisions, schools, *, is_late=False, by):
     """Tell the people of `schools`, which weren't there, what was decided, what they are asked to do, and how to
-    object. Returns those who get it: nobody is told of nothing."""
+    object. Returns those who get it: nobody is told of nothing. A school marked as away later (`is_late`) hears of each
+    new last day."""
     invited, asked = invited_to(meeting), {}
     for followup in meeting.followups.open():
         asked.setdefault(followup.owner_id, []).append(followup)
@@ -16,6 +17,9 @@ def what_you_missed(meeting, decisions, schools, *, by):
     told = [person for person in missed if decisions or person.pk in asked]
     # A school that is marked as away later gets its own email, even if its head has had one for another school.
     only = f" for school {schools[0].pk}" if len(schools) == 1 else ""
+    object_by = decisions[0].object_by if decisions else None
+    if is_late:
+        only += f" until {object_by}"
 
     def each(person):
         theirs = missed[person]
@@ -41,7 +45,7 @@ def what_you_missed(meeting, decisions, schools, *, by):
         each=each,
         once=f"up to decision {getattr(meeting.decisions.last(), 'pk', 0)}{only}",
         meeting=meeting,
-        object_by=decisions[0].object_by if decisions else None,
+        object_by=object_by,
     )
     return told
 

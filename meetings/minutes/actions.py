@@ -48,6 +48,8 @@ def name_note_taker(meeting, person, *, by):
         raise ValidationError(meeting.why_closed)
     if person and person not in invited_to(meeting).people:
         raise ValidationError({"person": f"{person} isn’t invited to this meeting. Choose someone else."})
+    if meeting.note_taker:
+        outbox.tell("You no longer need to take the notes", to=[meeting.note_taker], about=meeting, by=by)
     meeting.note_taker = person
     meeting.save(update_fields=["note_taker"])
     history.record(

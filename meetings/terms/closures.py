@@ -169,17 +169,18 @@ def school_day_for_all(day, number, *, group):
 def _latest_after(day, number, authorities):
     """Where terms aren't known, the weeks in which most schools are closed don't count either."""
     last, found = day + timedelta(days=2 * number) + 2 * LONGEST_HOLIDAYS, []
-    usual = [each for each in school_days.weekdays(day, last) if _is_usually_closed(each)]
     for nation, terms in _terms_in(authorities).values():
+        usual = [each for each in school_days.weekdays(day, last) if _is_usually_closed(each, nation)]
         unknown = {each for each in usual if not any(term.first_day <= each <= term.last_day for term in terms)}
         found.append(school_days.after(day, number, closed=unknown.union(_holidays(nation, terms, day, last))))
     return max(found)
 
 
-def _is_usually_closed(day):
-    """From 22 July to 31 August, and from 22 December to 2 January."""
+def _is_usually_closed(day, nation):
+    """From 22 July (in Scotland and Northern Ireland from 26 June) to 31 August, and from 22 December to 2 January."""
     in_year = day.month, day.day
-    return (7, 22) <= in_year <= (8, 31) or in_year >= (12, 22) or in_year <= (1, 2)
+    begins_early = nation in (LocalAuthority.Nation.SCOTLAND, LocalAuthority.Nation.NORTHERN_IRELAND)
+    return ((6, 26) if begins_early else (7, 22)) <= in_year <= (8, 31) or in_year >= (12, 22) or in_year <= (1, 2)
 
 
 def next_school_day(school):

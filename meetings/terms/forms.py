@@ -33,13 +33,17 @@ class TermsForm(forms.Form):
         help_text="One that ends in .ics",
     )
 
+    def __init__(self, *args, nation, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.nation = nation
+
     def clean_file(self):
         """The TermDates of the file, if there is one."""
         file = self.cleaned_data["file"]
         if file and file.size > MOST_BYTES:
             raise ValidationError("This file is too big for term dates. Choose one of up to 1 MB")
         try:
-            return file and TermDates("\n".join(events_in(file)), near=timezone.localdate())
+            return file and TermDates("\n".join(events_in(file)), near=timezone.localdate(), nation=self.nation)
         except (ValueError, OverflowError, OSError) as problem:  # the last for a time zone that can't be looked up
             raise ValidationError("This isn’t a calendar file. Choose one that ends in .ics") from problem
 
@@ -50,7 +54,7 @@ class TermsForm(forms.Form):
             self.data = self.data.copy()
             self.data["text"] = text = "\n".join([text, *map(str, in_file.terms)]).strip()
             self.files = {}  # the text has it now
-        self.read = TermDates(text, near=today)
+        self.read = TermDates(text, near=today, nation=self.nation)
         self.read.left_out += in_file.left_out if in_file else []
         if not self.read.terms and not self.errors:
             self.add_error("text", "We found no terms. Write them like this: 1 September to 23 October 2026")

@@ -14,7 +14,7 @@ from icalendar import Calendar
 
 from common import dates
 from common.forms import MONTHS
-from common.school_days import in_a_row, weekdays
+from common.school_days import bank_holidays, in_a_row, weekdays
 from meetings.terms.models import ClosedDay, Term
 
 ONE_DAY, THREE_WEEKS, ELEVEN_WEEKS = timedelta(days=1), timedelta(days=20), timedelta(days=77)
@@ -203,9 +203,9 @@ class TermDates:
     both "half term". Later lines correct earlier ones.
     """
 
-    def __init__(self, text, *, near):
+    def __init__(self, text, *, near, nation="ENG"):
         self.left_out = []
-        self._near, self._heading = near, ""
+        self._near, self._nation, self._heading = near, nation, ""
         self._terms, self._holidays = [], []
         # Starts of terms whose end isn't said (yet), and the days after ends whose start isn't said.
         self._started, self._over = [], []
@@ -215,6 +215,9 @@ class TermDates:
             except ValueError as problem:
                 self.left_out.append((line, str(problem)))
         self.terms = self._worked_out()
+        for day in self._started:
+            if not any(term.first_day - THREE_WEEKS <= day <= term.last_day for term in self.terms):
+                self.left_out.append((dates.day(day), "Say when the term that starts on that day ends"))
 
     def _read(self, line):
         found, rest = days_in(line, near=self._near, to=TO | {""})  # nothing stands between the cells of a table
@@ -265,6 +268,8 @@ class TermDates:
             raise ValueError("Each school adds its own INSET days")
         elif meaning != "known":
             raise ValueError("Say whether a term starts or ends on that day")
+        elif day.weekday() < 5 and day not in bank_holidays(day.year, self._nation):  # Easter Monday, in Scotland
+            self._holidays.append((day, day))
 
     def _worked_out(self):
         """The terms without the holidays in them, and what lies between two holidays where no line says more."""

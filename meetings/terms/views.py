@@ -16,7 +16,7 @@ def terms(request, authority):
     """Paste or upload the term dates of a school year, then check what was understood."""
     return form_page(
         request,
-        TermsForm(request.POST or None, request.FILES or None),
+        TermsForm(request.POST or None, request.FILES or None, nation=authority.nation),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
         title=f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",

@@ -121,11 +121,13 @@ def tell_of_open_days(school, days, *, by):
 
 def warn_of_papers(before, after, *, by):
     """Tell the schools that have booked the resource `after` for a day on which it now lacks a paper, while it had them
-    all `before` it was changed."""
+    all `before` it was changed; and the other way round."""
     for booking in Booking.objects.to_cancel_with(after).for_guard():
         day = dates.in_london(booking.starts_at).date()
         if (expired := after.expired_on(day)) and not before.expired_on(day) and not booking.is_own:
             emails.in_doubt(booking, f"A required document expires before then: {expired[0]}.", by=by)
+        elif before.expired_on(day) and not expired and not booking.is_own:
+            emails.papers_in_order(booking, by=by)
 
 
 def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):

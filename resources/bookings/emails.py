@@ -76,11 +76,17 @@ def in_doubt(booking, why, *, by):
     template = "resources/bookings/emails/in_doubt"
     to, elsewhere = borrowers(booking), _elsewhere(booking)
     outbox.send(template, to=to, about=booking, by=by, booking=booking, why=why, elsewhere=elsewhere)
+    outbox.take_back_all(about=booking)  # that all is well again
 
 
 def open_after_all(booking, *, by):
     """Take back that the owner is closed on the day of `booking`."""
     outbox.tell(f"{booking.resource.owner} is open that day after all", to=borrowers(booking), about=booking, by=by)
+
+
+def papers_in_order(booking, *, by):
+    """Take back that a document expires before the day of `booking`."""
+    outbox.tell("The required documents are now valid for that day", to=borrowers(booking), about=booking, by=by)
 
 
 def _is_out_of_reach(booking):

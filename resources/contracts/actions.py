@@ -14,6 +14,7 @@ from clusters.models import Group, School
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing
+from common.money import pounds
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
 from outbox import actions as outbox
@@ -35,18 +36,31 @@ def record(contract, *, schools, by):
 
 
 @transaction.atomic
-def change(contract, *, seen, by):
-    """Save what `contract` carries; schools in it keep their prices. Raises common.editing.Overtaken if it was changed
-    after version `seen`, and ValidationError for a later last day once schools are in it: they would owe its price for
-    longer than they agreed."""
+def change(contract, *, seen, lowers_prices=False, by):
+    """Save what `contract` carries. Schools in it keep their prices, unless it `lowers_prices` that are above the usual
+    one. They are told of that, and of an earlier last day.
+
+    Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError for a later last day
+    once schools are in it: they would owe its price for longer than they agreed."""
     before = editing.claim(contract, seen=seen)
     if contract.ends_on > before.ends_on and contract.members.not_ended().exists():
         until = dates.day(before.last_day)
-        raise ValidationError(f"Schools joined it until {until}. Record a new contract for the time after that.")
+        raise ValidationError(
+            f"The schools in it have agreed to pay until {until}. Record a new contract for the time after that."
+        )
     if (contract.notice_on, contract.renews_on) != (before.notice_on, before.renews_on):
         contract.reminded_on = None
     constraints.save(contract)
     _record(f"changed the contract “{contract}”", contract, by=by)
+    if contract.ends_on < before.ends_on:
+        emails.ends_earlier(contract, before, by=by)
+    if lowers_prices:
+        for member in contract.members.not_ended().for_listing().filter(together_pence__gt=contract.together_pence):
+            was, member.together_pence = member.together_pence, contract.together_pence
+            member.save(update_fields=["together_pence"])
+            text = f"lowered the price of {member.school} from {pounds(was)} to {pounds(member.together_pence)} a year"
+            _record(f"{text} in the contract “{contract}”", contract, school=member.school, by=by)
+            emails.price_lowered(member, text, by=by)
     return contract
 
 
@@ -88,6 +102,32 @@ def leave(member, *, last_day=None, by):
         member.save()
     _record(f"left the contract “{contract}”", contract, school=member.school, by=by)
     emails.left(member, owed_pence, by=by)
+
+
+@transaction.atomic
+def stay(member, *, by):
+    """Take back the notice that the school of `member` gave, and tell the same people. Raises ValidationError if
+    `why_not_stayed` says so, and if it has joined again for later."""
+    contract = Contract.objects.locked(member.contract)
+    member = ContractMember.objects.locked(member)
+    if not member.ends_on:
+        return  # a second press
+    if reason := why_not_stayed(member):
+        raise ValidationError(reason)
+    refuse_outsiders(contract.group, [member.school])
+    member.ends_on = None
+    constraints.save(member)
+    _record(f"took back the notice to leave the contract “{contract}”", contract, school=member.school, by=by)
+    emails.stays(member, by=by)
+
+
+def why_not_stayed(member):
+    """Why the school of `member` can't take back its notice; empty if it can."""
+    if not member.ends_on:
+        return f"{member.school} isn’t leaving."
+    if member.contract.is_over:
+        return "The contract has ended."
+    return f"{member.school} has already left. It can join again." if member.is_over else ""
 
 
 def owed(member, last_day):

@@ -41,6 +41,24 @@ def left(member, owed_pence, *, by):
     outbox.tell(line, to=who_is_told(member), about=member.contract, by=by)
 
 
+def stays(member, *, by):
+    """The same people."""
+    line = f"{member.school} is staying after all. If it was invoiced for leaving early, cancel that invoice"
+    outbox.tell(line, to=who_is_told(member), about=member.contract, by=by)
+
+
+def ends_earlier(contract, before, *, by):
+    """Those who look after the contract, and the leaders of its schools."""
+    line = f"It now ends on {dates.day(contract.last_day)}, instead of {dates.day(before.last_day)}"
+    outbox.tell(line, to=_everyone_in(contract), about=contract, by=by)
+
+
+def price_lowered(member, text, *, by):
+    """Also the school that pays the supplier, which would bear a difference."""
+    payers = members.budget_holders(filter(None, [member.contract.payer]))
+    outbox.tell(f"{by} {text}", to=[*who_is_told(member), *payers], about=member.contract, by=by)
+
+
 def closed(member):
     """The school may have paid for days after it closed."""
     line = f"{member.school} has closed, so it left on {dates.day(member.last_day)}"
@@ -61,9 +79,12 @@ def not_asked(shared, managers, *, why):
 
 def reminder(contract, *, renews):
     """Those who look after the contract, and the leaders of its schools, have to give notice or see to the renewal."""
+    _send("reminder", contract, to=_everyone_in(contract), renews=renews)
+
+
+def _everyone_in(contract):
     schools = [member.school for member in contract.members.not_ended().for_listing()]
-    to = [*people_with(MONEY_MANAGERS, on=contract), *members.budget_holders(schools)]
-    _send("reminder", contract, to=to, renews=renews)
+    return [*people_with(MONEY_MANAGERS, on=contract), *members.budget_holders(schools)]
 
 
 def trained_user_asked(entry, *, by):

@@ -85,6 +85,13 @@ class RecordForm(ContractForm):
 class ChangeForm(SharedForm, ContractForm):
     """The same for a contract that is recorded, with what a colleague changed meanwhile."""
 
+    lowers_prices = forms.BooleanField(
+        required=False,
+        label="Schools in it that pay more than the price together get that price",
+        help_text="For example, to correct a mistake. Invoices that they have already been sent stay as they are",
+    )
+    helper = FormLayout(*ContractForm.helper.layout, "lowers_prices")
+
 
 class JoinForm(forms.ModelForm):
     """One of `schools` joins a contract, at prices of its own."""

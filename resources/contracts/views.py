@@ -47,7 +47,7 @@ def contract(request, contract):
         "former_members": [member for member in schools if member.is_over],
         "saving": alone - together,
         "totals": [("Alone", alone, short_pounds(alone)), ("Together", together, short_pounds(together))],
-        "invoices": invoices.only("title", "net_pence", "vat_pence"),
+        "invoices": invoices.select_related("credit_note"),
         "may_join": schools_that_could_join(contract, request.user).exists(),
         # Whether they still work there takes long to find out, and most contracts have none.
         "trained_users": contract.trained_users.exists() and contract.trained_users.agreed(),
@@ -113,12 +113,28 @@ def record_contract(request, group):
 @requires(Permission.CONTRACT_RECORD, on=Contract)
 def change_contract(request, contract):
     """Change what is said of a contract."""
+
+    def act(form):
+        lowers_prices = form.cleaned_data["lowers_prices"]
+        return actions.change(form.instance, seen=form.seen, lowers_prices=lowers_prices, by=request.user)
+
+    def check(form):
+        if form.instance.ends_on >= contract.ends_on or not contract.members.not_ended().exists():
+            return None
+        return {
+            "title": "Check the earlier last day",
+            "rows": [("Last day", dates.day(form.instance.last_day)), ("It was", dates.day(contract.last_day))],
+            "happens": ["The schools in it will see this in their daily summary", "You can’t make it later again"],
+        }
+
     return form_page(
         request,
         ChangeForm(request.POST or None, instance=copy.copy(contract)),
-        lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
+        act,
         title=f"Change {contract}",
-        happens=["Schools that are in it keep their prices", "Reminders will use the new dates"],
+        happens=["Schools that are in it keep their prices, unless you lower them", "Reminders will use the new dates"],
+        check=check,
+        button="Save",
         back=contract,
     )
 
@@ -186,6 +202,26 @@ def leave_contract(request, member):
         stops=True,
         refusal=f"{school} is already leaving on {dates.day(member.last_day)}." if member.ends_on else "",
         done=f"{school} leaves the contract.",
+        back=contract,
+    )
+
+
+@requires(Permission.CONTRACT_LEAVE, on=ContractMember)
+def stay_in_contract(request, member):
+    """Take back one's school's notice."""
+    contract = member.contract
+    return form_page(
+        request,
+        None,
+        lambda _: actions.stay(member, by=request.user),
+        title=f"Stay in “{contract}”?",
+        happens=[
+            f"{member.school} stays until {dates.day(contract.last_day)}, at {pounds(member.together_pence)} a year",
+            "The group’s organisers will see this in their daily summary",
+        ],
+        refusal=actions.why_not_stayed(member),
+        button="Stay in the contract",
+        done=f"{member.school} stays in the contract.",
         back=contract,
     )
 

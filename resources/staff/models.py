@@ -48,6 +48,9 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
     def of_person(self, user):
         return self.filter(person=user)
 
+    def employed_by(self, school):
+        return self.filter(employer=school)
+
     def of_closed_schools(self):
         """Those that would go on after today though their employer is gone."""
         gone = School.objects.already_gone().filter(pk=OuterRef("employer"))

@@ -50,3 +50,17 @@ def sign_out(page):
     """Open one's own menu and sign out."""
     page.locator("summary", has_text="Signed in as").click()
     press(page, "Sign out", exact=True)
+
+
+def hold_back(page, number):
+    """The next `number` presses on `page` stay on their way, as on a slow line, until `.continue_()`."""
+    held = []
+
+    def hold(route):
+        if route.request.method == "POST" and len(held) < number:
+            held.append(route)
+        else:
+            route.continue_()
+
+    page.route("**/*", hold)
+    return held

@@ -5,7 +5,7 @@ import signal
 
 import pytest
 from django.db import connection
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import expect, sync_playwright
 
 from config.celery import app
 from devtools.install import find_chromium
@@ -13,6 +13,8 @@ from tests import mail_server, notify_server, programs
 from tests.browser import post_office
 from tests.browser.axe import DESKTOP, assert_scripts_ran, listen
 from tests.ports import free_port
+
+expect.set_options(timeout=30_000)  # as long as for anything else: the usual 5 seconds are few on a busy machine
 
 
 def pytest_collection_modifyitems(items):

@@ -11,10 +11,9 @@ from meetings.minutes.actions import send, suggest_correction, write, write_conf
 from meetings.models import ConfidentialPart, Note
 from tests import factories
 from tests.browser.axe import PHONE, look
-from tests.browser.clicks import press, stay_and_click
+from tests.browser.clicks import hold_back, press, stay_and_click
 
 pytestmark = pytest.mark.django_db(transaction=True)
-WAIT = 10_000
 
 
 @pytest.fixture
@@ -27,7 +26,7 @@ def meeting(cast):
 
 def expect_soon(is_true):
     """What a page sends as it is left arrives after the next one has opened."""
-    until = time.monotonic() + WAIT / 1000
+    until = time.monotonic() + 30
     while not is_true():
         assert time.monotonic() < until
         time.sleep(0.1)
@@ -43,23 +42,23 @@ def test_two_people_write_into_the_same_note(cast, open_page, sign_in_page, meet
 
     note.press_sequentially("Tom showed the timetable.")
     their_note.press_sequentially("Priya asked why.")
-    expect(ours.locator("#kept")).to_contain_text("Saved at", timeout=WAIT)
-    expect(their_note).to_have_value("Tom showed the timetable. Priya asked why.", timeout=WAIT)
+    expect(ours.locator("#kept")).to_contain_text("Saved at")
+    expect(their_note).to_have_value("Tom showed the timetable. Priya asked why.")
     expect(theirs.locator("#kept")).to_contain_text(f"{cast.organiser} is writing too.")
     note.press_sequentially(" We agreed.")
 
-    expect(note).to_have_value("Tom showed the timetable. Priya asked why. We agreed.", timeout=WAIT)
+    expect(note).to_have_value("Tom showed the timetable. Priya asked why. We agreed.")
     stay_and_click(ours.get_by_role("button", name="Head teacher, Moss Bank"))
     expect(ours.get_by_role("button", name="Head teacher, Moss Bank")).to_have_attribute("aria-pressed", "true")
 
     ours.context.set_offline(True)
     note.press_sequentially(" Next time: prices.")
-    expect(ours.locator("#kept")).to_contain_text("Not saved yet.", timeout=WAIT)
+    expect(ours.locator("#kept")).to_contain_text("Not saved yet.")
     ours.locator("footer").scroll_into_view_if_needed()
     expect(ours.locator("#kept")).to_be_in_viewport()
     ours.context.set_offline(False)
     note.press_sequentially(" And dates.")
-    expect(ours.locator("#kept")).to_contain_text("Saved at", timeout=WAIT)
+    expect(ours.locator("#kept")).to_contain_text("Saved at")
     press(ours, "Decision")
     ours.keyboard.type("We share a therapist.")
     ours.goto(meeting.get_absolute_url())
@@ -125,3 +124,17 @@ def test_what_was_typed_last_is_sent_once_on_leaving(cast, page, sign_in_page, m
     expect_soon(Note.objects.filter(text__contains="Mine.").exists)
     page.wait_for_timeout(1000)  # for a second copy
     assert Note.objects.get().text.split() == ["Theirs.", "Mine."]
+
+
+def test_quick_presses_on_the_register_all_count_on_a_slow_line(cast, page, sign_in_page, meeting):
+    schools = [cast.moss_bank, cast.ferndale, cast.brook_lane]
+    assert cast.third
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    held = hold_back(page, 1)
+
+    for school in schools:
+        stay_and_click(page.locator(f"#here-{school.pk}[aria-pressed=false]"))
+    held[0].continue_()
+
+    expect(page.locator("#here [aria-pressed=true]")).to_have_count(3)
+    assert meeting.attendances.filter(state="present").count() == 3

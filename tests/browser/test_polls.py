@@ -13,7 +13,7 @@ from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
 from tests.browser.axe import PHONE, look
-from tests.browser.clicks import follow, go_by, press, stay_and_click
+from tests.browser.clicks import follow, go_by, hold_back, press, stay_and_click
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -60,8 +60,7 @@ def test_from_four_dates_to_a_meeting_in_few_presses(open_page, sign_in_page, li
     assert Meeting.objects.get().answers.count() == 2
 
 
-def test_a_press_that_gets_lost_is_not_dropped_in_silence(open_page, sign_in_page, cast):
-    poll = factories.poll(cast.cluster, cast.organiser, *(str(timezone.localdate() + timedelta(n)) for n in (30, 31)))
+def test_a_press_that_gets_lost_is_not_dropped_in_silence(open_page, sign_in_page, cast, poll):
     page = sign_in_page(open_page(PHONE), cast.member)
     page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
     notice = page.get_by_text("may not have reached us")
@@ -83,3 +82,29 @@ def test_a_school_answers_without_scripts(open_page, sign_in_page, cast):
     press(page, "Ask 2 schools")
 
     assert Poll.objects.get().dates.count() == 2
+
+
+@pytest.fixture
+def poll(cast):
+    return factories.poll(cast.cluster, cast.organiser, *(str(timezone.localdate() + timedelta(n)) for n in (30, 31)))
+
+
+def test_the_home_page_leads_to_the_dates(open_page, sign_in_page, cast, poll):
+    page = sign_in_page(open_page(PHONE), cast.member)
+    page.goto("/")
+
+    follow(page, "Choose dates")
+
+    expect(page).to_have_url(re.compile(reverse("meetings:answer_poll", args=[poll.pk])))
+
+
+def test_two_quick_presses_on_a_slow_line_both_show(open_page, sign_in_page, cast, poll):
+    page = sign_in_page(open_page(PHONE), cast.member)
+    page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
+    held = hold_back(page, 2)
+    for date in poll.dates.offered():
+        stay_and_click(page.locator(f"#date-{date.pk}-yes"))
+
+    for number, said in enumerate(["1 date left", "Moss Bank has answered every date"]):
+        held[number].continue_()
+        expect(page.get_by_text(said)).to_be_visible()

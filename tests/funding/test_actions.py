@@ -107,3 +107,11 @@ def test_a_budget_keeps_its_holder_when_that_school_has_left(money, cast, sign_i
     confirm(client, submit(client, "funding:change_budget", money.budget.pk, conditions="Send receipts"))
 
     assert Budget.objects.values_list("conditions", "holder").get() == ("Send receipts", cast.moss_bank.pk)
+
+
+def test_those_told_of_a_wrong_amount_are_told_of_the_right_one(cast, money, sign_in, news_to):
+    client = sign_in(cast.officer)
+
+    confirm(client, submit(client, "funding:change_budget", money.budget.pk, amount_pence="480000"))
+
+    assert "can now award £480,000" in news_to(cast.organiser)[-1]

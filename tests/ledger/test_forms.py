@@ -177,7 +177,6 @@ def test_an_empty_form_says_what_to_enter(seven):
             "Choose how the cost is split",
             "Enter the invoice date",
             "Enter the cost without VAT in pounds, such as 1,250.00",
-            "Enter the VAT in pounds, such as 1,250.00",
             "Choose who paid the supplier",
         ]
     )

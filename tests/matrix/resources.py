@@ -44,6 +44,7 @@ resources:join_contract   in   -   -    -   yes -   yes  yes  yes no    -    no 
 resources:add_trained_user   in   -   -    -   yes -   yes  yes  yes no    -    no   -     -    no    -   -
 resources:trained_user in - yes -   yes -   yes  -    -   -     -    -    -     -    -     -   -
 resources:leave_contract  in   -   -    -   yes -   yes  no   no  no    -    no   -     -    no    -   -
+resources:stay_in_contract in   -   -    -   yes -   yes  no   no  no    -    no   -     -    no    -   -
 resources:list            in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 resources:move            in   -   -    -   yes -   yes  no   no  -     -    -    -     -    -     -   -
 resources:offer           in   no  no   no  yes no  yes  no   no  no    no   no   no    no   no    no  no
@@ -155,6 +156,7 @@ def stage(cast):
         | {"answer_cover": answer_link(cover, cast.member).split("/")[-2]}
         | {
             "leave_contract": member.pk,
+            "stay_in_contract": member.pk,
             "trained_user": trained.pk,
             "supply_person": listed.pk,
             "remove_supply_person": listed.pk,

@@ -31,6 +31,6 @@ def mail_server(settings):
     script = mail_server_module.Script()
     controller = mail_server_module.start(script)
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_TIMEOUT = "127.0.0.1", controller.port, 1
+    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", controller.port
     yield script
     controller.stop()

@@ -62,6 +62,7 @@ def fastest(job):
 
 
 @pytest.mark.trial
+@pytest.mark.alone
 def test_finding_what_is_free_takes_at_most_three_times_as_long_as_one_query(cast, many):
     day, part = date(2027, 2, 4), Part.MORNING
     whole = part.on(day)

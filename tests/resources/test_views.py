@@ -2,6 +2,7 @@
 
 import pytest
 from django.db.models import CharField, TextField
+from django.urls import reverse
 
 from clusters.actions import close
 from clusters.models import School
@@ -10,7 +11,7 @@ from meetings.terms.models import ClosedDay, Term
 from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import hidden, queries, send, submit, text
+from tests.pages import hidden, queries, send, submit, text, words
 from tests.resources.helpers import at, boxes, page
 
 
@@ -236,3 +237,9 @@ def test_a_change_keeps_a_closed_group_for_when_it_reopens(cast, sign_in, share,
     submit(sign_in(cast.lender), "resources:change", bus.pk, place="Car park")
 
     assert set(Resource.objects.get(place="Car park").shared_with.all()) == set(groups)
+
+
+def test_someone_who_can_book_nothing_is_not_told_to_try_another_day(cast, minibus, sign_in):
+    teacher = factories.person()
+
+    assert "There’s nothing for you to book" in words(sign_in(teacher).get(reverse("resources:list")))

@@ -26,7 +26,7 @@ def test_the_log_follows_a_press_to_the_mail_server(own_field):
     hidden = dict(HIDDEN.findall(browser.open(page).read().decode()))
     typed = {"name": "Ada Lowe", "email": "ada@schools.example", "message": "When do you meet?"}
     browser.open(Request(page, urlencode(hidden | typed).encode(), {"X-Request-ID": REQUEST_ID}))
-    own_field.wait(lambda: own_field.states()["sent"], 30, "the email")
+    own_field.wait(lambda: " was sent." in (own_field.folder / "log").read_text(), 30, "the email")
 
     log = (own_field.folder / "log").read_text()
     lines = [json.loads(line) for line in log.splitlines() if line.startswith("{")]

@@ -10,6 +10,7 @@ import sys
 import threading
 import time
 from collections import Counter
+from http.client import HTTPException
 
 import pytest
 
@@ -73,7 +74,7 @@ class Readers:
             for page, expected in self.pages.items():
                 try:
                     status, text = ask(self.port, page)
-                except OSError as fault:
+                except (OSError, HTTPException) as fault:
                     status, text = type(fault).__name__, ""
                 self.answers[page, status, expected in text] += 1
 

@@ -43,6 +43,8 @@ def timed(port, path):
 
 
 def test_a_stuck_database_leads_to_a_clear_page(own_field):
+    # Each process finds out for itself that the database is silent, and the crowd might all reach the same one.
+    own_field.environment |= {"WEB_WORKERS": "1", "WEB_THREADS": "8"}
     _, web = own_field.start_web()
     assert ask(web, PAGE)[0] == 200
 

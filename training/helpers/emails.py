@@ -1,6 +1,7 @@
 """Who is told that a cluster's business manager books a school's training: both sides."""
 
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.models import Membership, Post
@@ -24,7 +25,8 @@ def who_books(schools):
 def asked(membership, to, *, by):
     """The business managers, who agree or decline."""
     link = reverse("training:book_for", args=[membership.pk])
-    outbox.send("training/helpers/emails/asked", to=to, about=membership, by=by, membership=membership, link=link)
+    template, once = "training/helpers/emails/asked", f"asked at {timezone.now()}"  # asking anew is no second press
+    outbox.send(template, to=to, about=membership, by=by, once=once, membership=membership, link=link)
 
 
 def accepted(membership, *, by):

@@ -6,6 +6,7 @@ cancelled too late.
 """
 
 import copy
+from collections import Counter
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -44,7 +45,7 @@ def reserve(course, school, *, number=1, session=None, by):
     for place in places[:held]:
         place.reserved_at, place.session = now, session
     Place.objects.bulk_create(places)
-    _stop_charging(course, held)
+    _stop_charging(course, places[:held])
     reserved = f"reserved {count(held, 'place')}" if held else ""
     waits = f"joined the waiting list for {count(number - held, 'place')}" if number > held else ""
     what = " and ".join(filter(None, [reserved, waits]))
@@ -226,7 +227,7 @@ def fill_from_waiting_list(course, *, given_back=None, by):
             place.also_free_until = timezone.localdate() + TIME_TO_CANCEL
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
-    _stop_charging(course, len(moved_up))
+    _stop_charging(course, moved_up)
     emails.moved_up(course, moved_up, by=by)
     for school in dict.fromkeys(place.school for place in moved_up):
         emails.changed_since_shared(course, f"{school} moved up from the waiting list", by=None)
@@ -352,10 +353,17 @@ def _only_session(course, number):
     return sessions[0] if is_possible else None
 
 
-def _stop_charging(course, number):
-    """`number` places have been taken, so as many of those cancelled too late are no longer paid for."""
-    late = course.places.filter(still_pays=True).order_by("cancelled_at", "pk")[:number]
-    Place.objects.filter(pk__in=[place.pk for place in late]).update(still_pays=False)
+def _stop_charging(course, taken):
+    """For each of the places `taken`, one that was cancelled too late is no longer paid for: the same school's, or else
+    the one that was cancelled first."""
+    late = list(course.places.filter(still_pays=True).order_by("cancelled_at", "pk")) if taken else []
+    wanted, own = Counter(place.school_id for place in taken), []
+    for place in late:
+        if wanted[place.school_id]:
+            wanted[place.school_id] -= 1
+            own.append(place)
+    freed = [*own, *(place for place in late if place not in own)][: len(taken)]
+    Place.objects.filter(pk__in=[place.pk for place in freed]).update(still_pays=False)
 
 
 def _record(text, course, school=None, *, by):

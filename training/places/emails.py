@@ -1,5 +1,7 @@
 """Who is told what about places: the head teacher and business manager of the school, and the people who come."""
 
+from django.db.models import Sum
+
 from clusters import members
 from common import calendars, dates
 from common.facts import facts
@@ -91,7 +93,7 @@ def events_of(session, course, **options):
 
 
 def event_of(session, course, *, version=0, why="", is_busy=True):
-    """A day of a `session` in a calendar file, or `why` to remove it. `version` is that of the reader's place: programs
+    """A day of a `session` in a calendar file, or `why` to remove it. `version` rises as places change: programs
     follow the file with the highest sequence."""
     host = session.host_school
     place = [session.room, *([str(host), host.street, host.town, host.postcode] if host else [])]
@@ -122,8 +124,10 @@ def _send(template, place, *, by, why="", dropped=(), **context):
     the files rises each time."""
     person, session, course = place.person, place.session, place.course
     if person and session:
-        events = events_of(session, course, version=place.version, why=why)
-        events += [event_of(day, course, version=place.version, why="It moved") for day in dropped]
+        # Of all places, because the person may have had another before; twice, because a cancellation adds one.
+        version = 2 * course.places.aggregate(all=Sum("version"))["all"]
+        events = events_of(session, course, version=version, why=why)
+        events += [event_of(day, course, version=version, why="It moved") for day in dropped]
         outbox.send(
             f"training/places/emails/{template}",
             to=[person],

@@ -128,9 +128,11 @@ class NamesForm(SharedForm, forms.Form):
 
     @property
     def changed(self):
-        """The places that are filled in otherwise than before, as they are to be."""
+        """The places that are filled in otherwise than before, as they are to be. A date alone, which can't be
+        unticked, reserves no new place."""
         filled = [(place, self._filled(key, place)) for key, place in self.places.items()]
-        return [place for before, place in filled if _content(place) != _content(before)]
+        changed = [place for before, place in filled if _content(place) != _content(before)]
+        return [place for place in changed if place.pk or place.is_named]
 
     def _filled(self, key, place):
         place, chosen = copy.copy(place), self.cleaned_data[f"person_{key}"]

@@ -29,7 +29,10 @@ def award_or_withdraw(place, *, by):
     after all. Return a new qualification, or None. Call it in the action's transaction."""
     course, source = place.course, label_of(place)
     if not place.has_passed:
-        delete(Qualification.objects.filter(source=source))
+        given = Qualification.objects.filter(source=source)
+        for qualification in given:
+            emails.withdrawn(qualification, place, by=by)
+        delete(given)
         return None
     if not course.award or Qualification.objects.filter(source=source).exists():
         return None

@@ -22,6 +22,13 @@ def awarded(qualification, place, *, by):
     _tell(line, place.course, to=to, by=by)
 
 
+def withdrawn(qualification, place, *, by):
+    """The same people, if it was given by mistake."""
+    to = [*members.budget_holders([place.school]), *filter(None, [qualification.user])]
+    line = f"The record was corrected: {qualification.holder} doesn’t have the qualification {qualification}"
+    _tell(line, place.course, to=to, by=by)
+
+
 def failed(place, *, by):
     """The same people, if the result is below the pass mark."""
     if place.result is not None and not place.has_passed:

@@ -30,11 +30,15 @@ class Command(BaseCommand):
         parser.add_argument("code", help="the authority's three digits, such as 350")
         parser.add_argument("--name", required=True, help="the person's full name")
         parser.add_argument("--authority", help="the authority's name, where no register file has been brought in yet")
+        parser.add_argument("--nation", choices=LocalAuthority.Nation.values, help="where it is, if not in England")
 
-    def handle(self, *, email, code, name, authority, **options):
+    def handle(self, *, email, code, name, authority, nation, **options):
         try:
             validate_email(email)
             authority = self._authority(code, authority)
+            if nation:
+                authority.nation = nation
+                authority.save(update_fields=["nation"])
             waiting = Post.objects.offered().filter(authority=authority)
             post = waiting.filter(user__email=User.objects.normalize_email(email)).first()
             post = post or posts.offer(authority, job=Job.OFFICER, email=email, name=name)

@@ -9,13 +9,14 @@ from django.urls import reverse
 from django.utils import timezone
 from pypdf import PdfReader
 
+from funding.models import FundingRequest
 from funding.payments import actions
 from ledger import actions as ledger
 from ledger.models import Recharge
 from ledger.payments import actions as payments
 from ledger.recharges.document import draw
 from tests.closing import converts
-from tests.pages import pages_in, press, send, text
+from tests.pages import pages_in, press, send, submit, text, words
 
 at = pages_in("funding")
 
@@ -168,3 +169,13 @@ def test_whoever_pays_is_warned_of_a_school_that_has_closed(money, cast, sign_in
     converts(cast.moss_bank, by=cast.officer)
 
     assert "Moss Bank Primary School has closed" in text(sign_in(cast.organiser).get(at("pay", money.budget)))
+
+
+def test_an_award_is_not_taken_away_by_a_form_on_which_nothing_was_chosen(cast, money, sign_in):
+    asks = money.award(money.request(), by=cast.organiser)
+    client = sign_in(cast.organiser)
+    assert "Choose a school, or none" in words(submit(client, "funding:move_award", asks.pk))
+    assert FundingRequest.objects.get().awarded_pence == 100_000
+
+    submit(client, "funding:move_award", asks.pk, school="none")
+    assert FundingRequest.objects.get().awarded_pence == 0

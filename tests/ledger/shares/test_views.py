@@ -5,7 +5,7 @@ import re
 import pytest
 from django.utils import timezone
 
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Membership, School
 from clusters.permissions.table import Job
 from ledger import actions
 from ledger.corrections.actions import correct
@@ -155,6 +155,8 @@ def test_why_of_other_shares(seven, sign_in, made, sentences):
 
 @pytest.mark.parametrize("schools", [1, 5])
 def test_queries_of_a_share(seven, sign_in, schools):
+    Membership.objects.update(accepted_at=timezone.now())  # so that silence can count
+    School.objects.update(silence_limit_pence=1_000_000)
     invoice = seven.asked(parts=dict.fromkeys(seven.schools[1 : schools + 1], 2))
     share, client = share_of(invoice, seven.schools[1]), sign_in(seven.heads[1])
 

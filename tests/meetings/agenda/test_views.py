@@ -10,13 +10,14 @@ from config.celery import app
 from meetings import actions as meetings_actions
 from meetings import tasks
 from meetings.agenda import actions
+from meetings.agenda import actions as agenda
 from meetings.answers.links import answer_link
 from meetings.models import AgendaItem, View
 from tests import factories
 from tests.documents.files import docx, upload
 from tests.documents.files import pdf as pdf_with
 from tests.meetings.changing import lines
-from tests.pages import pages_in, press, send, text
+from tests.pages import pages_in, press, send, text, words
 
 page = pages_in("meetings")
 
@@ -235,3 +236,16 @@ def test_who_brought_an_item_and_left_is_told_nothing(cast, meeting, news_to):
     actions.accept(item, by=cast.organiser)
 
     assert news_to(cast.member) == []
+
+
+def test_an_item_kept_for_next_time_by_mistake_can_be_put_on_the_agenda(cast, meeting, sign_in):
+    item = agenda.add(AgendaItem(meeting=meeting, text="Minibus"), by=cast.member)
+    client = sign_in(cast.organiser)
+    page = client.post(reverse("meetings:arrange", args=[meeting.pk]), {"put_off": item.pk}, follow=True)
+    assert "Held over to the next meeting" in words(page)
+    assert 'name="accept"' in text(page)
+
+    client.post(reverse("meetings:arrange", args=[meeting.pk]), {"accept": item.pk})
+    item.refresh_from_db()
+    assert item.is_accepted
+    assert not item.put_off_at

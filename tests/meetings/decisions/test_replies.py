@@ -1,7 +1,7 @@
 """Schools that weren't there read what they missed, and agree or object."""
 
 import re
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -247,3 +247,25 @@ def test_replies_do_not_go_to_a_booker_who_has_left(cast, draft, now, emails_to)
     email = emails_to(cast.third)[-1]
     assert email.template.endswith("missed")
     assert email.reply_to == cast.organiser.email
+
+
+def sent_with_everyone_there(cast, begun):
+    attendance.record(begun, cast.moss_bank, is_here=True, by=cast.organiser)
+    decision = actions.record(begun, text="We share a bus.", item=begun.agenda.first(), by=cast.organiser)
+    minutes.send(begun, by=cast.organiser)
+    return decision
+
+
+def tap(client, meeting, do):
+    assert client.post(reverse("meetings:write_minutes", args=[meeting.pk]), {"do": do}).status_code == 302
+
+
+def test_a_school_marked_away_a_second_time_is_told_of_its_new_last_day(cast, begun, now, sign_in, told):
+    sent_with_everyone_there(cast, begun)
+    client = sign_in(cast.organiser)
+    tap(client, begun, f"away-{cast.moss_bank.pk}")
+    tap(client, begun, f"here-{cast.moss_bank.pk}")
+    now.shift(timedelta(days=21))
+    told()
+    tap(sign_in(cast.organiser), begun, f"away-{cast.moss_bank.pk}")
+    assert cast.member.email in told()

@@ -12,7 +12,7 @@ from meetings import home
 from meetings.minutes.actions import accept_correction, name_note_taker, send, suggest_correction, write
 from meetings.models import Meeting
 from tests import factories
-from tests.pages import press, queries, text
+from tests.pages import press, queries, submit, text
 
 
 def to_do(user):
@@ -126,3 +126,13 @@ def test_minutes_that_are_two_weeks_late_wait_for_the_organiser_too(cast, begun,
     now.shift(timedelta(days=2))
 
     assert to_do(cast.organiser) == to_do(cast.member) == [("Write the minutes", address("write_minutes", begun))]
+
+
+def test_whoever_no_longer_takes_the_notes_is_told(cast, meeting, sign_in, told):
+    client = sign_in(cast.organiser)
+    submit(client, "meetings:note_taker", meeting.pk, person=cast.member.pk)
+    assert cast.member.email in told()
+    submit(client, "meetings:note_taker", meeting.pk, person=cast.third.pk)
+    meeting.refresh_from_db()
+    assert meeting.note_taker == cast.third
+    assert cast.member.email in told()

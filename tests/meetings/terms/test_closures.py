@@ -81,8 +81,9 @@ def test_across_authorities_each_school_has_its_own_holidays(cast, terms, school
     assert closures.warnings(schools, CHRISTMAS) == [
         "Moss Bank Primary School and Brook Lane Primary School are closed on Monday 21 December: Christmas holidays."
     ]
-    assert closures.warnings(schools, date(2027, 11, 30)) == [
-        "Far Away Primary School is closed on Tuesday 30 November 2027: bank holiday."
+    assert closures.warnings(schools, date(2028, 8, 7)) == [
+        "Far Away Primary School is closed on Monday 7 August 2028: bank holiday.",
+        "We don’t have the term dates for Monday 7 August 2028. Check that the schools are open.",
     ]
 
 

@@ -1,11 +1,16 @@
 """The pages about bookings."""
 
 import re
+from datetime import date, timedelta
 
 import pytest
+from django.urls import reverse
+from django.utils import timezone
 
 from meetings.calendars.busy import as_text
 from meetings.terms.models import ClosedDay
+from outbox.models import Email
+from resources import actions as resources
 from resources.bookings import actions
 from resources.models import Booking, Resource
 from tests import factories
@@ -178,3 +183,30 @@ def test_the_bar_follows_the_school_that_is_chosen(cast, minibus, sign_in):
     assert "It’s yours straight away" in shown(school=cast.brook_lane.pk)
     assert all("Brook Lane needs to approve it" in page for page in (shown(), shown(school=cast.moss_bank.pk)))
     assert "Choose a time that is free" in shown(start="3pm", end="1pm")
+
+
+def test_closed_then_open_then_closed_ends_with_closed(cast, booking, sign_in, told, now, news_to):
+    client, page = sign_in(cast.lender), reverse("closed_days", args=[cast.brook_lane.pk])
+    told()
+    confirm(client, send(client, page, closed="14 January 2027 INSET"))
+    assert cast.sbm.email in told()
+    Email.objects.update(state="sent", sent_at=timezone.now())
+    now.shift(timedelta(minutes=10))
+    send(client, page, closed="")
+    assert "open that day after all" in news_to(cast.sbm)[-1]
+    now.shift(timedelta(minutes=10))
+    confirm(client, send(client, page, closed="14 January 2027 INSET"))
+    assert not news_to(cast.sbm)
+    assert cast.sbm.email in told()
+
+
+def test_a_school_warned_of_a_mistyped_insurance_date_hears_that_it_is_corrected(cast, minibus, booking, told):
+    def save(day):
+        r = Resource.objects.get(pk=minibus.pk)
+        resources.change(r, groups=[cast.cluster], gates={"insurance": day}, seen=r.version, by=cast.lender)
+
+    told()
+    save(date(2026, 12, 31))
+    assert cast.sbm.email in told()
+    save(date(2027, 12, 31))
+    assert cast.sbm.email in told()

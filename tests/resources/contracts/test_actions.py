@@ -82,7 +82,7 @@ def test_a_change_keeps_the_schools_prices_and_never_makes_them_stay_longer(cast
     member.refresh_from_db()
     assert member.together_pence == 60_000
     prolonged = refusal_of(actions.change, contract, seen=2, by=cast.organiser)
-    assert prolonged.startswith("Schools joined it until Tuesday 31 August 2027")
+    assert prolonged.startswith("The schools in it have agreed to pay until Tuesday 31 August 2027")
     with pytest.raises(Overtaken):
         actions.change(contract, seen=1, by=cast.organiser)
 

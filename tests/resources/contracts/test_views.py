@@ -1,13 +1,17 @@
 """The pages about contracts."""
 
 import csv
+from datetime import date, timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 
+from ledger.models import SharedInvoice
+from resources import tasks
 from resources.contracts import actions
 from resources.models import Contract
 from tests import factories
-from tests.pages import confirm, hidden, queries, send, text
+from tests.pages import confirm, day_in, hidden, queries, send, submit, text, words
 from tests.resources.helpers import boxes, page
 
 TYPED = {
@@ -124,3 +128,58 @@ def test_the_pages_take_few_queries(cast, contract, member, draft, join, sign_in
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [3, 7, 4]
     assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 5, 5]
+
+
+def test_a_contract_says_which_of_its_invoices_were_withdrawn(cast, draft, join, sign_in):
+    contract = actions.record(draft(payer=cast.ferndale), schools=[], by=cast.organiser)
+    join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on)
+    tasks.invoice_contracts()
+    client = sign_in(cast.organiser)
+    submit(client, "ledger:withdraw", SharedInvoice.objects.get().pk)
+    said = words(client.get(contract.get_absolute_url())).partition("Shared invoices")[2][:120]
+    assert "Withdrawn" in said
+
+
+def test_an_earlier_last_day_is_checked_first_and_the_schools_are_told(cast, contract, member, sign_in, news_to):
+    client = sign_in(cast.organiser)
+    earlier = day_in("last_day", contract.last_day - timedelta(days=1))
+
+    asked = submit(client, "resources:change_contract", contract.pk, **earlier)
+    assert "You can’t make it later again" in words(asked)
+    assert Contract.objects.get().ends_on == contract.ends_on
+
+    confirm(client, asked)
+    assert Contract.objects.get().ends_on == contract.last_day
+    assert "It now ends on" in news_to(cast.sbm)[-1]
+
+
+@pytest.mark.parametrize(("typed", "ticked", "pence"), [("65", "on", 6500), ("65", "", 60_000), ("900", "on", 60_000)])
+def test_the_price_of_schools_in_it_can_be_lowered_but_not_raised(cast, member, sign_in, news_to, typed, ticked, pence):
+    client = sign_in(cast.organiser)
+
+    submit(client, "resources:change_contract", member.contract_id, together_pence=typed, lowers_prices=ticked)
+
+    member.refresh_from_db()
+    assert member.together_pence == pence
+    assert any("lowered the price" in line for line in news_to(cast.sbm)) == (pence == 6500)
+
+
+def test_a_school_that_gave_notice_by_mistake_can_stay(cast, contract, member, sign_in, news_to):
+    actions.leave(member, last_day=date(2027, 3, 31), by=cast.sbm)
+    client = sign_in(cast.sbm)
+    assert "Stay after all" in words(client.get(contract.get_absolute_url()))
+
+    submit(client, "resources:stay_in_contract", member.pk)
+    actions.stay(member, by=cast.sbm)
+
+    member.refresh_from_db()
+    assert member.ends_on is None
+    assert sum("is staying after all" in line for line in news_to(cast.organiser)) == 1
+
+
+def test_a_school_that_has_left_must_join_again(cast, member, time_machine):
+    actions.leave(member, last_day=date(2027, 3, 31), by=cast.sbm)
+    time_machine.move_to("2027-04-01T09:00Z")
+
+    with pytest.raises(ValidationError, match="has already left"):
+        actions.stay(member, by=cast.sbm)

@@ -14,7 +14,7 @@ from resources.staff import actions
 from resources.tasks import withdraw_from_closed_schools
 from tests import factories
 from tests.closing import LATER, converts
-from tests.pages import day_in, queries, send, submit, text
+from tests.pages import day_in, press, queries, send, submit, text, words
 from tests.resources.helpers import boxes, page
 
 TYPED = {
@@ -250,3 +250,14 @@ def test_the_timetable_of_someone_who_never_came_is_not_linked(cast, therapist, 
 
     assert "See the timetable" not in emails_to(cast.sbm)[-1].text
     assert not News.objects.filter(url=therapist.get_absolute_url()).exists()
+
+
+def test_removing_a_shared_person_says_that_their_timetable_goes(cast, therapist, add, agree, sign_in):
+    add(cast.moss_bank)
+    agree()
+    client, post = sign_in(cast.organiser), therapist.person.posts.get()
+    page = client.get(reverse("end_post", args=[post.pk]))
+    said = words(page).split("What happens")[1].split("Go back")[0]
+    press(client, page)
+    assert not SharedPerson.objects.exists()
+    assert "The timetable shared with other schools ends too" in said

@@ -1,13 +1,17 @@
 """A cluster's business manager books training for a small school, and may do nothing else there."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts.models import User
 from clusters.models import Qualification
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import WHO_MAY, Permission, Role
+from outbox.models import Email
 from tests import factories
 from tests.pages import press, send, text
 from tests.training.changing import fresh
@@ -170,3 +174,13 @@ def test_they_hear_of_offers_to_the_school(cast, helped, manager, reserve, email
 
     assert swap.get_absolute_url() in emails_to(manager)[-1].text
     assert swap.get_absolute_url() in [each.url for each in home.waiting_for(again(manager))]
+
+
+def test_a_business_manager_who_declined_by_mistake_is_asked_again(cast, emails_to, news_to, now):
+    manager, membership = cast.of_cluster.cluster_sbm, cast.moss_bank.memberships.get(group=cast.cluster)
+    actions.ask(membership, by=cast.member)
+    Email.objects.update(state="sent", sent_at=timezone.now())
+    now.shift(timedelta(minutes=10))
+    actions.end(membership, by=manager)
+    actions.ask(membership, by=cast.member)
+    assert len(emails_to(manager)) == 2

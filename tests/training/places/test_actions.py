@@ -11,10 +11,11 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
 from clusters.actions import close
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Qualification
 from common.editing import Overtaken
 from tests import factories
 from tests.closing import IN_MAY, LATER, converts
+from tests.pages import submit
 from tests.together import at_once
 from tests.training.changing import change, change_session, fresh, name, numbers
 from training import actions
@@ -438,3 +439,44 @@ def test_a_closed_school_keeps_its_places_on_a_course_that_is_over(cast, course,
     clear_places()
 
     assert course.places.held().count() == 1
+
+
+def test_a_school_that_reserves_again_what_it_cancelled_too_late_pays_for_one_place(
+    cast, course, reserve, now, sign_in
+):
+    (theirs,), (mine,) = reserve(cast.brook_lane), reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
+    places.cancel(theirs, by=cast.organiser)
+    now.shift(timedelta(hours=1))
+    client = sign_in(cast.sbm)
+    submit(client, "training:cancel_place", mine.pk)
+    submit(client, "training:reserve", course.pk, number="1")
+    assert course.places.held().of_school(cast.moss_bank).count() == 1
+    assert course.places.paid().of_school(cast.moss_bank).count() == 1
+
+
+def test_a_place_that_is_cancelled_and_booked_again_returns_to_the_calendar(cast, course, reserve, emails_to):
+    (place,) = reserve(cast.moss_bank)
+    name(place, person=cast.site_manager, by=cast.sbm)
+    actions.confirm(course, by=cast.organiser)
+    places.cancel(place, by=cast.sbm)
+    (again,) = reserve(cast.moss_bank)
+    name(again, person=cast.site_manager, by=cast.sbm)
+    files = [icalendar.Calendar.from_ical(t) for e in emails_to(cast.site_manager) for _, _, t in e.attachments]
+    got = [(str(f["METHOD"]), str(e["UID"]), int(e["SEQUENCE"])) for f in files for e in f.walk("VEVENT")]
+    assert [g[0] for g in got] == ["REQUEST", "CANCEL", "REQUEST"]
+    assert len({g[1] for g in got}) == 1
+    assert got[2][2] > got[1][2]
+
+
+def test_a_qualification_given_by_mistake_is_not_announced_once_it_is_taken_back(
+    cast, course, session, reserve, now, news_to
+):
+    (place,) = reserve(cast.moss_bank)
+    name(place, person=cast.site_manager, by=cast.sbm)
+    actions.confirm(course, by=cast.organiser)
+    now.move_to(datetime(2027, 1, 14, 17, tzinfo=UTC))
+    places.record_everyone(session, by=cast.organiser)
+    places.record_attendance(session, {place: (Place.Attendance.ABSENT, "")}, by=cast.organiser)
+    assert not Qualification.objects.exists()
+    assert "has a new qualification" not in news_to(cast.member)[-1]

@@ -293,3 +293,11 @@ def test_a_governor_of_two_schools_books_for_the_one_that_has_a_place_left(cast,
     submit(sign_in(cast.governor), "training:take", course.pk)
 
     assert course.places.get(person=cast.governor).school == cast.moss_bank
+
+
+def test_a_date_without_a_person_reserves_no_place(cast, opened, on, sign_in):
+    course = opened(on(14), on(21))
+
+    send(sign_in(cast.sbm), page("names", course), session_new0=course.sessions.first().pk)
+
+    assert not course.places.exists()

@@ -1,0 +1,132 @@
+"""When no answer counts as agreement, once the shared invoice was changed: only as the school was told."""
+
+from datetime import timedelta
+
+import pytest
+from django.utils import timezone
+
+from clusters.models import Membership, Post
+from clusters.permissions.table import Job
+from ledger import actions
+from ledger.models import SharedInvoice
+from ledger.shares.actions import agree
+from outbox.delivery import deliver
+from outbox.models import Email
+from tests import factories
+from tests.ledger.pages import row_of, share_of
+
+
+@pytest.fixture(autouse=True)
+def joined(seven):
+    Membership.objects.update(accepted_at=timezone.now() - timedelta(days=9))
+    Post.objects.update(accepted_at=timezone.now() - timedelta(days=9))
+
+
+def asks(person):
+    return Email.objects.filter(recipient=person, template="ledger/emails/asked", once="").order_by("pk")
+
+
+def exact(seven, pounds):
+    parts = {seven.schools[n]: each * 100 for n, each in pounds.items()}
+    return parts, sum(parts.values())
+
+
+def ask(seven, pounds, **when):
+    parts, net = exact(seven, pounds)
+    return actions.ask(seven.drafted(parts=parts, net_pence=net, vat_pence=0), by=seven.organiser, **when)
+
+
+def change(seven, pounds):
+    invoice = SharedInvoice.objects.get()
+    parts, invoice.net_pence = exact(seven, pounds)
+    return actions.redraft(invoice, parts=parts, payers={seven.schools[0]: (invoice.net_pence, 0)}, by=seven.organiser)
+
+
+def go_past(time_machine):
+    day = SharedInvoice.objects.get().answer_by + timedelta(days=1)
+    time_machine.move_to(f"{day}T10:00Z")
+
+
+def row(seven, sign_in, name):
+    return row_of(sign_in(seven.organiser).get(SharedInvoice.objects.get().get_absolute_url()), name)
+
+
+def test_a_change_for_another_school_does_not_bring_the_last_day_forward(seven, time_machine, sign_in):
+    promised = timezone.localdate() + timedelta(days=60)
+    ask(seven, {1: 100, 2: 100}, answer_by=promised)
+    deliver()
+    invoice = change(seven, {1: 100, 2: 150})
+    deliver()
+    agree(share_of(invoice, seven.schools[2]), by=seven.heads[2])
+    time_machine.move_to(timezone.now() + timedelta(days=20))
+
+    assert "counts as agreement" not in row(seven, sign_in, "School 102")
+
+
+def test_silence_does_not_count_where_the_email_said_that_it_cannot_go_ahead(seven, time_machine, sign_in):
+    ask(seven, {1: 600})
+    deliver()
+    assert "It can’t go ahead until School 102 has agreed" in asks(seven.heads[1]).get().body
+    go_past(time_machine)
+    before = Email.objects.count()
+
+    change(seven, {1: 500})
+
+    assert Email.objects.count() == before
+    assert "counts as agreement" not in row(seven, sign_in, "School 102")
+
+
+def test_silence_does_not_count_for_a_school_that_accepted_its_place_after_its_email(seven, time_machine, sign_in):
+    Membership.objects.filter(school=seven.schools[1]).update(accepted_at=None)
+    ask(seven, {1: 100, 2: 100})
+    deliver()
+    assert "It can’t go ahead until School 102 has agreed" in asks(seven.heads[1]).get().body
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+    Membership.objects.filter(school=seven.schools[1]).update(accepted_at=timezone.now())
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+    change(seven, {1: 100, 2: 150})
+    deliver()
+    go_past(time_machine)
+
+    assert "counts as agreement" not in row(seven, sign_in, "School 102")
+
+
+@pytest.mark.parametrize("first", ["failed", "queued"])
+def test_an_email_about_one_school_does_not_ask_the_other_school_of_its_head(seven, time_machine, sign_in, first):
+    seven.heads[1].posts.all().delete()
+    factories.post(seven.heads[2], seven.schools[1], Job.HEAD)
+    Post.objects.update(accepted_at=timezone.now() - timedelta(days=9))
+    ask(seven, {1: 100, 2: 100})
+    Email.objects.update(state=first)
+    change(seven, {1: 100, 2: 150})
+    deliver()
+    assert "School 102" not in asks(seven.heads[2]).get(state="sent").body
+    go_past(time_machine)
+
+    assert "counts as agreement" not in row(seven, sign_in, "School 102")
+
+
+def test_a_school_that_was_never_emailed_is_not_asked_by_its_acting_heads_own_email(seven, time_machine, sign_in):
+    seven.heads[1].posts.update(ends_on=timezone.localdate())
+    ask(seven, {1: 100, 2: 100, 3: 100})
+    deliver()
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+    post = factories.post(seven.heads[2], seven.schools[1], Job.HEAD, starts_on=timezone.localdate())
+    Post.objects.filter(pk=post.pk).update(accepted_at=timezone.now())
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+    change(seven, {1: 100, 2: 100, 3: 150})
+    deliver()
+    assert not Email.objects.filter(body__contains="School 102")
+    go_past(time_machine)
+
+    assert "counts as agreement" not in row(seven, sign_in, "School 102")
+
+
+def test_silence_counts_once_a_school_is_asked_again_and_told_so(seven, time_machine, sign_in):
+    ask(seven, {1: 600})
+    change(seven, {1: 100})
+    change(seven, {1: 200})
+    deliver()
+    go_past(time_machine)
+
+    assert "counts as agreement" in row(seven, sign_in, "School 102")

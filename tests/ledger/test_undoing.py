@@ -1,0 +1,67 @@
+"""What schools read when a mistake in a shared invoice is put right."""
+
+from datetime import timedelta
+
+from django.utils import timezone
+
+from ledger.corrections import actions as corrections
+from ledger.forms import key_of
+from ledger.models import SharedInvoice
+from ledger.shares import actions as shares
+from outbox.models import Email
+from tests.ledger.pages import of, page, share_of
+from tests.pages import press, submit, words
+
+
+def change(client, invoice, untick=None, **typed):
+    if untick:
+        typed[f"takes_{key_of(untick)}"] = ""
+    shown = press(client, client.get(page("change", invoice)), step="save", **typed)
+    assert "The change is saved" in words(shown)
+
+
+def test_a_school_that_is_put_back_does_not_read_that_it_has_nothing_to_pay(seven, sign_in, news_to, emails_to):
+    invoice, client, school = seven.asked(), sign_in(seven.organiser), seven.schools[2]
+    change(client, invoice, untick=school)
+    change(client, invoice, **{f"takes_{key_of(school)}": "on", f"figure_{key_of(school)}": "2"})
+    assert share_of(invoice, school).needs_agreement
+    assert not [line for line in news_to(seven.heads[2]) if "nothing to agree or pay" in line]
+
+
+def test_withdrawing_a_correction_does_not_say_that_the_invoice_need_not_be_paid(seven, sign_in, news_to):
+    invoice = seven.issued()
+    correction = corrections.add(
+        invoice, parts=seven.parts, totals=(140_000, 28_000), reason="Typo", by=seven.organiser
+    )
+    client = sign_in(seven.organiser)
+    submit(client, "ledger:withdraw", correction.pk)
+    assert of(invoice, seven.schools[2]).left_pence
+    assert news_to(seven.heads[2])[-1].endswith("The shared invoice stays as it was issued")
+
+
+def test_a_cancelled_invoice_that_nobody_paid_does_not_say_all_paid(seven, sign_in):
+    invoice = seven.issued()
+    submit(sign_in(seven.organiser), "ledger:cancel", invoice.pk, reason="Wrong schools")
+    said = words(sign_in(seven.heads[2]).get(page("detail", invoice)))
+    assert "Cancelled and credited" in said
+    assert "All paid" not in said
+
+
+def test_schools_asked_for_ten_times_too_much_hear_the_right_amount(seven, sign_in, told):
+    invoice = seven.asked(net_pence=1_250_000, vat_pence=0)
+    told()
+    change(sign_in(seven.organiser), invoice, net="1250")
+    assert seven.heads[2].email in told()
+
+
+def test_a_school_whose_agreement_is_dropped_is_always_asked_again(seven, sign_in, emails_to, news_to, time_machine):
+    invoice, client = seven.asked(vat_pence=0), sign_in(seven.organiser)
+    change(client, invoice, net="1400")
+    Email.objects.filter(state="queued").update(state="sent", sent_at=timezone.now())
+    shares.agree(share_of(SharedInvoice.objects.get(), seven.schools[2]), by=seven.heads[2])
+    time_machine.move_to(timezone.now() + timedelta(minutes=1))
+    change(client, invoice, net="1250")
+    change(client, invoice, net="1400")
+    assert share_of(invoice, seven.schools[2]).answer is None
+    assert [e.state for e in emails_to(seven.heads[2])].count("queued") == 1
+    assert not [line for line in news_to(seven.heads[2]) if "was lowered" in line]
