@@ -23,7 +23,7 @@ from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
 from ledger.recharges.models import PARTIES
 from ledger.shares.lines import new_shares, paid_lines, save_lines
-from ledger.shares.models import with_silence
+from ledger.shares.models import ASKING, with_silence
 from meetings.terms import closures
 from outbox import actions as outbox
 from outbox.models import Email
@@ -111,7 +111,7 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     if before.is_asked:
         promise(invoice)
         emails.left_out(invoice, [share for school, share in stored.items() if school not in parts], by=by)
-        emails.put_back(invoice, [school for school in parts if school not in stored])
+        emails.put_back(before, [school for school in parts if school not in stored])
         _keep_answers(invoice, stored, recharges, by=by)
     return invoice
 
@@ -144,14 +144,20 @@ def _keep_answers(invoice, before, recharges_before, *, by):
         invoice.asked_at, invoice.reminded_at = timezone.now(), None
         invoice.answer_by = max(invoice.answer_by, earliest_answer_day(invoice))
         invoice.save(update_fields=["asked_at", "answer_by", "reminded_at"])
-        people = members.budget_holders(share.school for share in again)
-        not_arrived = Email.objects.about(invoice).filter(recipient__in=people).exclude(state=Email.State.SENT)
-        # Someone who leads two schools gets one email about both, and the new one may name only one of them.
-        theirs = Post.objects.leading_a_school().filter(user__in=not_arrived.filter(once="").values("recipient"))
-        invoice.shares.filter(school__in=theirs.values("school")).update(must_answer=True)
-        not_arrived.withdraw()
+        _withdraw_question(invoice, members.budget_holders(share.school for share in again))
         _send_question(invoice, again, before=before, why="Changed", by=by)
     emails.lowered(invoice, shares, before, by=by)
+
+
+def _withdraw_question(invoice, people):
+    """Stop what hasn't gone out to `people`, who are asked again. Whoever leads two schools gets one email about both,
+    and the next may name only one: if the last didn't arrive, the other school must answer."""
+    theirs = Email.objects.about(invoice).filter(recipient__in=people)
+    last = dict(theirs.filter(template=ASKING, once="").order_by("pk").values_list("recipient", "state"))
+    not_reached = [person for person, state in last.items() if state != Email.State.SENT]
+    schools = Post.objects.leading_a_school().filter(user__in=not_reached).values("school")
+    invoice.shares.filter(school__in=schools).update(must_answer=True)
+    theirs.withdraw()
 
 
 def _send_question(invoice, only, **how):

@@ -20,7 +20,7 @@ def withdrawn(invoice, *, by):
     """The schools that were asked read in their daily summary that there is nothing to pay."""
     schools = [share.school for share in invoice.shares.by_member() if share.needs_agreement]
     to = members.budget_holders(schools)
-    line = "Withdrawn: there is nothing to agree or pay, unless you’ve been asked again since"
+    line = "Withdrawn: there is nothing to agree or pay for this one"
     if invoice.corrects_id:
         line = "The correction was withdrawn. The shared invoice stays as it was issued"
     outbox.tell(line, to=to, about=invoice, by=by)

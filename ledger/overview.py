@@ -118,7 +118,7 @@ class Overview:
         if not self.invoice.is_asked:
             return "Not asked yet", "none"
         if share.email_is_lost and not may_answer:
-            return "No reply: nobody there now got our email", "away"
+            return "No reply: our email didn’t reach its current leaders", "away"
         return ("Your turn", "wait") if may_answer else ("No reply yet", "none")
 
     @property

@@ -71,10 +71,10 @@ class PartnerForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.group = group
         self.known = School.objects.partners().filter(authority=group.authority_id)
-        self.offered = self.known.exclude(pk__in=members.schools_in([group.pk]))
+        offered = self.known.exclude(pk__in=members.schools_in([group.pk]))
         field = self.fields["organisation"]
         field.queryset = self.known
-        field.choices = [("", field.empty_label), *((partner.pk, str(partner)) for partner in self.offered)]
+        field.choices = [("", field.empty_label), *((partner.pk, str(partner)) for partner in offered)]
         name = " ".join(self.data.get("name", "").replace("\0", "").split())
         self.namesakes = {str(partner.pk): partner for partner in self._elsewhere(name)} if name else {}
         if self.namesakes:
@@ -96,13 +96,13 @@ class PartnerForm(forms.Form):
         self.helper = FormLayout("namesake", *self.helper.layout)
 
     def clean_name(self):
-        """The name without spare spaces, unless the list or a school has it."""
+        """The name without spare spaces, unless a school, a member or the list has it."""
         name = " ".join(self.cleaned_data["name"].split())
         refuse_name_of_school(name, self.group.authority)
-        if name and (found := self.known.called(name).first()):
-            if found in self.offered:
-                raise ValidationError("There’s already an organisation with this name. Choose it from the list")
+        if name and (found := members.member_schools(self.group).called(name).first()):
             raise ValidationError(f"{found} is already a member")
+        if name and self.data.get("namesake") not in self.namesakes and self.known.called(name).exists():
+            raise ValidationError("There’s already an organisation with this name. Choose it from the list")
         return name
 
     def clean(self):

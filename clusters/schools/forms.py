@@ -3,6 +3,7 @@
 from django import forms
 from django.core.exceptions import ValidationError
 
+from clusters import members
 from clusters.models import LocalAuthority, School
 from clusters.schools.search import telling
 from common.editing import SharedForm
@@ -38,6 +39,9 @@ class NameForm(SharedForm, forms.ModelForm):
         name = " ".join(self.cleaned_data["local_name"].split())
         if self.instance.is_partner:
             refuse_name_of_school(name, self.instance.authority)
+            fellows = members.schools_in(self.instance.memberships.not_ended().values("group"))
+            if name not in ("", self.instance.name) and fellows.other_than(self.instance).called(name).exists():
+                raise ValidationError("Another member of its groups has this name. Choose another name")
         return "" if name == self.instance.name else name
 
 

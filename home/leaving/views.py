@@ -120,8 +120,8 @@ def _ending(post, *, by):
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
-    if post.school_id and SharedPerson.objects.of_person(post.user_id).employed_by(post.school).not_ended().exists():
-        last.append("The timetable shared with other schools ends too. To share again, they must agree anew")
+    if post.school_id and _is_shared_through(post):
+        last.append("The timetable shared with other schools ends too. To share again, they must agree again")
     if post.user == by:
         happens = [
             "You’ll lose the access that came with this role, and leave any groups you’re in because of it",
@@ -138,6 +138,12 @@ def _ending(post, *, by):
         title, button = f"Remove {post.holder} as {post.job_in_text}", "Remove"
         done = f"Saved. We’re telling {post.holder}."
     return {"title": title, "happens": [*first, *happens, *last], "button": button, "done": done}
+
+
+def _is_shared_through(post):
+    """Whether other schools share the person of `post`, which is their only job at its school."""
+    shared = SharedPerson.objects.of_person(post.user_id).employed_by(post.school).not_ended()
+    return shared.exists() and sum(each.user_id == post.user_id for each in post.school.posts.not_ended()) == 1
 
 
 def _withdrawing(post):

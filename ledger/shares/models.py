@@ -19,6 +19,7 @@ from ledger.allocation import place_of
 from outbox.models import Email, label_of
 
 A_YEAR = timedelta(days=365)
+ASKING = "ledger/emails/asked"
 DELIVERED_ON = Coalesce("invoice__delivered_on", "invoice__invoiced_on")
 STANDS = Q(invoice__withdrawn_at=None, invoice__credit_note=None, invoice__cancels=None)
 """A line's invoice is neither withdrawn nor cancelled, and no credit note."""
@@ -242,7 +243,7 @@ def with_silence(shares):
 def _who_was_reached(invoices):
     """{invoice: ids of the people whose latest email asking them to agree arrived by the last day}. A reminder doesn't
     count: it leaves too little time."""
-    asking = Email.objects.about(*invoices).filter(template="ledger/emails/asked", once="").order_by("pk")
+    asking = Email.objects.about(*invoices).filter(template=ASKING, once="").order_by("pk")
     rows = asking.values_list("about", "recipient", "state", "sent_at", named=True)
     latest = {(row.about, row.recipient): row for row in rows}
     by_label, reached = {label_of(invoice): invoice for invoice in invoices}, defaultdict(set)

@@ -110,7 +110,7 @@ def warn_of_closed_days(school, closed, *, by):
     """Tell the schools that have booked something of `school` for a day on which it's closed now: {day: why}."""
     for booking in Booking.objects.of_others_on(closed, school):
         why = closed[dates.in_london(booking.starts_at).date()]
-        emails.in_doubt(booking, f"{school} is closed that day: {why}.", by=by)
+        emails.closed_that_day(booking, why, by=by)
 
 
 def tell_of_open_days(school, days, *, by):
@@ -125,7 +125,7 @@ def warn_of_papers(before, after, *, by):
     for booking in Booking.objects.to_cancel_with(after).for_guard():
         day = dates.in_london(booking.starts_at).date()
         if (expired := after.expired_on(day)) and not before.expired_on(day) and not booking.is_own:
-            emails.in_doubt(booking, f"A required document expires before then: {expired[0]}.", by=by)
+            emails.paper_expires(booking, expired[0], by=by)
         elif before.expired_on(day) and not expired and not booking.is_own:
             emails.papers_in_order(booking, by=by)
 

@@ -13,6 +13,9 @@ from outbox import actions as outbox
 from resources.bookings import times
 from resources.models import Booking
 
+OPEN_AFTER_ALL = "{} is open that day after all"
+PAPERS_IN_ORDER = "The required documents are now valid for that day"
+
 State = Booking.State
 STATUS = {State.ASKED: "TENTATIVE", State.BOOKED: "CONFIRMED"}
 
@@ -71,22 +74,33 @@ def send(booking, news, *, weeks=(), before="", by):
     outbox.tell(f"{news} for {booking.school}, {booking.when}{more}", to=others, about=booking.resource, by=by)
 
 
-def in_doubt(booking, why, *, by):
+def closed_that_day(booking, why, *, by):
+    """The owner is closed on the day of `booking`."""
+    _in_doubt(booking, f"{booking.resource.owner} is closed that day: {why}.", by=by)
+    outbox.take_back(OPEN_AFTER_ALL.format(booking.resource.owner), about=booking)
+
+
+def paper_expires(booking, paper, *, by):
+    """A document expires before the day of `booking`."""
+    _in_doubt(booking, f"A required document expires before then: {paper}.", by=by)
+    outbox.take_back(PAPERS_IN_ORDER, about=booking)
+
+
+def _in_doubt(booking, why, *, by):
     """Say `why` the school may not be able to have what it booked, and where something else is free then."""
     template = "resources/bookings/emails/in_doubt"
     to, elsewhere = borrowers(booking), _elsewhere(booking)
     outbox.send(template, to=to, about=booking, by=by, booking=booking, why=why, elsewhere=elsewhere)
-    outbox.take_back_all(about=booking)  # that all is well again
 
 
 def open_after_all(booking, *, by):
     """Take back that the owner is closed on the day of `booking`."""
-    outbox.tell(f"{booking.resource.owner} is open that day after all", to=borrowers(booking), about=booking, by=by)
+    outbox.tell(OPEN_AFTER_ALL.format(booking.resource.owner), to=borrowers(booking), about=booking, by=by)
 
 
 def papers_in_order(booking, *, by):
     """Take back that a document expires before the day of `booking`."""
-    outbox.tell("The required documents are now valid for that day", to=borrowers(booking), about=booking, by=by)
+    outbox.tell(PAPERS_IN_ORDER, to=borrowers(booking), about=booking, by=by)
 
 
 def _is_out_of_reach(booking):

@@ -55,7 +55,7 @@ def change(contract, *, seen, lowers_prices=False, by):
     if contract.ends_on < before.ends_on:
         emails.ends_earlier(contract, before, by=by)
     if lowers_prices:
-        for member in contract.members.not_ended().for_listing().filter(together_pence__gt=contract.together_pence):
+        for member in contract.members.paying_more_than(contract.together_pence):
             was, member.together_pence = member.together_pence, contract.together_pence
             member.save(update_fields=["together_pence"])
             text = f"lowered the price of {member.school} from {pounds(was)} to {pounds(member.together_pence)} a year"
@@ -114,7 +114,6 @@ def stay(member, *, by):
         return  # a second press
     if reason := why_not_stayed(member):
         raise ValidationError(reason)
-    refuse_outsiders(contract.group, [member.school])
     member.ends_on = None
     constraints.save(member)
     _record(f"took back the notice to leave the contract “{contract}”", contract, school=member.school, by=by)
@@ -127,6 +126,8 @@ def why_not_stayed(member):
         return f"{member.school} isn’t leaving."
     if member.contract.is_over:
         return "The contract has ended."
+    if member.school not in members.member_schools(member.contract.group):
+        return f"{member.school} is no longer in {member.contract.group}."
     return f"{member.school} has already left. It can join again." if member.is_over else ""
 
 

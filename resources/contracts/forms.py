@@ -87,7 +87,7 @@ class ChangeForm(SharedForm, ContractForm):
 
     lowers_prices = forms.BooleanField(
         required=False,
-        label="Schools in it that pay more than the price together get that price",
+        label="Lower the price of schools that pay more than the price together",
         help_text="For example, to correct a mistake. Invoices that they have already been sent stay as they are",
     )
     helper = FormLayout(*ContractForm.helper.layout, "lowers_prices")

@@ -230,6 +230,10 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those where the school hasn't left and the contract hasn't ended, each with its contract."""
         return self.not_ended().filter(contract__ends_on__gt=timezone.localdate()).select_related("contract")
 
+    def paying_more_than(self, pence):
+        """Those that are `running` at a higher price, by school."""
+        return self.running().for_listing().filter(together_pence__gt=pence)
+
     def begun(self):
         return self.filter(starts_on__lte=timezone.localdate())
 

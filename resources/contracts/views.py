@@ -119,13 +119,16 @@ def change_contract(request, contract):
         return actions.change(form.instance, seen=form.seen, lowers_prices=lowers_prices, by=request.user)
 
     def check(form):
-        if form.instance.ends_on >= contract.ends_on or not contract.members.not_ended().exists():
-            return None
-        return {
-            "title": "Check the earlier last day",
-            "rows": [("Last day", dates.day(form.instance.last_day)), ("It was", dates.day(contract.last_day))],
-            "happens": ["The schools in it will see this in their daily summary", "You can’t make it later again"],
-        }
+        new, rows, happens = form.instance, [], []
+        if new.ends_on < contract.ends_on and contract.members.not_ended().exists():
+            rows.append(("Last day", f"{dates.day(new.last_day)}, instead of {dates.day(contract.last_day)}"))
+            happens.append("You can’t make the last day later again")
+        if form.cleaned_data["lowers_prices"] and (dearer := contract.members.paying_more_than(new.together_pence)):
+            price = pounds(new.together_pence)
+            rows += [(each.school, f"{price} a year, instead of {pounds(each.together_pence)}") for each in dearer]
+            happens.append("You can’t raise their prices again")
+        happens.append("The schools will see this in their daily summary")
+        return rows and {"title": "Check before you change the contract", "rows": rows, "happens": happens}
 
     return form_page(
         request,

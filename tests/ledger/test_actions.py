@@ -177,9 +177,7 @@ def test_withdrawing_tells_the_schools_that_were_asked(seven, emails_to, news_to
 
     assert invoice.is_withdrawn
     assert [email.state for email in emails_to(seven.heads[3])] == ["withdrawn"]
-    assert news_to(seven.heads[3]) == [
-        "IOSH Managing Safely: Withdrawn: there is nothing to agree or pay, unless you’ve been asked again since"
-    ]
+    assert news_to(seven.heads[3]) == ["IOSH Managing Safely: Withdrawn: there is nothing to agree or pay for this one"]
 
 
 def test_what_is_issued_or_withdrawn_is_neither_changed_nor_withdrawn_nor_issued_again(seven):

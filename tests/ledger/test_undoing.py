@@ -65,3 +65,15 @@ def test_a_school_whose_agreement_is_dropped_is_always_asked_again(seven, sign_i
     assert share_of(invoice, seven.schools[2]).answer is None
     assert [e.state for e in emails_to(seven.heads[2])].count("queued") == 1
     assert not [line for line in news_to(seven.heads[2]) if "was lowered" in line]
+
+
+def test_a_school_put_back_under_a_new_title_does_not_read_that_it_has_nothing_to_pay(seven, sign_in, news_to):
+    invoice, client, school = seven.asked(), sign_in(seven.organiser), seven.schools[2]
+    change(client, invoice, untick=school)
+    change(
+        client,
+        invoice,
+        title="First aid, all seven",
+        **{f"takes_{key_of(school)}": "on", f"figure_{key_of(school)}": "2"},
+    )
+    assert not [line for line in news_to(seven.heads[2]) if "nothing to agree or pay" in line]

@@ -7,7 +7,7 @@ from clusters.models import School
 from clusters.partners.actions import why_not_led
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import queries, send, text, today_in
+from tests.pages import queries, send, submit, text, today_in, words
 
 
 @pytest.fixture
@@ -62,8 +62,8 @@ def test_its_page_says_what_it_is_and_to_its_people_who_works_there(cast, client
 
     assert "College, Ashworth" in shown
     assert "North cluster" in shown
-    for words in ("URN", "Pupils", "principal, East College"):
-        assert words not in shown
+    for said in ("URN", "Pupils", "principal, East College"):
+        assert said not in shown
     assert "principal, East College" in own
     assert reverse("ledger:statement", args=[cast.college.pk]) in own
 
@@ -165,3 +165,41 @@ def test_a_partner_says_where_it_is(cast, client, sign_in):
 
 def test_the_address_of_a_school_is_the_registers(cast, sign_in):
     assert sign_in(cast.member).get(reverse("clusters:partner_address", args=[cast.moss_bank.pk])).status_code == 404
+
+
+def add_by_name(cast, client, **typed):
+    page = reverse("clusters:add_partner", args=[cast.foreign_cluster.slug])
+    return words(send(client, page, name="East College", **today_in("starts_on"), **typed))
+
+
+def test_a_group_cannot_get_a_second_member_with_the_name_of_its_partner_of_another_council(cast, sign_in):
+    assert cast.principal
+    factories.membership(cast.foreign_cluster, cast.college)
+    (
+        add_by_name(
+            cast,
+            sign_in(cast.outsider),
+            namesake="new",
+            kind="college",
+            leader_name="A Friend",
+            leader_email="f@example.org",
+        )
+    )
+    assert School.objects.filter(name="East College").count() == 1
+    assert cast.foreign_cluster.memberships.filter(school__name="East College").count() == 1
+
+
+def test_a_partner_of_another_council_cannot_take_the_name_of_a_school_in_its_group(cast, sign_in):
+    school = cast.foreign_cluster.memberships.first().school
+    factories.membership(cast.foreign_cluster, cast.college)
+    submit(sign_in(cast.principal), "clusters:rename_school", cast.college.pk, local_name=str(school))
+    assert str(School.objects.get(pk=cast.college.pk)) != str(school)
+
+
+def test_the_partner_of_another_council_that_was_chosen_is_invited_though_the_own_council_has_its_name(cast, sign_in):
+    assert cast.principal
+    factories.partner("East College", area=cast.foreign_cluster.authority)
+    client = sign_in(cast.outsider)
+    assert "East College, Ashworth" in add_by_name(cast, client)
+    said = add_by_name(cast, client, namesake=cast.college.pk)
+    assert "has been invited" in said

@@ -268,7 +268,7 @@ def test_silence_counts_only_if_the_email_arrived_by_the_last_day(seven, invoice
 
     assert bool(SharedInvoice.objects.ready_to_issue()) == (email == "arrived")
     shown = text(sign_in(seven.organiser).get(invoice.get_absolute_url()))
-    assert ("nobody there now got our email" in shown) == (email != "arrived")
+    assert ("our email didn’t reach" in shown) == (email != "arrived")
 
 
 def test_the_days_to_answer_skip_august_where_term_dates_are_missing(seven, time_machine):

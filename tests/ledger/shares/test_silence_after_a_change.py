@@ -130,3 +130,17 @@ def test_silence_counts_once_a_school_is_asked_again_and_told_so(seven, time_mac
     go_past(time_machine)
 
     assert "counts as agreement" in row(seven, sign_in, "School 102")
+
+
+def test_silence_counts_where_the_email_that_arrived_said_so(seven, time_machine, sign_in):
+    seven.heads[1].posts.all().delete()
+    factories.post(seven.heads[2], seven.schools[1], Job.HEAD)
+    Post.objects.update(accepted_at=timezone.now() - timedelta(days=9))
+    ask(seven, {1: 100, 2: 100})
+    change(seven, {1: 110, 2: 110})
+    deliver()
+    assert "If School 102 doesn’t answer by then, that counts" in asks(seven.heads[2]).get(state="sent").body
+    change(seven, {1: 110, 2: 150})
+    deliver()
+    go_past(time_machine)
+    assert "counts as agreement" in row(seven, sign_in, "School 102")

@@ -3,11 +3,15 @@
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.urls import reverse
 
 from meetings import actions
 from meetings.answers.actions import answer
+from meetings.attendance import actions as attendance
 from meetings.attendance.actions import record
+from meetings.minutes import actions as minutes
 from tests import factories
+from tests.pages import words
 
 
 @pytest.fixture
@@ -75,3 +79,13 @@ def test_schools_of_the_meetings_day_are_asked_about_not_those_of_today(cast, be
 
     with pytest.raises(ValidationError, match="wasn’t in this group"):
         record(begun, cast.moss_bank, is_here=True, by=cast.organiser)
+
+
+def test_the_register_promises_no_email_where_nothing_was_decided(cast, begun, sign_in, told):
+    attendance.record(begun, cast.moss_bank, is_here=True, by=cast.organiser)
+    minutes.send(begun, by=cast.organiser)
+    client, page = sign_in(cast.organiser), reverse("meetings:write_minutes", args=[begun.pk])
+    promised = "it gets an email" in words(client.get(page))
+    told()
+    client.post(page, {"do": f"away-{cast.moss_bank.pk}"})
+    assert promised == (cast.member.email in told())

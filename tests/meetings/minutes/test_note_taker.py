@@ -136,3 +136,10 @@ def test_whoever_no_longer_takes_the_notes_is_told(cast, meeting, sign_in, told)
     meeting.refresh_from_db()
     assert meeting.note_taker == cast.third
     assert cast.member.email in told()
+
+
+def test_whoever_takes_the_notes_after_all_does_not_read_that_they_need_not(cast, meeting, sign_in, news_to):
+    client = sign_in(cast.organiser)
+    for person in (cast.member, cast.third, cast.member):
+        submit(client, "meetings:note_taker", meeting.pk, person=person.pk)
+    assert not [line for line in news_to(cast.member) if "no longer need" in line]

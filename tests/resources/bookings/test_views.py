@@ -210,3 +210,15 @@ def test_a_school_warned_of_a_mistyped_insurance_date_hears_that_it_is_corrected
     assert cast.sbm.email in told()
     save(date(2027, 12, 31))
     assert cast.sbm.email in told()
+
+
+def test_a_warning_about_papers_does_not_remove_that_the_school_is_open_after_all(
+    cast, minibus, booking, sign_in, news_to
+):
+    client, page = sign_in(cast.lender), reverse("closed_days", args=[cast.brook_lane.pk])
+    confirm(client, send(client, page, closed="14 January 2027 INSET"))
+    send(client, page, closed="")
+    assert "open that day after all" in news_to(cast.sbm)[-1]
+    r = Resource.objects.get(pk=minibus.pk)
+    resources.change(r, groups=[cast.cluster], gates={"insurance": date(2026, 12, 31)}, seen=r.version, by=cast.lender)
+    assert [line for line in news_to(cast.sbm) if "open that day after all" in line]

@@ -145,7 +145,7 @@ def test_an_earlier_last_day_is_checked_first_and_the_schools_are_told(cast, con
     earlier = day_in("last_day", contract.last_day - timedelta(days=1))
 
     asked = submit(client, "resources:change_contract", contract.pk, **earlier)
-    assert "You can’t make it later again" in words(asked)
+    assert "You can’t make the last day later again" in words(asked)
     assert Contract.objects.get().ends_on == contract.ends_on
 
     confirm(client, asked)
@@ -157,7 +157,10 @@ def test_an_earlier_last_day_is_checked_first_and_the_schools_are_told(cast, con
 def test_the_price_of_schools_in_it_can_be_lowered_but_not_raised(cast, member, sign_in, news_to, typed, ticked, pence):
     client = sign_in(cast.organiser)
 
-    submit(client, "resources:change_contract", member.contract_id, together_pence=typed, lowers_prices=ticked)
+    shown = submit(client, "resources:change_contract", member.contract_id, together_pence=typed, lowers_prices=ticked)
+    if pence == 6500:
+        assert "£65.00 a year, instead of £600.00" in words(shown)
+        confirm(client, shown)
 
     member.refresh_from_db()
     assert member.together_pence == pence
@@ -183,3 +186,16 @@ def test_a_school_that_has_left_must_join_again(cast, member, time_machine):
 
     with pytest.raises(ValidationError, match="has already left"):
         actions.stay(member, by=cast.sbm)
+
+
+def test_prices_of_a_contract_that_has_ended_stay(cast, member, sign_in, time_machine):
+    time_machine.move_to("2027-10-01T09:00Z")
+    submit(
+        sign_in(cast.organiser),
+        "resources:change_contract",
+        member.contract_id,
+        together_pence="55",
+        lowers_prices="on",
+    )
+    member.refresh_from_db()
+    assert member.together_pence == 60000

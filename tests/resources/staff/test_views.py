@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from clusters.models import School
+from clusters.permissions.table import Job
 from meetings.models import CalendarAddress
 from outbox.models import News
 from resources import home
@@ -261,3 +262,16 @@ def test_removing_a_shared_person_says_that_their_timetable_goes(cast, therapist
     press(client, page)
     assert not SharedPerson.objects.exists()
     assert "The timetable shared with other schools ends too" in said
+
+
+def test_ending_one_of_two_jobs_at_a_school_does_not_say_that_the_timetable_ends(cast, therapist, add, agree, sign_in):
+    add(cast.moss_bank)
+    agree()
+    post = factories.post(therapist.person, therapist.employer, Job.SAFEGUARDING)
+    client = sign_in(cast.organiser)
+    page = client.get(reverse("end_post", args=[post.pk]))
+    press(client, page)
+    post.refresh_from_db()
+    assert post.ends_on
+    assert SharedPerson.objects.get().ends_on == therapist.ends_on
+    assert "The timetable shared with other schools ends too" not in words(page)
