@@ -11,6 +11,7 @@ from ledger import actions
 from ledger.models import Recharge, SharedInvoice
 from ledger.parties import is_member
 from ledger.recharges.calculation import new_recharges
+from ledger.shares import asking
 from ledger.shares.lines import new_shares, paid_lines, with_payers
 from ledger.vat import cost_of
 
@@ -60,7 +61,7 @@ class Preview:
         if not self.invoice.is_asked:
             return []
         before = self.invoice.shares.all()
-        again = actions.to_ask_again(asked, self.recharges, before, new_recharges(self.invoice, before))
+        again = asking.to_ask_again(asked, self.recharges, before, new_recharges(self.invoice, before))
         return [share.school for share in again]
 
     @property
@@ -78,7 +79,7 @@ class Preview:
 
     @property
     def answer_by(self):
-        return actions.earliest_answer_day(self.invoice)
+        return asking.earliest_answer_day(self.invoice)
 
     @property
     def with_vat(self):

@@ -24,6 +24,7 @@ from ledger.models import Fund, InvoiceFile, Recharge, SharedInvoice, with_statu
 from ledger.overview import Overview
 from ledger.preview import Preview
 from ledger.recharges.calculation import new_recharges
+from ledger.shares import asking
 from ledger.shares.models import with_silence
 from meetings.models import Decision
 
@@ -226,10 +227,10 @@ def file(request, file):
 def ask(request, invoice):
     """Ask the schools to agree their shares."""
     shares = invoice.shares.all()
-    told, not_signed_up = _who_is_told(actions.to_ask(shares, by=request.user))
+    told, not_signed_up = _who_is_told(asking.to_ask(shares, by=request.user))
     return form_page(
         request,
-        AskForm(request.POST or None, initial={"answer_by": actions.earliest_answer_day(invoice)}),
+        AskForm(request.POST or None, initial={"answer_by": asking.earliest_answer_day(invoice)}),
         lambda form: actions.ask(invoice, **form.cleaned_data, by=request.user),
         title=f"Ask the schools to agree {invoice}",
         happens=[
@@ -240,7 +241,7 @@ def ask(request, invoice):
         ],
         told=told,
         shows=(str(invoice.version), "Someone has just changed this shared invoice. Go back and check it first."),
-        refusal=invoice.why_closed or actions.who_cannot_agree(shares),
+        refusal=invoice.why_closed or asking.who_cannot_agree(shares),
         button="Ask the schools",
         done="We’re asking the schools to agree.",
         back=invoice,

@@ -1,0 +1,119 @@
+"""Who is asked to agree a share and by when, and which answers stay when a shared invoice is changed.
+
+These are steps of the actions in ledger/actions.py, which have locked the invoice.
+"""
+
+from django.core.exceptions import ValidationError
+from django.utils import timezone
+
+from clusters import members
+from clusters.models import Post, School
+from common import wording
+from common.money import pounds
+from ledger import emails
+from ledger.models import Agreement
+from ledger.parties import speaks_for
+from ledger.recharges.calculation import new_recharges
+from ledger.shares.models import ASKING, with_silence
+from meetings.terms import closures
+from outbox.models import Email
+
+DAYS_TO_ANSWER = 10  # school days. No answer may count as agreement, so no school is given less
+
+
+def earliest_answer_day(invoice):
+    """The first day that can be the last day to answer for schools that are asked to agree `invoice` today."""
+    return closures.school_day_for_all(timezone.localdate(), DAYS_TO_ANSWER, group=invoice.group)
+
+
+def to_ask(shares, *, by):
+    """Those of `shares` about which a school is asked: `by`, who asks, agrees those of their own schools."""
+    return [share for share in shares if not (by and speaks_for(share.school, by))]
+
+
+def agree_own(shares, *, by):
+    """Agree those of `shares` that are of the schools of `by`, who has just seen them, and return the others."""
+    others = to_ask(shares, by=by)
+    own = [share for share in shares if share not in others]
+    Agreement.objects.bulk_create(Agreement(share=share, agreed_at=timezone.now(), given_by=by) for share in own)
+    return others
+
+
+def who_cannot_agree(shares, recharges=(), *, but=()):
+    """A sentence that names the partners who would pay one of `shares` or `recharges`, though nobody there has joined;
+    empty if there are none `but` those that have agreed already."""
+    payers = [share.school for share in shares if share.gross_pence] + [recharge.payer for recharge in recharges]
+    partners = dict.fromkeys(payer for payer in payers if isinstance(payer, School) and payer.is_partner)
+    names = [
+        str(partner)
+        for partner, people in members.budget_holders_by_school(partners)
+        if not people and partner not in but
+    ]
+    if not names:
+        return ""
+    them = "them" if len(names) > 1 else "it"
+    says = f"{wording.listed(names)} can’t agree costs here yet, because nobody there has joined."
+    return f"{says} Leave {them} out, or invoice {them} outside the portal."
+
+
+def send_question(invoice, only, **how):
+    """Email the schools of the shares `only`. Where that says that they must answer, it stays so."""
+    asked = invoice.shares.filter(school__in=[share.school for share in only])
+    asked.update(must_answer=False)
+    shares = with_silence(invoice.shares.with_answers())
+    asked.exclude(pk__in=[share.pk for share in shares if share.silence_counts]).update(must_answer=True)
+    emails.asked(invoice, shares, new_recharges(invoice), only=only, **how)
+
+
+def to_ask_again(shares, recharges, before, recharges_before):
+    """Those of the new `shares` and `recharges` that cost their school more than those before, or make it pay more to
+    someone."""
+    cost = {share.school: share.gross_pence for share in before}
+    owed = {(each.payer, each.payee): abs(each.left_pence) for each in recharges_before}
+    more = {each.payer for each in recharges if abs(each.left_pence) > owed.get((each.payer, each.payee), -1)}
+    more |= {share.school for share in shares if share.gross_pence > cost.get(share.school, 0)}
+    return [share for share in shares if share.needs_agreement and share.school in more]
+
+
+def keep_answers(invoice, before, recharges_before, *, by):
+    """Keep what each school answered to its share in `before`, unless it is `to_ask_again`. A question stays even
+    then, or the school's silence would count."""
+    shares = list(invoice.shares.by_member())
+    again = to_ask_again(shares, new_recharges(invoice, shares), before.values(), recharges_before)
+    questions = {school for school, old in before.items() if old.answer and old.answer.queried_at}
+    kept = [share for share in to_ask(again, by=by) if share.school in questions]
+    gone = [share for share in shares if (share in again and share not in kept) or not share.needs_agreement]
+    Agreement.objects.filter(share__in=gone).delete()
+    for share in shares:
+        old = before.get(share.school)
+        if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
+            _reply_with_amount(old.answer, share, by=by)
+    if again := agree_own(again, by=by):
+        if reason := who_cannot_agree(invoice.shares.by_member(), new_recharges(invoice)):
+            raise ValidationError(reason)
+        invoice.asked_at, invoice.reminded_at = timezone.now(), None
+        invoice.answer_by = max(invoice.answer_by, earliest_answer_day(invoice))
+        invoice.save(update_fields=["asked_at", "answer_by", "reminded_at"])
+        _withdraw_question(invoice, members.budget_holders(share.school for share in again))
+        send_question(invoice, again, before=before, why="Changed", by=by)
+    emails.lowered(invoice, shares, before, by=by)
+
+
+def _withdraw_question(invoice, people):
+    """Stop what hasn't gone out to `people`, who are asked again. Whoever leads two schools gets one email about both,
+    and the next may name only one: if the last didn't arrive, the other school must answer."""
+    theirs = Email.objects.about(invoice).filter(recipient__in=people)
+    last = dict(theirs.filter(template=ASKING, once="").order_by("pk").values_list("recipient", "state"))
+    not_reached = [person for person, state in last.items() if state != Email.State.SENT]
+    schools = Post.objects.leading_a_school().filter(user__in=not_reached).values("school")
+    invoice.shares.filter(school__in=schools).update(must_answer=True)
+    theirs.withdraw()
+
+
+def _reply_with_amount(answer, share, *, by):
+    """Answer a school's question with its new `share`, unless someone has written a reply."""
+    begins = "Your share is now"
+    if answer.is_question or answer.reply.startswith(begins):
+        answer.reply = f"{begins} {pounds(share.gross_pence)}."
+        answer.replied_at, answer.replied_by = timezone.now(), by
+        answer.save()
