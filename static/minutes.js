@@ -5,6 +5,7 @@ const notes = [...form.querySelectorAll("[name^=note-]")];
 const sent = new Map();
 
 const base = (box) => form.elements[box.name.replace("note", "base")];
+const unanswered = (box) => form.elements[box.name.replace("note", "sent")];
 const isSaved = (box) => box.value === base(box).value;
 
 function show(box, text) {
@@ -18,7 +19,11 @@ function show(box, text) {
 form.addEventListener("htmx:beforeRequest", (event) => {
   if (event.target !== form) return;
   if (document.hidden && notes.every(isSaved)) event.preventDefault();
-  for (const box of notes) sent.set(box, box.value);
+  for (const box of notes) {
+    sent.set(box, box.value);
+    // Until this save is answered, the next one says what it was: the server would take it for someone else's text.
+    if (!isSaved(box)) unanswered(box).value = box.value;
+  }
 });
 
 form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
@@ -36,6 +41,7 @@ form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
     const isUntouched = box.value === sent.get(box);
     if (isUntouched) show(box, page.getElementById(box.id).value);
     base(box).value = isUntouched ? box.value : sent.get(box);
+    unanswered(box).value = "";
   }
 });
 

@@ -114,6 +114,19 @@ document.addEventListener("click", ({ target }) => {
   }
 });
 
+// On a slow line such presses wait their turn, and leaving the page would drop them. So whatever leads away waits too.
+function waitForPresses(event) {
+  const away = event.target.closest("a, button:not([hx-post])");
+  if (!away || !document.querySelector("[data-one-pressed] .htmx-request, .here.htmx-request")) return;
+  event.preventDefault();
+  event.stopPropagation();
+  setTimeout(() => away.click(), 100);
+}
+document.addEventListener("click", waitForPresses, { capture: true });
+
+// Leaving a box redraws the preview with its buttons, perhaps before the mouse button is let go. So the box isn't left.
+document.addEventListener("mousedown", (event) => event.target.closest(".send button") && event.preventDefault());
+
 document.addEventListener("allauth.error", () => {
   const error = document.getElementById("key-error");
   error.hidden = false;

@@ -1,6 +1,7 @@
 """Record what was paid, confirm it, undo it."""
 
 from django.shortcuts import redirect, render
+from django.urls import reverse
 
 from clusters.models import School
 from clusters.permissions.guard import requires
@@ -71,8 +72,10 @@ def to_confirm(request):
         total = pounds(sum(abs(payment.amount_pence) for payment in chosen))
         done = f"Confirmed: {total}." if chosen else "Tick the payments that are in your accounts."
         press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
-        return redirect("ledger:to_confirm")
-    return render(request, "ledger/payments/to_confirm.html", {"payments": payments})
+        # What was left unticked stays so, or one more press would confirm it.
+        return redirect(reverse("ledger:to_confirm", query={"left": "yes"} if len(chosen) < len(payments) else None))
+    context = {"payments": payments, "are_ticked": "left" not in request.GET}
+    return render(request, "ledger/payments/to_confirm.html", context)
 
 
 @requires(Permission.RECHARGE_RECORD, on=Payment)

@@ -24,7 +24,7 @@ def paid_lines(invoice, payers):
     if invoice.is_fee:
         return []
     if not payers:
-        raise ValidationError("Say who paid the supplier.")
+        raise ValidationError("Say who paid the supplier. If several did, enter what each paid.")
     check_sum((invoice.net_pence, invoice.vat_pence), payers.values(), "payments")
     return [
         PaidLine(invoice=invoice, school=school, net_pence=payers[school][0], vat_pence=payers[school][1])

@@ -46,7 +46,7 @@ def write(request, meeting):
     if request.method == "POST":
         notes, do = writing.notes_in(request.POST), request.POST.get("do")
         try:
-            if actions.write(meeting, notes, by=request.user):
+            if actions.write(meeting, notes, unanswered=writing.unanswered_in(request.POST), by=request.user):
                 writing.note_down(meeting, request.user)
             notes = {}  # they are saved, whatever else is refused
             line = do and writing.line_of(meeting, request.POST.get("line", ""), request.POST)
@@ -59,7 +59,8 @@ def write(request, meeting):
             if line and do != "save" and line.is_a_correction:
                 raise ValidationError("Save your correction first, or press “Leave it as it is”.")
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):
-                return redirect(writing.follow_button(meeting, request.POST, by=request.user))
+                address = writing.follow_button(meeting, request.POST, by=request.user)
+                return redirect(f"{address}#item-{line.item.pk}" if line and address == request.path else address)
         except ValidationError as error:
             refusal = error.messages[0]
     line = line or writing.line_of(meeting, request.GET.get("line", ""))
@@ -101,6 +102,7 @@ def note_taker(request, meeting):
 def send(request, meeting):
     """Finish the minutes and send them out for corrections."""
     last_day, unfinished = actions.last_day_to_correct(meeting.group), meeting.followups.unfinished()
+    has_gone = "The minutes have already gone out." if hasattr(meeting, "minutes") and meeting.minutes.sent_at else ""
     return form_page(
         request,
         None,
@@ -113,7 +115,7 @@ def send(request, meeting):
         ],
         told=emails.who_is_told(meeting),
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],
-        refusal=why_not_written(meeting) or (actions.FINISH_ACTIONS if unfinished else ""),
+        refusal=why_not_written(meeting) or has_gone or (actions.FINISH_ACTIONS if unfinished else ""),
         button="Send them",
         done="The minutes are on their way.",
         back=reverse("meetings:write_minutes", args=[meeting.pk]),

@@ -111,6 +111,12 @@ def notes_in(sent):
     }
 
 
+def unanswered_in(sent):
+    """{id of the agenda item: its note as the page last sent it}, where no answer has reached the page since."""
+    texts = {pk: sent.get(f"sent-{pk}") for pk in notes_in(sent)}
+    return {pk: text.replace("\r\n", "\n") for pk, text in texts.items() if text}
+
+
 def add_typed(meeting, sent, *, by):
     """Add the name of someone else and something else to talk about, whatever was pressed: the Enter key, for example,
     presses "Save". Return where on the page that shows: "#here", or nothing."""

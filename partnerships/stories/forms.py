@@ -59,6 +59,8 @@ class NewStoryForm(StoryForm):
 
     def clean(self):
         cleaned = super().clean()
+        if cleaned.get("shows") and not cleaned.get("picture") and "picture" not in self.errors:
+            self.add_error("picture", "Choose the picture, or remove what you wrote about it")
         for name in ("shows", "has_consent") if cleaned.get("picture") else ():
             if not cleaned.get(name) and name not in self.errors:
                 self.add_error(name, self.fields[name].error_messages["required"])

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 from accounts.models import User
 from funding.models import FundingRequest
 from ledger.models import SharedInvoice
-from tests.browser.clicks import follow, press, sign_in_by_form, sign_out
+from tests.browser.clicks import follow, hold_back, press, sign_in_by_form, sign_out, stay_and_click
 from tests.factories import PASSWORD
 from tests.funding.conftest import WORDS, give_money
 from tests.ledger.conftest import assemble
@@ -85,8 +85,7 @@ def test_a_file_that_the_browser_has_lost_is_asked_for_until_it_is_chosen(invoic
 
     invoice_page.locator("#id_file").set_input_files(bill | {"name": "right.pdf"})
     expect(reminder).to_have_count(0)
-    with invoice_page.expect_event("load"):
-        invoice_page.locator("#id_title").press("Enter")
+    invoice_page.reload()
     expect(invoice_page.get_by_text("Choose right.pdf again")).to_be_visible()
 
 
@@ -214,3 +213,41 @@ def test_the_history_keeps_nothing_that_a_visitor_types_and_no_password(page, si
     sign_in_page(page, cast.outsider)
     assert noted_after_typing("on")
     assert not noted_after_typing("new-password")
+
+
+def test_enter_updates_the_shares_and_keeps_the_file(invoice_page):
+    page = invoice_page
+    page.locator("[name=file]").set_input_files(
+        {"name": "inv.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4"}
+    )
+    page.locator("[name=net]").fill("700")
+
+    page.locator("[name=net]").press("Enter")
+
+    expect(page.locator("#look")).not_to_contain_text("Enter the amount")
+    assert page.locator("[name=file]").input_value().endswith("inv.pdf")
+
+
+def test_a_slow_click_on_the_green_button_counts(invoice_page):
+    page = invoice_page
+    page.locator("[name=net]").fill("700")
+    page.locator("#send .btn--go").hover()
+
+    with page.expect_event("load"):
+        page.mouse.down()
+        page.wait_for_timeout(1000)  # long enough for a preview, if one were asked for
+        page.mouse.up()
+
+    expect(page.get_by_role("link", name="Enter what was bought")).to_be_visible()
+
+
+def test_the_boxes_of_another_split_arrive_whatever_is_changed_meanwhile(invoice_page):
+    page = invoice_page
+    held = hold_back(page, 1)
+
+    stay_and_click(page.get_by_role("radio", name="By percentages"))
+    page.locator("[name=title]").fill("First aid")
+    page.locator("[name=title]").blur()
+    held[0].continue_()
+
+    expect(page.locator("#boxes [name^=figure_]").first).to_be_visible()

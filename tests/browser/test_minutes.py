@@ -11,7 +11,7 @@ from meetings.minutes.actions import send, suggest_correction, write, write_conf
 from meetings.models import ConfidentialPart, Note
 from tests import factories
 from tests.browser.axe import PHONE, look
-from tests.browser.clicks import hold_back, press, stay_and_click
+from tests.browser.clicks import go_by, hold_back, press, stay_and_click
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -138,3 +138,31 @@ def test_quick_presses_on_the_register_all_count_on_a_slow_line(cast, page, sign
 
     expect(page.locator("#here [aria-pressed=true]")).to_have_count(3)
     assert meeting.attendances.filter(state="present").count() == 3
+
+
+def test_a_word_corrected_after_a_save_whose_answer_got_lost_stands_there_once(cast, page, sign_in_page, meeting):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    note = page.get_by_role("textbox", name="Speech and language")
+
+    def lose_the_answer(route):
+        route.fetch()
+        route.abort()
+
+    page.route("**/write/", lose_the_answer)
+    note.fill("Budget is tigt")
+    expect(page.locator("#kept")).to_contain_text("Not saved yet.")
+    page.unroute("**/write/")
+    note.fill("Budget is tight this year.")
+
+    expect(page.locator("#kept")).to_contain_text("Saved at")
+    assert Note.objects.get().text == "Budget is tight this year."
+
+
+def test_saving_a_decision_stays_at_its_item(cast, page, sign_in_page, meeting):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    press(page, "Decision")
+    page.keyboard.type("We share a therapist.")
+
+    go_by(page.locator(".capture--new").get_by_role("button", name="Save"))
+
+    assert page.url.endswith(f"#item-{meeting.agenda.get().pk}")

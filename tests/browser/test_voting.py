@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from funding.models import Vote
 from tests.browser.axe import look
-from tests.browser.clicks import go_by, stay_and_click
+from tests.browser.clicks import go_by, hold_back, stay_and_click
 from tests.funding.conftest import give_money
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -34,3 +34,24 @@ def test_quick_presses_all_count_and_the_decision_stays(cast, open_page, sign_in
     money.award(request, by=cast.organiser)
     go_by(page.locator(f"#for-{second.pk}"))
     expect(page.get_by_text("This has already been decided.")).to_be_visible()
+
+
+def test_votes_that_wait_their_turn_are_sent_before_the_page_is_left(cast, open_page, sign_in_page):
+    money = give_money(cast)
+    request = money.request()
+    seats = [money.sits(person, cast.brook_lane) for person in (cast.organiser, cast.lender)]
+    page = sign_in_page(open_page(390), cast.of_cluster.chair)
+    page.goto(request.get_absolute_url())
+    held = hold_back(page, 1)
+
+    for seat in seats:
+        stay_and_click(page.locator(f"#for-{seat.pk}"))
+    with page.expect_event("load"):
+        stay_and_click(
+            page.get_by_role("link", name="Someone has an interest").or_(
+                page.get_by_role("button", name="Someone has an interest")
+            )
+        )
+        held[0].continue_()
+
+    assert Vote.objects.count() == 2

@@ -131,3 +131,18 @@ def test_a_manager_who_is_asked_to_confirm_finds_the_payment(seven, steward, sig
     assert "Please confirm" in news_to(steward)[-1]
     assert why_not_confirmed_by(steward, payment) == ""
     assert list(sign_in(steward).get("/costs/payments/").context["payments"]) == [payment]
+
+
+def test_a_payment_that_was_unticked_stays_unticked(seven, sign_in):
+    recharges = seven.issued().recharges
+    found, missing = (
+        record(recharges.get(debtor_school=seven.schools[each]), reference="J1", by=seven.heads[each])
+        for each in (1, 2)
+    )
+    payee = sign_in(seven.heads[0])
+
+    shown = payee.post(reverse("ledger:to_confirm"), {"payment": found.pk}, follow=True)
+
+    assert f'id="p{missing.pk}">' in text(shown)
+    assert page("undo_payment", missing) in text(shown)
+    assert "Why" in words(payee.get(page("undo_payment", missing)))

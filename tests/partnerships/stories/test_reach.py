@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from partnerships.models import Story
 from partnerships.stories import actions
-from tests.pages import press, text
+from tests.pages import press, submit, text, words
 
 
 @pytest.fixture
@@ -62,3 +62,11 @@ def test_only_a_schools_own_people_let_everyone_read_about_it(client, cast, lead
 
     story.refresh_from_db()
     assert (story.title, story.school, story.reach) == ("Our minibus", cast.moss_bank, "members")
+
+
+def test_a_picture_that_the_browser_has_dropped_is_asked_for(cast, sign_in):
+    typed = {"title": "Reading", "text": "It worked.", "shows": "A library", "has_consent": "on"}
+
+    shown = submit(sign_in(cast.lead), "partnerships:share_story", cast.partnership.slug, **typed)
+
+    assert "Choose the picture, or remove what you wrote about it" in words(shown)
