@@ -100,8 +100,8 @@ def correct_address(user, email):
     the earlier one stop working."""
     user = _locked(user.pk)
     Email.objects.filter(address=user.email, recipient=None).withdraw()
-    user.email = User.objects.normalize_email(email)
-    user.save(update_fields=["email"])
+    user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
+    user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
     if user.has_joined:
         EmailAddress.objects.create(user=user, email=user.email, verified=True, primary=True)

@@ -43,7 +43,11 @@ class UserAdmin(admin.ModelAdmin):
         """Save the corrections; another address is taken on the word of support, and the earlier one is told."""
         if "email" in form.changed_data:
             actions.correct_address(obj, obj.email)
-            if obj.has_joined:
+            obj.refresh_from_db(fields=["email_changed_at"])
+            if not obj.has_joined:
+                advice = "Nothing has gone to the new address yet. Ask whoever invited them to press “Invite again”."
+                self.message_user(request, advice, messages.WARNING)
+            else:
                 earlier = form.initial["email"]
                 said = {"from_email": earlier, "to_email": obj.email}
                 get_adapter(request).send_notification_mail("account/email/email_changed", obj, said, email=earlier)

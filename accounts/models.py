@@ -12,6 +12,9 @@ from outbox.models import label_of
 
 
 class UserQuerySet(models.QuerySet):
+    def who_changed_email_since(self, day):
+        return self.filter(email_changed_at__date__gte=day)
+
     def who_joined(self):
         """People who took up their invitation and still have an account: the ones who receive emails."""
         return self.filter(joined_at__isnull=False, is_active=True)
@@ -55,6 +58,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     email = models.EmailField("email address", unique=True)
     name = models.CharField("full name", max_length=120, validators=[refuse_links, refuse_invisible])
     joined_at = models.DateTimeField(null=True, blank=True, editable=False)
+    email_changed_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 

@@ -1,12 +1,13 @@
 """What follows when someone signs in or out, sets up two-step verification or chooses another password."""
 
-from allauth.account.signals import password_reset, user_logged_in
+from allauth.account.signals import email_changed, password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authenticator_added
 from allauth.usersessions.models import UserSession
 from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
 from django.middleware.csrf import rotate_token
+from django.utils import timezone
 
 from accounts import attempts, organisations
 
@@ -45,3 +46,10 @@ def trust_this_session_alone(sender, *, request, user, authenticator, **kwargs):
 def count_passwords_anew(sender, *, request, user, **kwargs):
     """Let someone who has chosen another password use it at once, however often they tried to remember the old one."""
     attempts.forget(request, "password", user.email)
+
+
+@receiver(email_changed)
+def note_new_address(user, **kwargs):
+    """Links and calendar entries were signed for the earlier address, so meetings ahead invite the person again."""
+    user.email_changed_at = timezone.now()
+    user.save(update_fields=["email_changed_at"])

@@ -23,7 +23,7 @@ class Preview:
         self.form, self.invoice, self.by, self.problem = form, form.instance, by, ""
         self.is_new = not self.invoice.pk  # as it was: what is refused after it was saved has an id too
         self.shares, self.recharges = [], []
-        if None in (self.invoice.net_pence, self.invoice.vat_pence):
+        if not form.is_bound or None in (self.invoice.net_pence, self.invoice.vat_pence):
             return
         if not form.parts or None in form.parts.values():
             self.problem = "Tick the schools that share it, and enter any figures that are missing."

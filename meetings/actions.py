@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Max
+from django.db.models import F, Max
 from django.utils import timezone
 
 from clusters import history, members
@@ -203,12 +203,12 @@ def _by_answer(meeting):
 @transaction.atomic
 def invite_newcomers(meeting):
     """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. Those
-    who have come back since, or now answer for another school, are invited again."""
+    who have come back since, now answer for another school, or have another email address, are invited again."""
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return
     sent = Email.objects.about(*meeting.invited_by).filter(once="")  # reminders carry no calendar entry
-    sent = sent.order_by().values_list("recipient")
+    sent = sent.filter(address=F("recipient__email")).order_by().values_list("recipient")
     told_on = dict(sent.annotate(day=Max("created_at__date")))
     invited = invited_to(meeting)
     since = seated_since(meeting.group, invited)
@@ -219,7 +219,11 @@ def invite_newcomers(meeting):
         is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)
         emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by if is_still_there else None)
         names = ", ".join(map(str, newcomers))
-        _record(f"invited {names} to “{meeting}”, who came in after it was booked", meeting, by=None)
+        _record(
+            f"invited {names} to “{meeting}”, who came in or changed their address after it was booked",
+            meeting,
+            by=None,
+        )
 
 
 def _refuse_unless_open(meeting):

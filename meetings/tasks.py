@@ -8,8 +8,10 @@ from itertools import takewhile
 
 from celery import shared_task
 from django.conf import settings
+from django.db.models import Q
 from django.utils import timezone
 
+from accounts.models import User
 from clusters import members
 from common import tasks
 from meetings import actions
@@ -32,11 +34,14 @@ def remind(after=0):
 
 @shared_task
 def invite_newcomers(after=0):
-    """Invite to the meetings ahead whoever came into their groups in the last few days, and ask them about polls."""
-    groups = members.groups_joined_since(timezone.localdate() - A_LONG_WEEKEND)
+    """Invite to the meetings ahead whoever came into their groups in the last few days, and ask them about polls.
+    Whoever has a new email address is invited to the meetings again."""
+    since = timezone.localdate() - A_LONG_WEEKEND
+    groups = members.groups_joined_since(since)
     if not after:
         tasks.for_each(Poll.objects.open().filter(group__in=groups), polls.ask_newcomers)
-    ahead = Meeting.objects.open().filter(group__in=groups)
+    moved = members.groups_that_tell(User.objects.who_changed_email_since(since).values("pk"))
+    ahead = Meeting.objects.open().filter(Q(group__in=groups) | Q(group__in=moved))
     tasks.in_batches(ahead, actions.invite_newcomers, task=invite_newcomers, after=after)
 
 

@@ -27,10 +27,6 @@ class EmailQuerySet(OutgoingQuerySet):
         """Those that did not arrive and are still worth sending."""
         return self.filter(state=Email.State.FAILED, expires_at__gt=timezone.now())
 
-    def refused(self):
-        """Those that did not arrive, whether or not they can still be sent again."""
-        return self.filter(state=Email.State.FAILED)
-
     def due_since(self):
         """Since when the longest-waiting email has been due; None when none is."""
         return self.due().order_by().aggregate(since=Min("next_try_at"))["since"]

@@ -5,7 +5,7 @@ const notes = [...form.querySelectorAll("[name^=note-]")];
 const sent = new Map();
 
 const base = (box) => form.elements[box.name.replace("note", "base")];
-const unanswered = (box) => form.elements[box.name.replace("note", "sent")];
+const unanswered = (box) => form.elements[box.name.replace("note", "sent")]; // the first such save, and the last
 const isSaved = (box) => box.value === base(box).value;
 
 function show(box, text) {
@@ -22,7 +22,10 @@ form.addEventListener("htmx:beforeRequest", (event) => {
   for (const box of notes) {
     sent.set(box, box.value);
     // Until this save is answered, the next one says what it was: the server would take it for someone else's text.
-    if (!isSaved(box)) unanswered(box).value = box.value;
+    if (isSaved(box)) continue;
+    const [first, last] = unanswered(box);
+    first.value ||= box.value;
+    last.value = box.value;
   }
 });
 
@@ -41,7 +44,7 @@ form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
     const isUntouched = box.value === sent.get(box);
     if (isUntouched) show(box, page.getElementById(box.id).value);
     base(box).value = isUntouched ? box.value : sent.get(box);
-    unanswered(box).value = "";
+    for (const each of unanswered(box)) each.value = "";
   }
 });
 

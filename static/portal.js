@@ -13,12 +13,15 @@ if (noted.user && noted.user !== user && !isTimedOut) {
   location.replace("/");
 }
 
+let waitingToLeave;
+
 // What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
 // so does a page that has asked by itself.
 for (const failure of ["htmx:responseError", "htmx:sendError"]) {
   document.addEventListener(failure, ({ target, detail }) => {
     if (target === document.body) redrawn().classList.add("booking--lost"); // a reload tries to redraw it again
     else if (target.closest("[data-one-pressed]") || !target.closest(".booking, #minutes, [hx-trigger=load]")) {
+      clearInterval(waitingToLeave);
       remember({ hasFailed: detail.requestConfig.verb === "post" });
       location.reload();
     } else if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.add("booking--stale");
@@ -114,13 +117,22 @@ document.addEventListener("click", ({ target }) => {
   }
 });
 
-// On a slow line such presses wait their turn, and leaving the page would drop them. So whatever leads away waits too.
+// On a slow line such presses wait their turn, and leaving the page would drop them. So whatever leads away waits too,
+// for up to ten seconds.
+const isOnItsWay = () => document.querySelector(":is([data-one-pressed], #here) .htmx-request, #minutes.htmx-request");
 function waitForPresses(event) {
   const away = event.target.closest("a, button:not([hx-post])");
-  if (!away || !document.querySelector("[data-one-pressed] .htmx-request, .here.htmx-request")) return;
+  if (!away || !event.isTrusted || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  clearInterval(waitingToLeave);
+  if (!isOnItsWay()) return;
   event.preventDefault();
   event.stopPropagation();
-  setTimeout(() => away.click(), 100);
+  const until = Date.now() + 10_000;
+  waitingToLeave = setInterval(() => {
+    if (isOnItsWay() && Date.now() < until) return;
+    clearInterval(waitingToLeave);
+    away.click();
+  }, 100);
 }
 document.addEventListener("click", waitForPresses, { capture: true });
 

@@ -57,9 +57,9 @@ def without_head(request, authority):
     """Every school that has no head teacher on record."""
     page = page_of(School.objects.of_authority(authority).without_head(), request)
     heads = [head for school in page for head in school.heads]
-    refused = set(Email.objects.about(*heads).refused().values_list("about", flat=True))
+    last = dict(Email.objects.about(*heads).order_by("pk").values_list("about", "state"))
     for head in heads:
-        head.is_unreachable = label_of(head) in refused
+        head.is_unreachable = last.get(label_of(head)) == Email.State.FAILED
     return render(request, "clusters/area/without_head.html", {"authority": authority, "page": page})
 
 

@@ -71,11 +71,11 @@ def release(person, group, *, since):
 
 
 @transaction.atomic
-def write(meeting, notes, *, unanswered=None, by):
+def write(meeting, notes, *, unanswered=(), by):
     """Keep the `notes` that `by` typed: {id of the agenda item: (its text when the page showed it, its text now)}. What
     others have written in the meantime stays in the text. Returns whether anything was typed.
 
-    `unanswered` is {id: text} of what the page sent before without hearing back. If that is stored, it's their own.
+    `unanswered` has (id, text) of what the page sent before without hearing back. If that is stored, it's their own.
 
     Raises ValidationError once the minutes are agreed, and for a note that is too long.
     """
@@ -88,7 +88,7 @@ def write(meeting, notes, *, unanswered=None, by):
     for item in meeting.agenda.accepted().filter(pk__in=typed).select_related("note"):
         note = item.note if hasattr(item, "note") else Note(item=item)
         shown, text = typed[item.pk]
-        is_own = note.text == (unanswered or {}).get(item.pk)
+        is_own = (item.pk, note.text) in unanswered
         merged = merge(note.text if is_own else shown, note.text, text)
         if merged != note.text:
             note.text, note.changed_by, note.changed_at = merged, by, timezone.now()

@@ -112,9 +112,8 @@ def notes_in(sent):
 
 
 def unanswered_in(sent):
-    """{id of the agenda item: its note as the page last sent it}, where no answer has reached the page since."""
-    texts = {pk: sent.get(f"sent-{pk}") for pk in notes_in(sent)}
-    return {pk: text.replace("\r\n", "\n") for pk, text in texts.items() if text}
+    """(id of the agenda item, text) of notes that the page sent before, where no answer has reached it since."""
+    return {(pk, text.replace("\r\n", "\n")) for pk in notes_in(sent) for text in sent.getlist(f"sent-{pk}") if text}
 
 
 def add_typed(meeting, sent, *, by):

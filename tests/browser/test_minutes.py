@@ -152,6 +152,10 @@ def test_a_word_corrected_after_a_save_whose_answer_got_lost_stands_there_once(c
     note.fill("Budget is tigt")
     expect(page.locator("#kept")).to_contain_text("Not saved yet.")
     page.unroute("**/write/")
+    page.context.set_offline(True)
+    with page.expect_event("requestfailed"):
+        note.fill("Budget is tight")
+    page.context.set_offline(False)
     note.fill("Budget is tight this year.")
 
     expect(page.locator("#kept")).to_contain_text("Saved at")
@@ -166,3 +170,17 @@ def test_saving_a_decision_stays_at_its_item(cast, page, sign_in_page, meeting):
     go_by(page.locator(".capture--new").get_by_role("button", name="Save"))
 
     assert page.url.endswith(f"#item-{meeting.agenda.get().pk}")
+
+
+def test_a_name_pressed_while_the_notes_are_being_saved_counts(cast, page, sign_in_page, meeting):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    held = hold_back(page, 1)
+    with page.expect_request("**/write/"):
+        page.get_by_role("textbox", name="Speech and language").fill("Tom spoke.")
+
+    stay_and_click(page.locator(f"#here-{cast.moss_bank.pk}"))
+    with page.expect_event("load"):
+        stay_and_click(page.get_by_role("button", name="Finish and send"))
+        held[0].continue_()
+
+    assert meeting.attendances.get(state="present").school == cast.moss_bank

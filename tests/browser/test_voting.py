@@ -47,11 +47,21 @@ def test_votes_that_wait_their_turn_are_sent_before_the_page_is_left(cast, open_
     for seat in seats:
         stay_and_click(page.locator(f"#for-{seat.pk}"))
     with page.expect_event("load"):
-        stay_and_click(
-            page.get_by_role("link", name="Someone has an interest").or_(
-                page.get_by_role("button", name="Someone has an interest")
-            )
-        )
+        stay_and_click(page.locator("#votes .note a"))
         held[0].continue_()
 
     assert Vote.objects.count() == 2
+
+
+def test_a_vote_that_fails_while_a_link_waits_is_said_to_be_lost(cast, open_page, sign_in_page):
+    money = give_money(cast)
+    request, seat = money.request(), money.sits(cast.organiser, cast.brook_lane)
+    page = sign_in_page(open_page(390), cast.of_cluster.chair)
+    page.goto(request.get_absolute_url())
+    held = hold_back(page, 1)
+
+    stay_and_click(page.locator(f"#for-{seat.pk}"))
+    stay_and_click(page.locator("#votes .note a"))
+    held[0].abort()
+
+    expect(page.locator("#not-saved")).to_be_visible()

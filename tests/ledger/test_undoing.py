@@ -77,3 +77,7 @@ def test_a_school_put_back_under_a_new_title_does_not_read_that_it_has_nothing_t
         **{f"takes_{key_of(school)}": "on", f"figure_{key_of(school)}": "2"},
     )
     assert not [line for line in news_to(seven.heads[2]) if "nothing to agree or pay" in line]
+
+
+def test_the_page_that_changes_an_invoice_does_not_say_that_figures_are_missing(seven, sign_in):
+    assert "figures that are missing" not in words(sign_in(seven.organiser).get(page("change", seven.asked())))

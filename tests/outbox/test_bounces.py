@@ -91,4 +91,4 @@ def test_emails_that_came_back_are_no_sign_that_the_mail_server_refuses_them(db)
     for email in emails:
         replies.take(REPORT.format(email=email, action="failed").encode())
 
-    assert (Email.objects.refused().count(), trouble()) == (5, "")
+    assert (Email.objects.filter(state="failed").count(), trouble()) == (5, "")

@@ -63,6 +63,8 @@ def book(event, items, *, needs="", by):
     event.course = Course.objects.locked(event.course)
     if ticket := event.tickets.for_page().of_person(by).first():
         return ticket
+    if as_guest := event.tickets.for_page().confirmed().filter(email=by.email).first():
+        return as_guest  # from before they had an account at that address
     if refusal := event.why_not(by):
         raise ValidationError(refusal)
     ticket = Ticket.objects.create(event=event, user=by, needs=needs)

@@ -19,7 +19,8 @@ class TicketQuerySet(models.QuerySet):
     def with_token(self, token):
         """The ticket to which the link in its owner's email leads; None if it doesn't work (any more)."""
         number = token.partition(":")[0]
-        ticket = self.for_page().filter(pk=number).first() if number.isdecimal() and len(number) < 19 else None
+        tickets = self.for_page().exclude(user__is_active=False)
+        ticket = tickets.filter(pk=number).first() if number.isdecimal() and len(number) < 19 else None
         return ticket if ticket and ticket.token == token else None
 
     def of_person(self, user):
@@ -30,7 +31,8 @@ class TicketQuerySet(models.QuerySet):
 
     def waiting(self):
         """Those that wait for a place, in the order in which they get one."""
-        return self.confirmed().filter(place=None).select_related("user").order_by("confirmed_at", "pk")
+        waiting = self.confirmed().filter(place=None).exclude(user__is_active=False)
+        return waiting.select_related("user").order_by("confirmed_at", "pk")
 
     def not_checked_in(self):
         """Those of people who have a place and haven't come, by name."""

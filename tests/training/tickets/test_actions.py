@@ -4,9 +4,13 @@ from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.test import Client
+from django.urls import reverse
 
+from accounts import actions as accounts
 from clusters.actions import close
 from home.actions import close_group
+from tests.pages import send
 from tests.together import at_once
 from training import home
 from training.events import actions as events
@@ -182,3 +186,38 @@ def test_closing_a_group_cancels_its_courses_and_events(cast, course, event, ema
 
     assert list(cast.cluster.courses.values_list("cancel_reason", flat=True)) == ["The schools merge"] * 2
     assert any(email.subject.startswith("Cancelled: Every child talks") for email in emails_to(cast.member))
+
+
+def test_the_ticket_link_of_a_closed_account_does_nothing(cast, plan):
+    ticket = tickets.book(plan(), [], needs="Coeliac", by=cast.member)
+    accounts.close_account(cast.member, by=cast.officer)
+
+    shown = Client().get(ticket.get_absolute_url()).content.decode()
+    send(Client(), reverse("training:cancel_ticket", args=[ticket.token]))
+
+    assert ("Coeliac" in shown, Ticket.objects.exists()) == (False, True)
+
+
+def test_a_free_place_does_not_go_to_a_closed_account(cast, plan):
+    event = plan()
+    first, _, closed, waiting = (
+        tickets.book(event, [], by=each) for each in (cast.organiser, cast.sbm, cast.member, cast.governor)
+    )
+    assert [closed.place, waiting.place] == [None, None]
+    accounts.close_account(cast.member, by=cast.officer)
+
+    tickets.cancel(first)
+
+    waiting.refresh_from_db()
+    assert waiting.place
+
+
+def test_who_booked_as_a_guest_and_then_has_that_address_gets_no_second_place(cast, plan):
+    event = plan()
+    tickets.confirm(tickets.ask(event, [], name="Head teacher", email="head@trust.example"))
+    accounts.correct_address(cast.member, "head@trust.example")
+    cast.member.refresh_from_db()
+
+    tickets.book(event, [], by=cast.member)
+
+    assert event.session.places.count() == 1

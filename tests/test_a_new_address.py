@@ -1,0 +1,118 @@
+"""What follows when a person's email address changes, or their mailbox is repaired."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from allauth.account.models import EmailAddress
+from django.apps import apps
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from home.personal_data.actions import erase
+from meetings import actions
+from meetings.calendars import replies
+from meetings.models import Meeting
+from meetings.tasks import invite_newcomers
+from outbox.delivery import deliver
+from outbox.models import Email
+from tests import factories
+from tests.outbox.test_bounces import REPORT
+from tests.pages import submit, words
+
+OLD, NEW = "head@mossbank.example", "head@trust.example"
+
+
+pytestmark = pytest.mark.usefixtures("no_earlier_attempts")
+
+
+@pytest.fixture
+def meeting(cast):
+    starts_at = timezone.now() + timedelta(days=30)
+    times = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=2)}
+    return actions.schedule(
+        Meeting(group=cast.cluster, title="Heads", host_school=cast.brook_lane, **times), by=cast.organiser
+    )
+
+
+def changes_address(person, new=NEW):
+    """On their own page, with the code that came to the new address. No worker runs meanwhile."""
+    person.set_password(factories.PASSWORD)
+    person.save()
+    EmailAddress.objects.get_or_create(user=person, email=person.email, verified=True, primary=True)
+    browser = Client()
+    browser.post("/account/login/", {"login": person.email, "password": factories.PASSWORD})
+    browser.post("/account/email/", {"email": new, "action_add": ""})
+    code = re.search(r"^# (\S+)", Email.objects.filter(address=new).latest("pk").body, re.M)[1].replace("\\", "")
+    page = browser.post("/account/confirm-email/", {"code": code}, follow=True)
+    person.refresh_from_db()
+    return page
+
+
+@pytest.fixture
+def support_corrects(sign_in):
+    def correct(person, new=NEW):
+        support = factories.person("support@portal.example", "Support", is_staff=True, is_superuser=True)
+        sign_in(support).post(f"/admin/accounts/user/{person.pk}/change/", {"email": new, "name": person.name})
+        person.refresh_from_db()
+        assert person.email == new
+
+    return correct
+
+
+@pytest.mark.parametrize("by", ["themselves", "support"])
+def test_meetings_ahead_invite_the_new_address_once(cast, meeting, support_corrects, time_machine, by):
+    deliver()
+    time_machine.move_to(timezone.now() + timedelta(days=10))  # nobody is a newcomer any more
+    (changes_address if by == "themselves" else support_corrects)(cast.member)
+
+    invite_newcomers()
+    invite_newcomers()
+
+    again = Email.objects.about(meeting).get(address=NEW)
+    assert again.attachments
+    assert Client().get(re.search(r"/answer/[^\s/]+/", again.body)[0]).status_code == 200
+
+
+def test_nobody_is_told_to_invite_again_someone_who_has_an_account(cast, meeting, sign_in, emails_to):
+    deliver()
+    replies.take(REPORT.format(email=emails_to(cast.member)[0], action="failed").encode())
+
+    assert "invite them again with that one" not in words(sign_in(cast.organiser).get(reverse("outbox:sent")))
+
+
+def test_a_repaired_mailbox_is_no_longer_said_to_take_no_email(cast, sign_in, time_machine):
+    school = factories.school("Ferndale Primary School")
+    post = people.offer(school, job=Job.HEAD, email="head@ferndale.example", name="New head", by=cast.officer)
+    deliver()
+    replies.take(REPORT.format(email=Email.objects.about(post).get(), action="failed").encode())
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+
+    submit(sign_in(cast.officer), "clusters:invite_again", post.pk)
+    deliver()
+
+    assert Email.objects.about(post).latest("pk").state == "sent"
+    page = sign_in(cast.officer).get(reverse("clusters:without_head", args=[cast.ashworth.code]))
+    assert not any(head.is_unreachable for each in page.context["page"] for head in each.heads)
+
+
+def test_an_earlier_address_goes_when_its_person_is_erased(cast, meeting):
+    actions.cancel(meeting, reason=f"Ask {OLD}", by=cast.organiser)
+    changes_address(cast.member)
+    assert cast.member.email == NEW
+    deliver()
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    erase(cast.member)
+
+    left = {
+        f"{model.__name__}.{name}"
+        for model in apps.get_models()
+        for row in model._default_manager.values()
+        for name, value in row.items()
+        if OLD in str(value).replace("\\", "")
+    }
+    assert not left
