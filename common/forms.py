@@ -308,6 +308,19 @@ class PoundsField(forms.Field):
         return self.called[:1].upper() + self.called[1:]
 
 
+class VatField(PoundsField):
+    """None of it is an empty box: on a phone, what is typed would land behind a "0.00"."""
+
+    def __init__(self):
+        super().__init__(label="VAT", called="the VAT", required=False)
+
+    def prepare_value(self, value):
+        return super().prepare_value(value or None)
+
+    def to_python(self, value):
+        return super().to_python(value) or 0
+
+
 def _month(text):
     if text.isdigit():
         return int(text)

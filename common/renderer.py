@@ -47,7 +47,9 @@ class GovukBoundField(BoundField):
         # A number box that turns under the mouse wheel loses what was typed, so it is a text box with digits to hand.
         if isinstance(field.widget, forms.NumberInput):
             field.widget.input_type = "text"
-            field.widget.attrs.setdefault("inputmode", "numeric")
+            field.widget.attrs.setdefault(
+                "inputmode", "decimal" if isinstance(field, forms.DecimalField) else "numeric"
+            )
 
     @property
     def first_control_id(self):

@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters.models import Membership, School
 from common import dates
 from common.editing import SharedForm
-from common.forms import DateField, PoundsField, ReasonField
+from common.forms import DateField, PoundsField, ReasonField, VatField
 from documents.forms import UploadField
 from ledger import totals
 from ledger.models import HALF_A_YEAR, CfrCode, Fund, SharedInvoice
@@ -104,7 +104,7 @@ class SharesForm:
 
     def clean_vat(self):
         """Refuse far more than any rate of VAT. Needs the field "net" before it."""
-        net, vat = self.cleaned_data.get("net"), self.cleaned_data["vat"] or 0
+        net, vat = self.cleaned_data.get("net"), self.cleaned_data["vat"]
         if net and vat > net * MOST_VAT:
             raise forms.ValidationError("The VAT is more than a quarter of the cost. Check both amounts")
         return vat
@@ -166,7 +166,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     invoiced_on = DateField(label="Invoice date", initial=timezone.localdate)
     delivered_on = DateField(label="Delivery date", required=False, help_text="Or the day of the training")
     net = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=1)
-    vat = PoundsField(label="VAT", called="the VAT", required=False)
+    vat = VatField()
     payer = forms.ChoiceField(
         label="Who paid the supplier?", error_messages={"required": "Choose who paid the supplier"}
     )

@@ -136,6 +136,14 @@ function waitForPresses(event) {
 }
 document.addEventListener("click", waitForPresses, { capture: true });
 
+// Exact times that came with the page give way to a time that is ticked. Those that were typed stay.
+function forgetSuggestedTimes({ target }) {
+  for (const box of target.closest(".cal--week") ? document.querySelectorAll("#exact input") : []) {
+    if (box.value === box.defaultValue) box.value = "";
+  }
+}
+document.addEventListener("change", forgetSuggestedTimes, { capture: true });
+
 // Leaving a box redraws the preview with its buttons, perhaps before the mouse button is let go. So the box isn't left.
 document.addEventListener("mousedown", (event) => event.target.closest(".send button") && event.preventDefault());
 

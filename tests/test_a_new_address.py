@@ -19,6 +19,7 @@ from meetings.models import Meeting
 from meetings.tasks import invite_newcomers
 from outbox.delivery import deliver
 from outbox.models import Email
+from outbox.rendering import text_of
 from tests import factories
 from tests.outbox.test_bounces import REPORT
 from tests.pages import submit, words
@@ -74,7 +75,7 @@ def test_meetings_ahead_invite_the_new_address_once(cast, meeting, support_corre
 
     again = Email.objects.about(meeting).get(address=NEW)
     assert again.attachments
-    assert Client().get(re.search(r"/answer/[^\s/]+/", again.body)[0]).status_code == 200
+    assert Client().get(re.search(r"/answer/[^\s/]+/", text_of(again.body))[0]).status_code == 200
 
 
 def test_nobody_is_told_to_invite_again_someone_who_has_an_account(cast, meeting, sign_in, emails_to):

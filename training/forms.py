@@ -13,7 +13,17 @@ from clusters.models import School
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
-from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, PoundsField, ReasonField, TimeField
+from common.forms import (
+    DateField,
+    FormLayout,
+    IfAsked,
+    LinesField,
+    LinkField,
+    PoundsField,
+    ReasonField,
+    TimeField,
+    VatField,
+)
 from common.school_days import year_of
 from common.validators import refuse_unlikely
 from meetings.decisions.forms import DecisionField, ask_which_decision
@@ -36,7 +46,7 @@ class CourseForm(forms.ModelForm):
     """What a course is, for how many, until when, and what it is expected to cost."""
 
     net_pence = PoundsField(label="Expected price without VAT", called="the expected price")
-    vat_pence = PoundsField(label="VAT", called="the VAT")
+    vat_pence = VatField()
     decision = DecisionField(help_text="")
 
     helper = FormLayout(

@@ -3,13 +3,13 @@
 from django import forms
 from django.utils import timezone
 
-from common.forms import Choice, DateField, PoundsField
+from common.forms import Choice, DateField, PoundsField, VatField
 from training.costs.actions import ATTENDED, BOOKED
 
 
 class CostForm(forms.Form):
     net_pence = PoundsField(label="Cost without VAT", called="the cost", at_least=1)
-    vat_pence = PoundsField(label="VAT", called="the VAT")
+    vat_pence = VatField()
     split = forms.ChoiceField(
         label="How is it split?",
         choices=[
