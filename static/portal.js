@@ -120,6 +120,7 @@ document.addEventListener("click", ({ target }) => {
 // On a slow line such presses wait their turn, and leaving the page would drop them. So whatever leads away waits too,
 // for up to ten seconds.
 const isOnItsWay = () => document.querySelector(":is([data-one-pressed], #here) .htmx-request, #minutes.htmx-request");
+let waitUntil = 0;
 function waitForPresses(event) {
   const away = event.target.closest("a, button:not([hx-post])");
   if (!away || !event.isTrusted || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -127,18 +128,18 @@ function waitForPresses(event) {
   if (!isOnItsWay()) return;
   event.preventDefault();
   event.stopPropagation();
-  const until = Date.now() + 10_000;
+  if (Date.now() > waitUntil) waitUntil = Date.now() + 10_000;
   waitingToLeave = setInterval(() => {
-    if (isOnItsWay() && Date.now() < until) return;
+    if (isOnItsWay() && Date.now() < waitUntil) return;
     clearInterval(waitingToLeave);
     away.click();
   }, 100);
 }
 document.addEventListener("click", waitForPresses, { capture: true });
 
-// Exact times that came with the page give way to a time that is ticked. Those that were typed stay.
+// Exact times that came with a link give way to a time that is ticked. Those that were typed stay.
 function forgetSuggestedTimes({ target }) {
-  for (const box of target.closest(".cal--week") ? document.querySelectorAll("#exact input") : []) {
+  for (const box of target.closest(".cal--week") ? document.querySelectorAll("#exact[data-from-link] input") : []) {
     if (box.value === box.defaultValue) box.value = "";
   }
 }

@@ -5,14 +5,12 @@ from datetime import timedelta
 
 import pytest
 from allauth.account.models import EmailAddress
-from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
 from clusters.people import actions as people
 from clusters.permissions.table import Job
-from home.personal_data.actions import erase
 from meetings import actions
 from meetings.calendars import replies
 from meetings.models import Meeting
@@ -98,22 +96,3 @@ def test_a_repaired_mailbox_is_no_longer_said_to_take_no_email(cast, sign_in, ti
     assert Email.objects.about(post).latest("pk").state == "sent"
     page = sign_in(cast.officer).get(reverse("clusters:without_head", args=[cast.ashworth.code]))
     assert not any(head.is_unreachable for each in page.context["page"] for head in each.heads)
-
-
-def test_an_earlier_address_goes_when_its_person_is_erased(cast, meeting):
-    actions.cancel(meeting, reason=f"Ask {OLD}", by=cast.organiser)
-    changes_address(cast.member)
-    assert cast.member.email == NEW
-    deliver()
-    cast.member.posts.update(ends_on=timezone.localdate())
-
-    erase(cast.member)
-
-    left = {
-        f"{model.__name__}.{name}"
-        for model in apps.get_models()
-        for row in model._default_manager.values()
-        for name, value in row.items()
-        if OLD in str(value).replace("\\", "")
-    }
-    assert not left

@@ -38,7 +38,7 @@ def erase(user):
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
     former = f"Former {last.title}" if last else "Someone who has left"
     instead = {user.name: former[: User._meta.get_field("name").max_length], user.email: f"{user.pk}{ERASED}"}
-    means_others, addresses = _may_mean_others(user), _addresses_of(user)
+    means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
     user.grants_received.update(name="")  # as someone else typed it
     guarded = _tables_with_triggers()
@@ -50,7 +50,7 @@ def erase(user):
     number += HistoryLine.objects.filter(actor=user).update(actor_name=instead[user.name])  # also under a former name
     user.posts.update(name="")
     for model in apps.get_models():
-        number += _replace(model, user, instead, addresses, means_others=means_others)
+        number += _replace(model, user, instead, means_others=means_others)
     user.name, user.email, user.is_active = *instead.values(), False
     user.set_unusable_password()
     user.save()
@@ -92,14 +92,8 @@ def _may_mean_others(user):
     return any(rows.filter(name__icontains=user.name).exists() for rows in named)
 
 
-def _addresses_of(user):
-    """The person's email address, and earlier ones that nobody else has now."""
-    earlier = user.emails.exclude(address__in=User.objects.values("email"))
-    return {user.email, *earlier.values_list("address", flat=True)}
-
-
-def _replace(model, user, instead, addresses, *, means_others):
-    """Replace the person's name and `addresses` in every text of `model` as `instead` says. Returns in how many places.
+def _replace(model, user, instead, *, means_others):
+    """Replace the person's name and address in every text of `model` as `instead` says. Returns in how many places.
 
     In rows that don't lead to the person, the name must have the same capitals, and stays if it `means_others`.
     """
@@ -113,7 +107,7 @@ def _replace(model, user, instead, addresses, *, means_others):
         for name in _spellings(user.name, field):
             same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(name)})
             number += _replace_in(theirs if means_others else theirs | same_capitals, field, name, instead[user.name])
-        for address in {spelt for each in addresses for spelt in _spellings(each, field)}:
+        for address in _spellings(user.email, field):
             number += _replace_in(rows, field, address, instead[user.email])
     return number
 

@@ -2,7 +2,7 @@
 
 from django import forms
 
-from common.forms import PoundsField, ReasonField
+from common.forms import PoundsField, ReasonField, VatField
 from ledger import totals
 from ledger.corrections.actions import ShareNow, shares_now, totals_now
 from ledger.forms import SharesForm, Split, key_of, members_and
@@ -16,7 +16,7 @@ class CorrectionForm(SharesForm, forms.Form):
     """The numbers of pupils by which it was split stay, whatever the register says by now. So they have boxes."""
 
     net = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=1)
-    vat = PoundsField(label="VAT", called="the VAT")
+    vat = VatField()
     reason = ReasonField(
         label="Why are you correcting it?",
         help_text="For example, Park Road joined the course late. Every school whose share changes will see this",

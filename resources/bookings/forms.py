@@ -66,7 +66,7 @@ class BookingForm(SlotForm):
 
     def __init__(self, *args, schools, decisions=(), **kwargs):
         super().__init__(*args, **kwargs)
-        self.ticked, self.has_gap = [], False
+        self.ticked, self.has_gap, self.is_outside = [], False, False
         ask_which_school(self, schools)
         ask_which_decision(self, decisions)
 
@@ -90,7 +90,8 @@ class BookingForm(SlotForm):
         elif not cleaned.get("date"):
             self.add_error("times", "Choose a time that is free")
         cleaned = super().clean()
-        if ticked and not self.errors and not whole.contains(self.instance):
+        self.is_outside = bool(ticked and self.instance.starts_at) and not whole.contains(self.instance)
+        if self.is_outside and not self.errors:
             self.add_error("start", f"You chose {whole.hours} above. Enter times within that, or choose others")
         first, last = cleaned.get("date"), cleaned.get("until")
         if first and last and not first < last < first + (weekly.MOST + 1) * weekly.WEEK:

@@ -184,3 +184,16 @@ def test_a_name_pressed_while_the_notes_are_being_saved_counts(cast, page, sign_
         held[0].continue_()
 
     assert meeting.attendances.get(state="present").school == cast.moss_bank
+
+
+def test_saving_by_itself_does_not_press_the_name_that_has_the_focus(cast, page, sign_in_page, meeting):
+    sign_in_page(page, cast.organiser).goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    name = page.locator(f"#here-{cast.moss_bank.pk}")
+    stay_and_click(name)
+    expect(name).to_have_attribute("aria-pressed", "true")
+    expect(name).to_be_focused()
+
+    with page.expect_response("**/write/"):
+        page.locator("#minutes").dispatch_event("input")
+
+    assert meeting.attendances.get(school=cast.moss_bank).state == "present"

@@ -218,6 +218,7 @@ def test_who_booked_as_a_guest_and_then_has_that_address_gets_no_second_place(ca
     accounts.correct_address(cast.member, "head@trust.example")
     cast.member.refresh_from_db()
 
-    tickets.book(event, [], by=cast.member)
+    tickets.book(event, [], needs="Nut allergy", by=cast.member)
 
     assert event.session.places.count() == 1
+    assert event.tickets.of_person(cast.member).get().needs == "Nut allergy"
