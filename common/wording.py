@@ -83,7 +83,8 @@ def plain(error, field):
 def _sentence(message, error, field):
     for beginning, words in PLAIN.items():
         if message.startswith(beginning):
-            return words.format_map(_Gaps(error.params or {}, enter=_enter(field), subject=field.label))
+            subject = "Your answer" if field.label.endswith("?") else field.label
+            return words.format_map(_Gaps(error.params or {}, enter=_enter(field), subject=subject))
     return message
 
 

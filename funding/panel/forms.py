@@ -59,7 +59,12 @@ class VoteForm(forms.Form):
 
 
 class InterestForm(forms.Form):
-    person = forms.ModelChoiceField(User.objects.none(), label="Who?", empty_label=None)
+    person = forms.ModelChoiceField(
+        User.objects.none(),
+        label="Who?",
+        empty_label="Choose a person",
+        error_messages={"required": "Choose who has the interest"},
+    )
     interest = ReasonField(
         label="What’s their interest?",
         max_length=200,
@@ -70,6 +75,8 @@ class InterestForm(forms.Form):
     def __init__(self, *args, people, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["person"].queryset = User.objects.filter(pk__in=[person.pk for person in people]).by_name()
+        if len(people) == 1:
+            self.fields["person"].empty_label = None
 
 
 class RemarkForm(forms.Form):

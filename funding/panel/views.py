@@ -127,6 +127,7 @@ def declare(request, asks):
         lambda form: actions.declare(asks, **form.cleaned_data, by=request.user),
         title="Who has an interest?",
         lead=f"They take no part in deciding about “{asks}”.",
+        happens=["Any vote that they gave no longer counts", "You can’t undo this"],
         refusal=""
         if seats and not asks.decided_at
         else "Only the people deciding it can declare an interest, and only before it’s decided.",

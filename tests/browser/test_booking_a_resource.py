@@ -105,7 +105,7 @@ def ask_for_it_from_the_week(page, day):
     expect(page.locator("#sum")).to_contain_text("about £12.50")
     page.locator("[name=start]").fill("9am")
     page.locator("[name=start]").blur()
-    expect(page.locator("#sum")).to_contain_text("Enter exact times within those you ticked")
+    expect(page.locator("#sum")).to_contain_text("Check the exact times")
     page.locator("[name=start]").fill("")
     page.locator("[name=start]").blur()
     expect(page.locator("#sum")).to_contain_text("about £25.00")

@@ -12,7 +12,7 @@ from funding.panel.forms import PanelForm
 from funding.payments.actions import move, pay
 from funding.results import actions as results
 from tests import factories
-from tests.pages import confirm, hidden, pages_in, press, queries, send, text, words
+from tests.pages import confirm, hidden, pages_in, press, queries, send, submit, text, words
 
 at = pages_in("funding")
 
@@ -232,3 +232,13 @@ def test_a_vote_for_someone_else_tells_neither_their_name_nor_their_interest(cas
 
     assert "Zebedee" not in answer(stranger, cast.organiser)
     assert "my sister" not in answer(cast.third, cast.member)
+
+
+def test_whoever_runs_the_panel_must_choose_who_has_the_interest(cast, money, sign_in):
+    request = money.request()
+    for person in (cast.organiser, cast.lender):
+        money.sits(person, cast.brook_lane)
+
+    said = submit(sign_in(cast.organiser), "funding:declare", request.pk, interest="Her sister runs it")
+
+    assert "Choose who has the interest" in words(said)
