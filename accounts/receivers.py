@@ -1,4 +1,4 @@
-"""What follows when someone signs in or out, sets up two-step verification or chooses another password."""
+"""What follows when someone signs in or out, sets up two-step verification or chooses another password or address."""
 
 from allauth.account.signals import email_changed, password_reset, user_logged_in
 from allauth.mfa.models import Authenticator

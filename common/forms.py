@@ -309,7 +309,7 @@ class PoundsField(forms.Field):
 
 
 class VatField(PoundsField):
-    """None of it is an empty box: on a phone, what is typed would land behind a "0.00"."""
+    """VAT in pence. No VAT is an empty box: on a phone, what is typed would land behind a "0.00"."""
 
     def __init__(self):
         super().__init__(label="VAT", called="the VAT", required=False)

@@ -47,9 +47,8 @@ class GovukBoundField(BoundField):
         # A number box that turns under the mouse wheel loses what was typed, so it is a text box with digits to hand.
         if isinstance(field.widget, forms.NumberInput):
             field.widget.input_type = "text"
-            field.widget.attrs.setdefault(
-                "inputmode", "decimal" if isinstance(field, forms.DecimalField) else "numeric"
-            )
+            keys = "decimal" if isinstance(field, forms.DecimalField) else "numeric"
+            field.widget.attrs.setdefault("inputmode", keys)
 
     @property
     def first_control_id(self):

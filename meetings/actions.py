@@ -219,11 +219,8 @@ def invite_newcomers(meeting):
         is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)
         emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by if is_still_there else None)
         names = ", ".join(map(str, newcomers))
-        _record(
-            f"invited {names} to “{meeting}”, who came in or changed their address after it was booked",
-            meeting,
-            by=None,
-        )
+        text = f"invited {names} to “{meeting}”, who came in or changed their address after it was booked"
+        _record(text, meeting, by=None)
 
 
 def _refuse_unless_open(meeting):

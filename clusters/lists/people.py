@@ -103,18 +103,16 @@ def _by_content(cells, content):
 def people_of(rows, kinds, authority, job):
     """The Person of each row that says anything, with `job` where no column says another."""
     cells = [dict(zip(kinds, (" ".join(cell.split()) for cell in row), strict=False)) for row in rows]
-    numbers = School.objects.of_authority(authority).open().exclude(establishment_number="")
-    urns = dict(numbers.values_list("establishment_number", "urn"))
-    listed = set(
-        School.objects.of_authority(authority).open().filter(urn=None).values_list("register_number", flat=True)
-    )
+    schools = School.objects.of_authority(authority).open()
+    urns = dict(schools.exclude(establishment_number="").values_list("establishment_number", "urn"))
+    own_numbers = set(schools.filter(urn=None).values_list("register_number", flat=True))
     jobs = JOBS | {name.lower(): name for name in authority.added_jobs}
     found, texts = [], []
     for number, row in enumerate(cells, start=1):
         if any(row.values()):
             digits = row.get("number", "").replace("/", "")
             urn = row.get("urn") or (urns.get(digits[-4:], "") if digits[:-4] in ("", authority.code) else "")
-            urn = urn or (digits if digits in listed else "")
+            urn = urn or (digits if digits in own_numbers else "")
             texts.append(" ".join(f"{urn} {row.get('school', '')}".split()))
             found.append((number, row))
     lines = {line.text: line for line in read_lines(authority, "\n".join(texts))}

@@ -205,7 +205,8 @@ class SchoolImport:
         code = row["LA (code)"]
         if code not in self.authorities:
             name = row.get("LA (name)", "")[:120] or f"Authority {code}"
-            nation = LocalAuthority.Nation.WALES if "660" <= code <= "681" else LocalAuthority.Nation.ENGLAND
+            is_welsh = "660" <= code <= "681"  # the register has their schools too
+            nation = LocalAuthority.Nation.WALES if is_welsh else LocalAuthority.Nation.ENGLAND
             self.authorities[code] = LocalAuthority.objects.create(code=code, name=name, nation=nation)
         self.codes.add(code)
         return self.authorities[code]

@@ -121,7 +121,7 @@ def _ending(post, *, by):
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.school_id and _is_shared_through(post):
-        last.append("The timetable shared with other schools ends too. To share again, they must agree again")
+        last.append("The timetable shared with other schools ends too. They would have to agree a new one")
     if post.user == by:
         happens = [
             "You’ll lose the access that came with this role, and leave any groups you’re in because of it",

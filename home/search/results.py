@@ -54,9 +54,8 @@ class Search:
             self._find(self.meant, only, show)
 
     def _find(self, typed, only, show):
-        schools = School.objects.mentioned_in(typed if URN.fullmatch(typed) else " ".join(self.words)).values_list(
-            "pk", flat=True
-        )
+        wanted = typed if URN.fullmatch(typed) else " ".join(self.words)  # a number may have a hyphen
+        schools = School.objects.mentioned_in(wanted).values_list("pk", flat=True)
         self.may_open["schools"] = list(schools[:MOST_SCHOOLS])
         asked = {"query": _query(typed), "only": only, "show": show, "group": self.group}
         for kind, number, is_shown, *about in _ask(FIND, self.may_open | asked | QUOTED):
