@@ -75,7 +75,7 @@ def commission(page):
     fill_in_day(page, "decide_on", today + timedelta(days=10))
     fill_in_day(page, "free_until", today + timedelta(days=9))
     page.get_by_label("Expected price without VAT").fill("1,250")
-    page.get_by_label("VAT", exact=True).fill("250")
+    page.get_by_label("VAT (optional)", exact=True).fill("250")
     press(page, "Save the course")
 
     expect(page.get_by_text("Nobody has been told about this course.")).to_be_visible()
