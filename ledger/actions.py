@@ -180,7 +180,7 @@ def ask(invoice, *, by, answer_by=None):
     invoice.save(update_fields=["asked_at", "answer_by"])
     others = asking.agree_own(invoice.shares.needing_agreement().by_member(), by=by)
     _record(f"asked the schools to agree “{invoice}”", invoice, by=by)
-    asking.send_question(invoice, others, by=by)
+    asking.send_question(invoice, others, recharges, by=by)
     return invoice
 
 

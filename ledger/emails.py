@@ -27,8 +27,8 @@ def withdrawn(invoice, *, by):
 
 
 def lowered(invoice, shares, before, *, by):
-    """The schools whose `shares` are less than those `before` ({school: share}), in their daily summary. What it was to
-    say of an amount that has changed again is taken back."""
+    """The schools whose `shares` are less than those `before` ({school: share}), in their daily summary. An unsent line
+    about an earlier amount is taken back."""
     now = {share.school: share.gross_pence for share in shares}
     changed = [school for school, old in before.items() if old.needs_agreement and now.get(school) != old.gross_pence]
     for school in changed:

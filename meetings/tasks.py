@@ -40,8 +40,8 @@ def invite_newcomers(after=0):
     groups = members.groups_joined_since(since)
     if not after:
         tasks.for_each(Poll.objects.open().filter(group__in=groups), polls.ask_newcomers)
-    moved = members.groups_that_tell(User.objects.who_changed_email_since(since).values("pk"))
-    ahead = Meeting.objects.open().filter(Q(group__in=groups) | Q(group__in=moved))
+    of_new_addresses = members.groups_that_tell(User.objects.who_changed_email_since(since).values("pk"))
+    ahead = Meeting.objects.open().filter(Q(group__in=groups) | Q(group__in=of_new_addresses))
     tasks.in_batches(ahead, actions.invite_newcomers, task=invite_newcomers, after=after)
 
 

@@ -13,7 +13,7 @@ if (noted.user && noted.user !== user && !isTimedOut) {
   location.replace("/");
 }
 
-let waitingToLeave;
+let waitingToLeave; // the timer of `waitForPresses`, below
 
 // What could not be saved in place: the page says how things are now. A form that is being filled in stays as it is, and
 // so does a page that has asked by itself.
@@ -139,7 +139,8 @@ document.addEventListener("click", waitForPresses, { capture: true });
 
 // Exact times that came with a link give way to a time that is ticked. Those that were typed stay.
 function forgetSuggestedTimes({ target }) {
-  for (const box of target.closest(".cal--week") ? document.querySelectorAll("#exact[data-from-link] input") : []) {
+  if (!target.closest(".cal--week")) return;
+  for (const box of document.querySelectorAll("#exact[data-from-link] input")) {
     if (box.value === box.defaultValue) box.value = "";
   }
 }

@@ -15,8 +15,6 @@ from common.editing import SharedForm
 from common.forms import Choice, DateField, FormLayout
 from common.validators import refuse_links, refuse_unlikely
 
-NEW = "new"
-
 
 class LeaderForm(forms.Form):
     """Who leads a partner."""
@@ -89,7 +87,7 @@ class PartnerForm(forms.Form):
         choices = [(pk, Choice(f"{each}, {each.authority}", hint)) for pk, each in self.namesakes.items()]
         self.fields["namesake"] = forms.ChoiceField(
             label=f"Which “{name}” do you mean?",
-            choices=[*choices, (NEW, "Another organisation with this name")],
+            choices=[*choices, ("new", "Another organisation with this name")],
             widget=forms.RadioSelect,
             error_messages=dict.fromkeys(["required", "invalid_choice"], "Choose which organisation you mean"),
         )
@@ -133,7 +131,7 @@ class PartnerForm(forms.Form):
         return {"partner": said["organisation"], "starts_on": said["starts_on"], "leader": leader}
 
 
-class AddressForm(SharedForm, forms.ModelForm):
+class PostalAddressForm(SharedForm, forms.ModelForm):
     """Where a partner is. The register says that of schools."""
 
     marks_optional = False

@@ -4,7 +4,7 @@ from django.urls import reverse
 
 from clusters.models import Group, Membership, School
 from clusters.partners import actions
-from clusters.partners.forms import AddressForm, LeaderForm, PartnerForm
+from clusters.partners.forms import LeaderForm, PartnerForm, PostalAddressForm
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import form_page
@@ -56,7 +56,7 @@ def partner_address(request, partner):
     """Say where a partner is."""
     return form_page(
         request,
-        AddressForm(request.POST or None, instance=partner),
+        PostalAddressForm(request.POST or None, instance=partner),
         lambda form: actions.change_address(form.instance, seen=form.seen, by=request.user),
         title=f"Where is {partner}?",
         lead="Anyone can see this on its page. It also goes on invoices, and on invitations to meetings there.",

@@ -56,13 +56,13 @@ def who_cannot_agree(shares, recharges=(), *, but=()):
     return f"{says} Leave {them} out, or invoice {them} outside the portal."
 
 
-def send_question(invoice, only, **how):
-    """Email the schools of the shares `only`. Where that says that they must answer, it stays so."""
+def send_question(invoice, only, recharges, **how):
+    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later."""
     asked = invoice.shares.filter(school__in=[share.school for share in only])
     asked.update(must_answer=False)
     shares = with_silence(invoice.shares.with_answers())
     asked.exclude(pk__in=[share.pk for share in shares if share.silence_counts]).update(must_answer=True)
-    emails.asked(invoice, shares, new_recharges(invoice), only=only, **how)
+    emails.asked(invoice, shares, recharges, only=only, **how)
 
 
 def to_ask_again(shares, recharges, before, recharges_before):
@@ -89,13 +89,14 @@ def keep_answers(invoice, before, recharges_before, *, by):
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
             _reply_with_amount(old.answer, share, by=by)
     if again := agree_own(again, by=by):
-        if reason := who_cannot_agree(invoice.shares.by_member(), new_recharges(invoice)):
+        recharges = new_recharges(invoice)
+        if reason := who_cannot_agree(shares, recharges):
             raise ValidationError(reason)
         invoice.asked_at, invoice.reminded_at = timezone.now(), None
         invoice.answer_by = max(invoice.answer_by, earliest_answer_day(invoice))
         invoice.save(update_fields=["asked_at", "answer_by", "reminded_at"])
         _withdraw_question(invoice, members.budget_holders(share.school for share in again))
-        send_question(invoice, again, before=before, why="Changed", by=by)
+        send_question(invoice, again, recharges, before=before, why="Changed", by=by)
     emails.lowered(invoice, shares, before, by=by)
 
 

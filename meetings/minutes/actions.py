@@ -27,7 +27,6 @@ from outbox import actions as outbox
 DAYS_TO_CORRECT = 10
 """School days in which people say what is wrong."""
 FINISH_ACTIONS = "Choose who does each action and by when. Then the minutes can go out."
-NO_NOTES = "{} no longer needs to take the notes"
 LONGEST_NOTE = Note._meta.get_field("text").max_length
 
 
@@ -50,7 +49,7 @@ def name_note_taker(meeting, person, *, by):
     if person and person not in invited_to(meeting).people:
         raise ValidationError({"person": f"{person} isn’t invited to this meeting. Choose someone else."})
     if meeting.note_taker:
-        outbox.tell(NO_NOTES.format(meeting.note_taker), to=[meeting.note_taker], about=meeting, by=by)
+        emails.no_longer_takes_notes(meeting, by=by)
     meeting.note_taker = person
     meeting.save(update_fields=["note_taker"])
     history.record(
@@ -58,7 +57,6 @@ def name_note_taker(meeting, person, *, by):
     )
     if person:
         emails.take_notes(meeting, by=by)
-        outbox.take_back(NO_NOTES.format(person), about=meeting)
 
 
 def release(person, group, *, since):

@@ -10,6 +10,16 @@ from outbox import actions as outbox
 def take_notes(meeting, *, by):
     """Ask whoever is to take the notes, who may have to do it today."""
     outbox.send("meetings/minutes/emails/take_notes", to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
+    outbox.take_back(_no_notes(meeting.note_taker), about=meeting)
+
+
+def no_longer_takes_notes(meeting, *, by):
+    """The note taker who is about to be replaced, in their summary."""
+    outbox.tell(_no_notes(meeting.note_taker), to=[meeting.note_taker], about=meeting, by=by)
+
+
+def _no_notes(person):
+    return f"{person} no longer needs to take the notes"
 
 
 def who_is_told(meeting):

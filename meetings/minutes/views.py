@@ -102,7 +102,9 @@ def note_taker(request, meeting):
 def send(request, meeting):
     """Finish the minutes and send them out for corrections."""
     last_day, unfinished = actions.last_day_to_correct(meeting.group), meeting.followups.unfinished()
-    has_gone = "The minutes have already gone out." if hasattr(meeting, "minutes") and meeting.minutes.sent_at else ""
+    already_sent = (
+        "The minutes have already gone out." if hasattr(meeting, "minutes") and meeting.minutes.sent_at else ""
+    )
     return form_page(
         request,
         None,
@@ -115,7 +117,7 @@ def send(request, meeting):
         ],
         told=emails.who_is_told(meeting),
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],
-        refusal=why_not_written(meeting) or has_gone or (actions.FINISH_ACTIONS if unfinished else ""),
+        refusal=why_not_written(meeting) or already_sent or (actions.FINISH_ACTIONS if unfinished else ""),
         button="Send them",
         done="The minutes are on their way.",
         back=reverse("meetings:write_minutes", args=[meeting.pk]),

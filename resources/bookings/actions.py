@@ -123,10 +123,13 @@ def warn_of_papers(before, after, *, by):
     """Tell the schools that have booked the resource `after` for a day on which it now lacks a paper, while it had them
     all `before` it was changed; and the other way round."""
     for booking in Booking.objects.to_cancel_with(after).for_guard():
+        if booking.is_own:
+            continue
         day = dates.in_london(booking.starts_at).date()
-        if (expired := after.expired_on(day)) and not before.expired_on(day) and not booking.is_own:
+        expired, had_expired = after.expired_on(day), before.expired_on(day)
+        if expired and not had_expired:
             emails.paper_expires(booking, expired[0], by=by)
-        elif before.expired_on(day) and not expired and not booking.is_own:
+        elif had_expired and not expired:
             emails.papers_in_order(booking, by=by)
 
 

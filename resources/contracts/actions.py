@@ -55,13 +55,17 @@ def change(contract, *, seen, lowers_prices=False, by):
     if contract.ends_on < before.ends_on:
         emails.ends_earlier(contract, before, by=by)
     if lowers_prices:
-        for member in contract.members.paying_more_than(contract.together_pence):
-            was, member.together_pence = member.together_pence, contract.together_pence
-            member.save(update_fields=["together_pence"])
-            text = f"lowered the price of {member.school} from {pounds(was)} to {pounds(member.together_pence)} a year"
-            _record(f"{text} in the contract “{contract}”", contract, school=member.school, by=by)
-            emails.price_lowered(member, text, by=by)
+        _lower_prices(contract, by=by)
     return contract
+
+
+def _lower_prices(contract, *, by):
+    for member in contract.members.paying_more_than(contract.together_pence):
+        was, member.together_pence = member.together_pence, contract.together_pence
+        member.save(update_fields=["together_pence"])
+        text = f"lowered the price of {member.school} from {pounds(was)} to {pounds(member.together_pence)} a year"
+        _record(f"{text} in the contract “{contract}”", contract, school=member.school, by=by)
+        emails.price_lowered(member, text, by=by)
 
 
 @transaction.atomic
@@ -107,12 +111,12 @@ def leave(member, *, last_day=None, by):
 @transaction.atomic
 def stay(member, *, by):
     """Take back the notice that the school of `member` gave, and tell the same people. Raises ValidationError if
-    `why_not_stayed` says so, and if it has joined again for later."""
+    `why_cannot_stay` says so, and if it has joined again for later."""
     contract = Contract.objects.locked(member.contract)
     member = ContractMember.objects.locked(member)
     if not member.ends_on:
         return  # a second press
-    if reason := why_not_stayed(member):
+    if reason := why_cannot_stay(member):
         raise ValidationError(reason)
     member.ends_on = None
     constraints.save(member)
@@ -120,7 +124,7 @@ def stay(member, *, by):
     emails.stays(member, by=by)
 
 
-def why_not_stayed(member):
+def why_cannot_stay(member):
     """Why the school of `member` can't take back its notice; empty if it can."""
     if not member.ends_on:
         return f"{member.school} isn’t leaving."

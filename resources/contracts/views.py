@@ -222,7 +222,7 @@ def stay_in_contract(request, member):
             f"{member.school} stays until {dates.day(contract.last_day)}, at {pounds(member.together_pence)} a year",
             "The group’s organisers will see this in their daily summary",
         ],
-        refusal=actions.why_not_stayed(member),
+        refusal=actions.why_cannot_stay(member),
         button="Stay in the contract",
         done=f"{member.school} stays in the contract.",
         back=contract,
