@@ -158,6 +158,24 @@ def budget_holders_by_school(schools):
     return [(school, held[school.pk]) for school in schools]
 
 
+def sender_is_there(offer):
+    """Whether whoever made the `offer` of a post still has a role in which they could have. Whoever leaves may invite
+    the next person in their own role, unless their account was closed."""
+    sender = offer.offered_by
+    if not sender or not sender.is_active:
+        return not sender
+    if sender.is_superuser or offer.replaces_id:
+        return True
+    near = Q(job=Job.OFFICER)
+    if offer.school_id:
+        near |= Q(school=offer.school_id)
+    if offer.group_id or (offer.school and offer.school.is_partner):
+        near |= Q(group__isnull=False)  # a group's organisers also invite to its parts and to its partners
+    held = sender.posts.accepted()
+    followed = held.filter(school=offer.school_id, job=offer.job, ends_on=offer.starts_on) if offer.school_id else ()
+    return held.current().filter(near).exists() or bool(followed)
+
+
 def organisers(group):
     """The people who joined and organise `group` today."""
     return people_with({Role.ORGANISER}, on=group)

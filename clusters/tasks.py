@@ -6,10 +6,11 @@ from django.utils import timezone
 
 from clusters.interests import actions as interests
 from clusters.joining import actions as joining
-from clusters.models import Declaration, ImportRun, Post
+from clusters.models import Declaration, ImportRun, Post, School
 from clusters.people import actions as posts
 from clusters.register import actions as register
 from clusters.register import fetching
+from clusters.successions import actions as successions
 from common import tasks
 
 
@@ -45,6 +46,12 @@ def update_register():
 def tell_of_terms(after=0):
     """Tell people of terms of office that end soon."""
     tasks.in_batches(Post.objects.with_term_ending().for_guard(), posts.tell_of_term, task=tell_of_terms, after=after)
+
+
+@shared_task(expires=3600)
+def empty_closed_schools():
+    """End the roles that nobody has ended at schools which closed a year ago."""
+    tasks.for_each(School.objects.long_closed_with_people(), successions.end_last_posts)
 
 
 @shared_task(expires=3600)

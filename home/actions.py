@@ -47,11 +47,14 @@ def leave_group(membership, *, ends_on, by):
 @transaction.atomic
 def set_closed_days(school, closed, *, before=(), by):
     """Let `closed`, {day: why}, take the place of what was `before`, and tell the schools that have booked something of
-    the school's for one of those days, or would send it someone. Return the new ones."""
+    the school's for one of those days, would send it someone or meet there. Return the new ones."""
     days = closed.keys() ^ dict(before).keys()
     expected = expected_at(school, days)
     new, opened = terms.set_closed_days(school, closed, before=before, by=by)
     bookings.warn_of_closed_days(school, new, by=by)
     staff_emails.closed_days_changed(school, expected, expected_at(school, days), by=by)
     bookings.tell_of_open_days(school, opened, by=by)
+    for meeting in Meeting.objects.open().filter(host_school=school, starts_at__date__in=list(new)):
+        line = f"{school} is to host this, and is now closed that day. Check that it still can"
+        outbox.tell(line, to=who_runs(meeting), about=meeting, by=by)
     return new

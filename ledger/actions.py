@@ -16,7 +16,7 @@ from ledger import emails
 from ledger.allocation import allocate
 from ledger.funds.actions import move, promise
 from ledger.models import Agreement, Fund, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
-from ledger.parties import is_deserted, manages_for_others, manages_money, speaks_for
+from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for
 from ledger.recharges.actions import issue as issue_recharges
 from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
@@ -84,7 +84,7 @@ def redraft(invoice, *, parts, payers, file=None, by, seen=None):
     is kept beside those before.
 
     Schools that were asked keep their answers, but those that would pay more, or someone else, are asked again. All are
-    if a fund would pay more.
+    if a fund would pay more, or get less from the school of `by`.
 
     Raises ValidationError once it is issued or withdrawn, and common.editing.Overtaken if someone changed it after
     version `seen` (None: it is changed in any case).
@@ -307,6 +307,9 @@ def why_not_cancelled(invoice, recharges, *, by):
     others = [recharge for recharge in recharges if not _may_end(recharge, by)]
     if any(is_deserted(recharge.payee) for recharge in others):
         return "The school that was paid has closed. Ask someone who manages the group’s money and pays none of this."
+    paid = dict.fromkeys(str(each.payee) for each in recharges if each.paid_pence and is_member(each.payee))
+    if others and paid and len({each.payee for each in recharges}) > 1:  # none of them can cancel alone
+        return f"Ask {wording.listed(paid)} to return the money first, so that the payments can be undone."
     if schools := dict.fromkeys(str(recharge.payee) for recharge in others if not isinstance(recharge.payee, Fund)):
         is_paid = any(recharge.paid_pence for recharge in others)
         if len(schools) > 1 and not is_paid:

@@ -193,7 +193,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
             setattr(kwargs["instance"], name, getattr(like, name))
         super().__init__(*args, **kwargs)
         ask_which_decision(self, decisions)
-        self.fields["from_fund"].queryset = self.instance.group.funds.for_listing()
+        if not self.instance.is_fee:
+            self.fields["from_fund"].queryset = self.instance.group.funds.for_listing()
         invoice, self.parts, self.payers, self.rows = self.instance, {}, {}, []
         saved = like or (invoice if invoice.pk else None)
         self.was_by_pupils = invoice.pk and invoice.split == Split.PUPILS

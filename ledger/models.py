@@ -322,8 +322,8 @@ class SharedInvoice(models.Model):
 
     @property
     def can_be_added_again(self):
-        """Whether the form of a new one can start from its entries: it was typed there, not added by another page."""
-        return not (self.is_fee or self.corrects_id or self.about)
+        """Whether the form of a new one can start from its entries: it was typed there, and its group is open."""
+        return not (self.is_fee or self.corrects_id or self.about or self.group.is_closed)
 
     @property
     def is_payout(self):

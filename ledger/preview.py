@@ -64,7 +64,7 @@ class Preview:
         if not self.invoice.is_asked:
             return []
         before = self.invoice.shares.all()
-        again = asking.to_ask_again(asked, self.recharges, before, new_recharges(self.invoice, before))
+        again = asking.to_ask_again(asked, self.recharges, before, new_recharges(self.invoice, before), by=self.by)
         return [share.school for share in again]
 
     @property

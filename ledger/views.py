@@ -32,6 +32,8 @@ HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice
 HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
 HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 
+NOT_AGAIN = "The group is closed, so it can’t be added again"
+
 
 @signed_in
 def list_(request):
@@ -194,7 +196,7 @@ def change(request, invoice):
         form,
         lambda form: _save(actions.redraft, form, by=request.user, seen=form.seen),
         title=f"Change {invoice}",
-        lead="Schools that would pay more are asked again, and all are if a fund pays more."
+        lead="Schools that would pay more are asked again. All are if a fund pays more, or your school pays it less."
         if invoice.is_asked
         else "",
         shows=(str(invoice.is_asked), "The schools have been asked since you opened this page. Check it, then save."),
@@ -254,6 +256,7 @@ def ask(request, invoice):
 def withdraw(request, invoice):
     """Withdraw one whose recharges aren't issued yet."""
     owed = "the shared invoice stays as it was issued" if invoice.corrects_id else "nobody owes anything for it"
+    again = NOT_AGAIN if invoice.group.is_closed and not invoice.corrects_id else "You can add it again"
     return form_page(
         request,
         None,
@@ -261,7 +264,7 @@ def withdraw(request, invoice):
         title=f"Withdraw {invoice}?",
         happens=[
             f"It stays in the list as withdrawn, and {owed}",
-            "You can’t undo this. You can add it again",
+            f"You can’t undo this. {again}",
             *(["The schools will see this in their daily summary"] if invoice.is_asked else []),
         ],
         refusal=invoice.why_closed,
@@ -338,6 +341,8 @@ def _cancelling(invoice):
         ]
         if invoice.can_be_added_again:
             happens[-1] += ", but you can add it again, starting from what was entered"
+        elif invoice.group.is_closed:
+            happens.append(NOT_AGAIN)
         elif invoice.is_payout and invoice.about:
             happens.insert(-1, "The awards stand, so this money is due to be paid again")
     return {"title": title, "happens": happens, "button": button}

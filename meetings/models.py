@@ -161,11 +161,11 @@ class MeetingQuerySet(ScopedQuerySet):
         now = timezone.now()
         recent = Q(starts_at__gt=now - UNWRITTEN) | Q(minutes__isnull=False)
         falls_to_them = Q(note_taker=None, starts_at__lte=now) | Q(ends_at__lte=now - LATE)
-        usual = falls_to_them & (Q(group__in=groups) | Q(booked_by=user)) & recent
+        usual = falls_to_them & (Q(group__in=groups) | Q(booked_by=user))
         corrections = Correction.objects.open().filter(minutes=OuterRef("minutes"))
         rows = self.not_cancelled().annotate(has_corrections=Exists(corrections))
         unfinished = rows.filter(Q(minutes__sent_at=None) | Q(has_corrections=True))
-        return unfinished.filter(Q(note_taker=user) | usual).order_by("starts_at", "pk")
+        return unfinished.filter(Q(note_taker=user) | usual, recent).order_by("starts_at", "pk")
 
     def with_late_minutes(self):
         """Meetings of more than two weeks ago whose minutes someone has yet to send out, the latest first."""

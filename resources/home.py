@@ -85,7 +85,7 @@ def _contracts(user):
     invoices = (
         SharedInvoice.objects.where(user, may=Permission.INVOICE_CHANGE)
         .open()
-        .filter(about__startswith="resources.contract:")
+        .filter(about__startswith="resources.contract:", corrects=None)
     )
     invoices = invoices.filter(invoice_reference="").select_related("group").order_by("answer_by", "pk")
     for invoice in invoices.only("title", "supplier", "answer_by", "group__name")[:AT_MOST]:

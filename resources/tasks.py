@@ -39,6 +39,13 @@ def withdraw_from_closed_schools():
 
 
 @shared_task(expires=3600)
+def withdraw_cover_of_leavers():
+    """Ask again for cover that was promised with someone who will have left by then."""
+    if tasks.is_daytime():
+        tasks.for_each(CoverRequest.objects.whose_person_leaves(), cover.withdraw_with_person)
+
+
+@shared_task(expires=3600)
 def withdraw_from_former_groups():
     """Stop sharing with groups that a school has left."""
     if tasks.is_daytime():

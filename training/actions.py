@@ -111,7 +111,7 @@ def change(course, *, seen, by):
         course.save()
     qualifications.update_from_course(before, course, by=by)
     _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
-    if free_until := _free_if_worse(course, before):
+    if (free_until := _free_if_worse(course, before)) and not invoice_of(course):  # which would have to change too
         news += f". You can cancel your places for free until {dates.day(free_until)}, if they haven’t started"
     if course.opened_at and news:
         emails.changed(course, news, by=by)
@@ -123,7 +123,7 @@ def _free_if_worse(course, before):
     """Let schools keep the last free day of `before`, and cancel free for some days if the price has risen. Returns the
     last of those days; None if nothing is worse, or if it's too late to cancel."""
     today, free_until = timezone.localdate(), max(course.free_until, before.free_until)
-    if course.net_pence > before.net_pence and not invoice_of(course):
+    if course.net_pence > before.net_pence:
         free_until = max(free_until, today + TIME_TO_CANCEL)
     if free_until == course.free_until or free_until < today or not places.takes_people(course):
         return None
@@ -158,8 +158,8 @@ def confirm(course, *, by):
 def cancel(course, *, reason, seen=None, by):
     """Cancel `course` and tell everyone concerned why.
 
-    Raises ValidationError once a session has begun, and if someone confirmed or changed it after version `seen` (None:
-    it is cancelled in any case).
+    Raises ValidationError if `why_not_cancelled` says so, and if someone confirmed or changed it after version `seen`
+    (None: it is cancelled in any case).
     """
     course = Course.objects.locked(course)
     if seen not in (None, course.version):
@@ -179,8 +179,9 @@ def cancel(course, *, reason, seen=None, by):
 
 
 def why_not_cancelled(course):
-    """Why `course` can't be cancelled any more; empty while it can."""
-    if begun := course.sessions.not_cancelled().begun().first():
+    """Why `course` can't be cancelled any more; empty while it can, and if it never went ahead."""
+    went_ahead = course.confirmed_at or course.places.exclude(attendance="").exists()
+    if went_ahead and (begun := course.sessions.not_cancelled().begun().first()):
         return (
             f"The session on {dates.moment(begun.starts_at)} has begun, so the course can no longer be cancelled. "
             "You can still change its remaining days, and cancel sessions that haven’t begun."
@@ -208,6 +209,7 @@ def add_session(session, *, by):
     _record(f"added a session of “{course}” on {dates.moment(session.starts_at)}", course, by=by)
     if course.opened_at:
         emails.session_added(session, by=by)
+        places.fill_from_waiting_list(course, by=by)
     return session
 
 

@@ -106,7 +106,8 @@ def accept(post, *, by):
     """Let `post`, which `by` was offered, count from now on; return it. Accepted twice, it is accepted once. A post
     that it replaces ends today.
 
-    Raises ValidationError once it was withdrawn, has expired or is over, or if it can't be handed over any more.
+    Raises ValidationError once it was withdrawn, has expired or is over, if whoever offered it has left, or if it can't
+    be handed over any more.
     """
     former = Post.objects.locked(post.replaces) if post.replaces_id else None
     post = Post.objects.locked(post)
@@ -114,6 +115,8 @@ def accept(post, *, by):
         return post
     if post.problem:
         raise ValidationError(post.problem)
+    if not members.sender_is_there(post):
+        raise ValidationError(f"{post.offered_by} has left. Ask {post.place} to send the invitation again.")
     if _heads_in_the_way(post, by=post.offered_by).filter(accepted_at__gte=post.offered_at).exists():
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.ends_on and post.starts_on >= former.ends_on:  # who did it before has left, or will

@@ -1,6 +1,7 @@
 """The schools and partners that are members of groups."""
 
 from collections import Counter
+from datetime import timedelta
 
 from django.apps import apps
 from django.contrib.postgres.fields import ArrayField
@@ -91,6 +92,13 @@ class SchoolQuerySet(ScopedQuerySet):
         posts = apps.get_model("clusters", "Post").objects.current().accepted()
         leaders = posts.filter(school=OuterRef("pk"), job__in=BUDGET_HOLDERS)
         return self.filter(~Exists(leaders), status=School.Status.CLOSED)
+
+    def long_closed_with_people(self):
+        """Those that closed over a year ago and where someone still has a role, unless they may yet move to another."""
+        posts = apps.get_model("clusters", "Post").objects.not_ended().filter(school=OuterRef("pk"))
+        links = apps.get_model("clusters", "Succession").objects.undecided().filter(predecessor=OuterRef("pk"))
+        closed = self.filter(status=School.Status.CLOSED, closes_on__lt=timezone.localdate() - timedelta(days=365))
+        return closed.filter(Exists(posts), ~Exists(links))
 
     def with_clusters(self):
         """With `cluster_memberships`: the clusters that each school is in today, that of its own phase before one of

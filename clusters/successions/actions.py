@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import Q, QuerySet, Value
-from django.db.models.functions import Greatest
+from django.db.models.functions import Greatest, Least
 from django.utils import timezone
 
 from clusters import actions as groups
@@ -179,9 +179,11 @@ def _invite(held, days, *, by):
             if not has_it and not (term["ends_on"] and term["ends_on"] <= day):
                 person = {"email": post.user.email, "name": post.user.name}
                 posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
-        if post.job not in BUDGET_HOLDERS or not post.school.closes_on:
+        if post.job not in BUDGET_HOLDERS:
             post.ends_on = first
-            post.save(update_fields=["ends_on"])
+        elif not post.school.closes_on:  # the register may say so later
+            post.ends_on = min(post.ends_on or date.max, first + TIME_TO_FINISH)
+        post.save(update_fields=["ends_on"])
 
 
 def _leave_time_to_finish(school, first):
@@ -215,6 +217,14 @@ def end_memberships(closed, *, report, by):
             _end(membership, ends_on, by=by)
             if not school.successions.not_dismissed().exists():
                 emails.school_closed(membership, by=by)
+
+
+@transaction.atomic
+def end_last_posts(school):
+    """End the posts that are left at `school`, which closed long ago. A second run does nothing."""
+    today = timezone.localdate()
+    if school.posts.not_ended().update(starts_on=Least("starts_on", Value(today)), ends_on=today):
+        history.record("ended everyone’s roles, a year after the school closed", by=None, school=school)
 
 
 def follow_changes(before, *, report, by):

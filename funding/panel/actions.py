@@ -35,7 +35,7 @@ def choose(budget, posts, *, reserve=(), by):
     own = there.get(by.pk)
     gains = (by.pk in chosen and not own) or (by.pk in reserve and not (own and own.awards_reserve))
     if gains and not is_chair:
-        problem = "You can’t put yourself on a panel or allow yourself to award from the reserve. Ask the chair."
+        problem = "Only the chair or another organiser can put you on a panel, or let you award from the reserve."
         raise ValidationError({"posts": problem})
     for person, post in chosen.items():
         member = there.get(person) or PanelMember(budget=budget, person=post.user, invited_by=by)

@@ -31,7 +31,7 @@ def pay(request, budget):
         lead=f"{budget.held_by} holds the money.",
         warnings=[
             f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
-            "To pay another school instead, open its award and move it first."
+            "To pay another school instead, the chair or an organiser must first move its award."
             for school in dict.fromkeys(each.school for each in due)
             if school.is_closed or school not in inside
         ],

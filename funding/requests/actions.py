@@ -156,10 +156,11 @@ def why_not_withdrawn(request):
     """Why the school can't withdraw `request`; empty if it can."""
     if request.decided_at:
         return request.why_closed
+    first = "" if request.sent_at else "send it again and "  # until then only the school sees it
     if request.instalments.exists():
-        return "Money has already been promised for this. Ask the group’s chair to change the award."
+        return f"Money has been promised for this. If you no longer need it, {first}tell the group’s chair."
     if hasattr(request, "disagreement"):
-        return "This was decided once, so its record stays. If you no longer need it, tell the group’s chair."
+        return f"This was decided once, so its record stays. If you no longer need it, {first}tell the group’s chair."
     return ""
 
 

@@ -28,13 +28,15 @@ def plan(rounds, *, by):
 
 @transaction.atomic
 def change(round, *, by):
-    """Save what was changed on `round`."""
-    if round.meeting:
-        round.panel_on = round.meets_on
+    """Save what was changed on `round`, and tell the group's people of new days. If schools can send requests again,
+    the panel is asked again to read them."""
+    before = Round.objects.select_for_update(no_key=True).get(pk=round.pk)
+    round.panel_on, round.told_at = round.meets_on, None if round.is_open else before.told_at
     constraints.save(round)
     days = f"{dates.near_day(round.meets_on)}, with requests by {dates.near_day(round.closes_on)}"
-    text = f"changed when a panel meets: {days}"
-    history.record(text, by=by, group=round.budget.group, about=round.budget)
+    history.record(f"changed when a panel meets: {days}", by=by, group=round.budget.group, about=round.budget)
+    if (round.panel_on, round.closes_on) != (before.panel_on, before.closes_on):
+        emails.changed(round.budget, days, by=by)
 
 
 @transaction.atomic

@@ -10,6 +10,11 @@ def planned(budget, days, *, by):
     outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 
+def changed(budget, days, *, by):
+    """The same people."""
+    outbox.tell(f"Changed: a panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
+
+
 def to_read(round):
     """The panel, with what the schools have sent."""
     requests, to = round.requests.undecided().for_listing(), people_of(round.budget.panel.accepted())

@@ -15,13 +15,17 @@ class RoundQuerySet(ScopedQuerySet):
 
     def open(self):
         """Those for which schools can still send requests, the next first."""
-        return self.filter(closes_on__gte=timezone.localdate()).order_by("closes_on", "pk")
+        return self.to_meet().filter(closes_on__gte=timezone.localdate()).order_by("closes_on", "pk")
+
+    def to_meet(self):
+        """Without those whose meeting is over: it may have moved to before the last day to ask."""
+        return self.exclude(meeting__ends_at__lt=timezone.now(), meeting__cancelled_at=None)
 
     def to_read(self):
         """Those that have closed, with requests that the panel hasn't been told to read."""
         today = timezone.localdate()
         closed = self.filter(closes_on__lt=today, panel_on__gte=today, told_at=None, budget__group__closed_at=None)
-        return closed.filter(requests__isnull=False).distinct()
+        return closed.to_meet().filter(requests__isnull=False).distinct()
 
     def for_listing(self):
         return self.select_related("meeting").order_by("panel_on", "pk")
@@ -77,4 +81,5 @@ class Round(models.Model):
 
     @property
     def is_open(self):
-        return self.closes_on >= timezone.localdate()
+        """Needs `meeting`."""
+        return min(self.closes_on, self.meets_on) >= timezone.localdate()

@@ -59,6 +59,7 @@ def draw(recharge):
         ("Decision", str(invoice.decision or "")),
     ]
     notes = [GOES_BACK if is_journal and total < 0 else "", _what_is_left(recharge, total)]
+    notes.append(recharge.payee_has_closed)
     notes += [_how_to_move(recharge)] if is_journal else [*_how_to_pay(recharge), _how_to_reclaim(recharge)]
     # An invoice comes from whoever is owed, but a journal moves money to them.
     parties = (recharge.debtor, creditor) if is_journal else (creditor, recharge.debtor)

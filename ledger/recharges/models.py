@@ -279,6 +279,13 @@ class Recharge(models.Model):
         return self.debtor if self.is_credit else self.creditor
 
     @property
+    def payee_has_closed(self):
+        """A warning while something is left to pay to a school that has closed; otherwise empty."""
+        if self.left_pence and isinstance(self.payee, School) and self.payee.is_closed:
+            return f"{self.payee} has closed. Before you pay, ask its council or trust where the money should go."
+        return ""
+
+    @property
     def how_it_is_paid(self):
         """Such as "Journal transfer (no VAT)" or "Invoice". Nobody sends an invoice for what a fund pays out."""
         if self.route == self.Route.JOURNAL or self.vat_pence:

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.models import Post, School
+from clusters.permissions.roles import roles_of
 from common import wording
 from common.money import pounds
 from ledger import emails
@@ -57,38 +58,42 @@ def who_cannot_agree(shares, recharges=(), *, but=()):
     return f"{says} Leave {them} out, or invoice {them} outside the portal."
 
 
-def send_question(invoice, only, recharges, *, must_answer=(), **how):
-    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later, as are
-    the schools `must_answer`."""
+def send_question(invoice, only, recharges, **how):
+    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later."""
     asked = invoice.shares.filter(school__in=[share.school for share in only])
-    asked.update(must_answer=False)
-    asked.filter(school__in=must_answer).update(must_answer=True)
     shares = with_silence(invoice.shares.with_answers())
     asked.exclude(pk__in=[share.pk for share in shares if share.silence_counts]).update(must_answer=True)
     emails.asked(invoice, shares, recharges, only=only, **how)
 
 
-def to_ask_again(shares, recharges, before, recharges_before):
+def to_ask_again(shares, recharges, before, recharges_before, *, by):
     """Those of the new `shares` and `recharges` that cost their school more than those before, or make it pay more to
-    someone. All of them if a fund would pay anyone more: that is their money too."""
+    someone. All of them if a fund would pay anyone more, or get less from a school of `by`: that is their money too."""
     cost = {share.school: share.gross_pence for share in before}
     owed = {(each.payer, each.payee): abs(each.left_pence) for each in recharges_before}
     more = {each.payer for each in recharges if abs(each.left_pence) > owed.get((each.payer, each.payee), -1)}
-    is_for_all = any(isinstance(payer, Fund) for payer in more)
+    now = {(each.payer, each.payee): abs(each.left_pence) for each in recharges}
+    let_off = [
+        payer for (payer, payee), was in owed.items() if isinstance(payee, Fund) and now.get((payer, payee), 0) < was
+    ]
+    is_for_all = any(isinstance(payer, Fund) for payer in more) or any(each.pk in roles_of(by).jobs for each in let_off)
     more |= {share.school for share in shares if share.gross_pence > cost.get(share.school, 0)}
     return [share for share in shares if share.needs_agreement and (is_for_all or share.school in more)]
 
 
 def keep_answers(invoice, before, recharges_before, *, by):
     """Keep what each school answered to its share in `before`, unless it is `to_ask_again`. A question stays even
-    then, or the school's silence would count."""
+    then, or the school's silence would count. A school that didn't pay before must answer: it may have objected
+    earlier, and been left out for a while."""
     shares = list(invoice.shares.by_member())
     recharges = new_recharges(invoice, shares)
-    again = to_ask_again(shares, recharges, before.values(), recharges_before)
+    again = to_ask_again(shares, recharges, before.values(), recharges_before, by=by)
     questions = {school for school, old in before.items() if old.answer and old.answer.queried_at}
     kept = [share for share in to_ask(again, by=by) if share.school in questions]
     gone = [share for share in shares if (share in again and share not in kept) or not share.needs_agreement]
     Agreement.objects.filter(share__in=gone).delete()
+    paying = [school for school, old in before.items() if old.needs_agreement]
+    invoice.shares.needing_agreement().exclude(school__in=paying).update(must_answer=True)
     for share in shares:
         old = before.get(share.school)
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
@@ -99,28 +104,20 @@ def keep_answers(invoice, before, recharges_before, *, by):
         invoice.asked_at, invoice.reminded_at = timezone.now(), None
         invoice.answer_by = max(invoice.answer_by, earliest_answer_day(invoice))
         invoice.save(update_fields=["asked_at", "answer_by", "reminded_at"])
-        put_back = _asked_earlier(invoice, [share.school for share in again if share.school not in before])
-        _withdraw_question(invoice, members.budget_holders(share.school for share in again))
-        send_question(invoice, again, recharges, must_answer=put_back, before=before, why="Changed", by=by)
+        _withdraw_question(invoice, [share.school for share in again])
+        send_question(invoice, again, recharges, before=before, why="Changed", by=by)
     emails.lowered(invoice, shares, before, by=by)
     emails.changed_for_payers(invoice, shares, before, by=by)
 
 
-def _asked_earlier(invoice, schools):
-    """Those of `schools` that were asked about `invoice` and then left out. An objection went with their share."""
-    asked = set(Email.objects.about(invoice).filter(template=ASKING).values_list("recipient", flat=True))
-    leaders = members.budget_holders_by_school(schools)
-    return [school for school, people in leaders if any(person.pk in asked for person in people)]
-
-
-def _withdraw_question(invoice, people):
-    """Stop what hasn't gone out to `people`, who are asked again. Whoever leads two schools gets one email about both,
-    and the next may name only one: if the last didn't arrive, the other school must answer."""
-    theirs = Email.objects.about(invoice).filter(recipient__in=people)
+def _withdraw_question(invoice, again):
+    """Stop what hasn't gone out to the schools that are asked `again`. Whoever leads two schools gets one email about
+    both, and the next may name only one: if the last didn't arrive, the other school must answer."""
+    theirs = Email.objects.about(invoice).filter(recipient__in=members.budget_holders(again))
     last = dict(theirs.filter(template=ASKING, once="").order_by("pk").values_list("recipient", "state"))
     not_reached = [person for person, state in last.items() if state != Email.State.SENT]
     schools = Post.objects.leading_a_school().filter(user__in=not_reached).values("school")
-    invoice.shares.filter(school__in=schools).update(must_answer=True)
+    invoice.shares.filter(school__in=schools).exclude(school__in=again).update(must_answer=True)
     theirs.withdraw()
 
 

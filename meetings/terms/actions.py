@@ -5,18 +5,26 @@ opened, and what someone else has saved since stays.
 """
 
 from django.db import transaction
+from django.urls import reverse
+from django.utils import timezone
 
-from clusters import history
+from clusters import history, members
 from clusters.models import LocalAuthority, School
+from common.school_days import weekdays
+from meetings.invited import who_runs
+from meetings.models import Meeting
 from meetings.terms.closures import by_school, in_a_row
 from meetings.terms.models import ClosedDay, Term
+from outbox import actions as outbox
 
 
 @transaction.atomic
 def set_terms(authority, terms, *, by):
-    """Let `terms` take the place of what is saved for their school years. Other years stay."""
+    """Let `terms` take the place of what is saved for their school years. Other years stay. If that changes days to
+    come, those who plan for the schools are told."""
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
     new, gone = changes(authority, terms)
+    _tell_of_changes(authority, changed_days(new, gone), by=by)
     for term in gone:
         term.delete()
     for term in new:
@@ -26,6 +34,29 @@ def set_terms(authority, terms, *, by):
     if new or gone:
         told = "; ".join([*map(str, new), *(f"no {term}" for term in gone)])
         history.record(f"changed the term dates: {told}", by=by, authority=authority)
+
+
+def changed_days(new, gone):
+    """(days to come that were in term and no longer are, those that now are) if the terms `new` replace those `gone`.
+    A school year that had no terms is left out: nobody has relied on it."""
+    years, today = {term.school_year for term in gone}, timezone.localdate()
+    was, now = (
+        {day for term in terms if term.school_year in years for day in weekdays(*term.days) if day >= today}
+        for terms in (gone, new)
+    )
+    return was - now, now - was
+
+
+def _tell_of_changes(authority, changed, *, by):
+    closed, opened = changed
+    said = in_a_row(dict.fromkeys(closed, "now holidays") | dict.fromkeys(opened, "now in term"))
+    if not said:
+        return
+    line = f"The term dates have changed: {'; '.join(map(str, said))}. Check bookings and shared staff on those days"
+    outbox.tell(line, to=members.budget_holders(authority.schools.open()), about=authority, url=reverse("dates"), by=by)
+    for meeting in Meeting.objects.open().filter(group__authority=authority, starts_at__date__in=closed):
+        line = "The term dates have changed, so this is now in the holidays"
+        outbox.tell(line, to=who_runs(meeting), about=meeting, by=by)
 
 
 def copy_terms(authority, *, to):

@@ -183,7 +183,9 @@ SEASONS = "(?:autumn|spring|summer)"
 SEASON = re.compile(rf"{SEASONS}(?: term)? 20\d\d(?:[/–-](?:20)?\d\d)?\b|20\d\d {SEASONS}\b", re.IGNORECASE)
 # In the head of a table, a holiday if the term ends in the next column. Otherwise it's half of the term.
 HALF_TERM = r"(?:half|mid)[ -]?term"
-HALF_TERM_COLUMNS = re.compile(rf"{HALF_TERM} (?:start|begin).*?{HALF_TERM} (?:end|finish)(.*)", re.IGNORECASE)
+HALF_TERM_COLUMNS = re.compile(
+    rf"{HALF_TERM} (?:start|begin).*?{HALF_TERM} (?:end|finish)\w*(?: date| on)?\W+(\w+(?: \w+){{0,2}})", re.IGNORECASE
+)
 # What a single day means: the first of these that is said of it.
 MEANING = re.compile(
     r"""\b(?:

@@ -10,6 +10,10 @@ from meetings.terms import actions
 from meetings.terms.closures import holidays_between
 from meetings.terms.forms import TermsForm
 
+SCHOOLS_ARE_TOLD = (
+    "Head teachers, business managers and anyone with a meeting then will see this in their daily summary"
+)
+
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def terms(request, authority):
@@ -40,6 +44,7 @@ def _understood(form, authority):
         "rows": [(name, when) for _, name, when in sorted(rows)],
         "about": "meetings/terms/_understood.html",
         "removed": removed,
+        "happens": [SCHOOLS_ARE_TOLD] if any(actions.changed_days(new, removed)) else [],
         "left_out": form.read.left_out,
         "button": "Replace the term dates" if removed else "Save the term dates",
         "stops": bool(removed),

@@ -31,6 +31,14 @@ def set_scheme(scheme, *, seen, by):
     return scheme
 
 
+@transaction.atomic
+def stop_charging(partnership, *, by):
+    """Let members pay no fee from now on. Those that were collected stay."""
+    Group.objects.locked().get(pk=partnership.pk)
+    if FeeScheme.objects.filter(group=partnership).delete()[0]:
+        history.record("stopped charging a yearly fee", by=by, group=partnership, about=partnership)
+
+
 @dataclass(frozen=True)
 class Bill:
     """What a fee comes to before it is collected. Partners where nobody has joined can't agree it, so they are

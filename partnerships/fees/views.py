@@ -29,6 +29,10 @@ def fee(request, partnership):
 @requires(Permission.PARTNERSHIP_SET_FEE, on=Partnership)
 def fee_scheme(request, partnership):
     """Set what members pay from now on."""
+
+    def stop(_):
+        actions.stop_charging(partnership, by=request.user)
+
     scheme = FeeScheme.objects.of_partnership(partnership) or FeeScheme(group=partnership)
     return form_page(
         request,
@@ -36,6 +40,7 @@ def fee_scheme(request, partnership):
         lambda form: actions.set_scheme(form.instance, seen=form.seen, by=request.user),
         title="What members pay each year",
         lead="This applies to fees you collect from now on. Nobody gets an email until then. No VAT is added.",
+        instead=scheme.pk and ("Stop charging a fee", stop, "Members pay no fee from now on."),
         done=lambda scheme: f"Members pay {scheme}. Nobody is told until you collect the fee.",
         back=reverse("partnerships:fee", args=[partnership.slug]),
         back_name="Yearly fee",

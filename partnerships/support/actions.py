@@ -120,6 +120,18 @@ def write(offer, *, title, changed, figure, school, by):
     return offer
 
 
+@transaction.atomic
+def keep_private(offer, *, school, by):
+    """Say for `school` that what the other one wrote isn't to be shared. Either can write it again."""
+    offer = _locked_accepted(offer)
+    if offer.story:
+        raise ValidationError("This has already been shared with the group.")
+    if offer.written_for == offer.other(school):
+        emails.kept_private(offer, school, by=by)
+        offer.written_for = None
+        offer.save()
+
+
 def _story_of(offer, *, by):
     """It belongs to the school that it's about, whichever agreed last: only that one knows who may be in a picture."""
     asked = offer.request

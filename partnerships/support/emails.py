@@ -49,6 +49,12 @@ def written(offer, *, by):
     _send("written", offer, offer.other(offer.written_for), by=by)
 
 
+def kept_private(offer, school, *, by):
+    """The school that wrote it."""
+    to = heads_by_school([offer.written_for])[offer.written_for_id]
+    outbox.tell(f"{school} would rather not share what changed", to=to, about=offer, by=by)
+
+
 def _send(template, offer, school, *, by):
     to = heads_by_school([school])[school.pk]
     outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer)

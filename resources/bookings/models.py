@@ -308,6 +308,13 @@ class Booking(Used):
         return self.resource.needs_approval and not self.is_own
 
     @property
+    def has_old_price(self):
+        """Whether its school would pay more, or for something else, if it booked today. Needs the resource."""
+        resource = self.resource
+        is_dearer = (resource.rate_pence or 0) > (self.rate_pence or 0) or resource.rate_unit != self.rate_unit
+        return bool(resource.rate_pence) and is_dearer and not self.is_own
+
+    @property
     def why_closed(self):
         """Why it can't be approved, moved or cancelled any more; empty while it can."""
         if self.is_off:

@@ -77,12 +77,19 @@ def follow(thing, *, before, by):
         try:
             if booking.resource.owner != thing.host_school:
                 raise ValidationError("It is somewhere else now.")
+            if _skips_approval(booking, by):
+                raise ValidationError("Its school approves each booking, so please ask for it again.")
             with transaction.atomic():
                 actions.move(booking, seen=booking.version, by=by)
         except ValidationError as refusal:
             reason = f"“{thing}” was moved. {' '.join(refusal.messages)}"
             lost.append(_give_back(booking, reason=reason[:300], by=by).resource)
     return lost
+
+
+def _skips_approval(booking, by):
+    """Whether `by` would move what a school holds for itself, though they'd need its approval to book it."""
+    return booking.is_own and booking.resource.needs_approval and not by.has_perm(Permission.BOOKING_MOVE, booking)
 
 
 def is_lost(name, thing, lost):

@@ -93,10 +93,12 @@ def _weekly(booking, weeks):
     owner, free = booking.resource.owner, [each for each, why_not in weeks if not why_not]
     pence = sum(each.planned_pence or 0 for each in [booking, *free])
     total = [(f"All {len(free) + 1} bookings", f"About {pounds(pence)}")] if free and pence else []
+    left_out = [f"Not on {dates.day(each.starts_at)}: {why_not}" for each, why_not in weeks if why_not]
+    days, both = [dates.in_london(each.starts_at).date() for each in free], [booking.school, owner]
     return {
         "title": "Check before you book",
         "rows": [*_rows(booking, [each.when for each in free]), *total],
-        "warnings": [f"Not on {dates.day(each.starts_at)}: {why_not}" for each, why_not in weeks if why_not],
+        "warnings": [*left_out, *closures.beyond_terms(both, days, closures.terms_of(both))],
         "happens": [f"{owner} approves or rejects them. Until then the times are kept for you"]
         * booking.needs_approval,
         "told": emails.who_is_told(booking),

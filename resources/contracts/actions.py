@@ -105,6 +105,10 @@ def check(member):
     if not contract.starts_on <= member.starts_on < contract.ends_on:
         runs = f"{dates.day(contract.starts_on)} to {dates.day(contract.last_day)}"
         raise ValidationError({"starts_on": f"The contract runs from {runs}. Choose a first day within it"})
+    this_year, _ = contract.year_of(timezone.localdate())
+    if contract.payer and member.starts_on < this_year <= timezone.localdate():
+        choose = f"Earlier years can’t be invoiced here. Choose a first day from {dates.day(this_year)}"
+        raise ValidationError({"starts_on": choose})
 
 
 @transaction.atomic

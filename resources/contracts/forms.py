@@ -92,6 +92,13 @@ class ChangeForm(SharedForm, ContractForm):
     )
     helper = FormLayout(*ContractForm.helper.layout, "lowers_prices")
 
+    def clean(self):
+        ended_on, cleaned = self.instance.ends_on, super().clean()
+        ends_on, renews_on = self.instance.ends_on, cleaned.get("renews_on")
+        if renews_on and ends_on < min(ended_on, renews_on):
+            self.add_error("renews_on", "The contract now ends before this day. Change it, or leave it empty")
+        return cleaned
+
 
 class JoinForm(forms.ModelForm):
     """One of `schools` joins a contract, at prices of its own."""

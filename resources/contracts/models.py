@@ -102,7 +102,7 @@ class Contract(Dated, models.Model):
 
     FACTS = ["title", "supplier", "starts_on", "last_day", "notice_on", "renews_on", "usual_price", "reference"]
     FACTS += ["signed_by", "who_pays", "note"]
-    TERMS = {"title", "supplier", "notice_on", "renews_on"}
+    TERMS = {"title", "supplier", "starts_on", "notice_on", "renews_on"}
     """Its schools are told when one of these facts changes."""
 
     SCOPE = Scope(group="group_id", shared_by=("members",))
@@ -235,6 +235,10 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
     def paying_more_than(self, pence):
         """Those that are `running` at a higher price, by school."""
         return self.running().for_listing().filter(together_pence__gt=pence)
+
+    def invoiced_beyond(self, ends_on):
+        """Those whose shared invoices include the day `ends_on`."""
+        return self.filter(invoiced_until__gt=ends_on)
 
     def begun(self):
         return self.filter(starts_on__lte=timezone.localdate())

@@ -123,6 +123,8 @@ def change_contract(request, contract):
         if new.ends_on < contract.ends_on and contract.members.not_ended().exists():
             rows.append(("Last day", f"{dates.day(new.last_day)}, instead of {dates.day(contract.last_day)}"))
             happens.append("You can’t make the last day later again")
+            if contract.members.invoiced_beyond(new.ends_on).exists():
+                happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
         if form.cleaned_data["lowers_prices"] and (dearer := contract.members.paying_more_than(new.together_pence)):
             price = pounds(new.together_pence)
             rows += [(each.school, f"{price} a year, instead of {pounds(each.together_pence)}") for each in dearer]

@@ -111,6 +111,14 @@ def withdraw_with_school(cover):
 
 
 @transaction.atomic
+def withdraw_with_person(cover):
+    """The same, because the person who was to come leaves."""
+    cover = CoverRequest.objects.locked(cover)
+    if CoverRequest.objects.whose_person_leaves().filter(pk=cover.pk).exists():
+        withdraw(cover, reason=f"The person who was to come will have left {cover.lender}", by=None)
+
+
+@transaction.atomic
 def cancel(cover, *, reason, by):
     """Cancel a request, and tell those who were asked, or the school that sends someone, why."""
     cover = CoverRequest.objects.locked(cover)

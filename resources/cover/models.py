@@ -90,8 +90,18 @@ class CoverRequestQuerySet(UsedQuerySet):
     def lent_by_closed_schools(self):
         """Those that haven't begun, and to which a school that is gone was to send someone."""
         gone = School.objects.already_gone().filter(pk=OuterRef("lender"))
+        return self.still_needed().filter(Exists(gone))
+
+    def whose_person_leaves(self):
+        """Those whose person will have left the school that was to send them."""
+        there = Post.objects.on(OuterRef("day")).filter(user=OuterRef("person"), school=OuterRef("lender"))
+        promised = self.still_needed().alias(day=TruncDate("ends_at", tzinfo=dates.LONDON))
+        return promised.filter(~Exists(there), person__isnull=False)
+
+    def still_needed(self):
+        """Those that haven't begun, and about which the group could be asked if nobody came."""
         needed = self.not_cancelled().filter(group__closed_at=None).exclude(school__status=School.Status.CLOSED)
-        return needed.filter(Exists(gone), starts_at__gt=timezone.now())
+        return needed.filter(starts_at__gt=timezone.now())
 
     def to_widen(self):
         """Those that nobody accepted within an hour, and for which only the nearest schools have been asked."""

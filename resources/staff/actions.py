@@ -32,6 +32,8 @@ def share(shared, *, by):
     """Begin the timetable of someone who works at a school. Nobody is asked before it has times."""
     shared.group = Group.objects.lock_open(shared.group)
     refuse_outsiders(shared.group, [shared.employer])
+    if shared.person and not Post.objects.on(shared.last_day).filter(user=shared.person, school=shared.employer):
+        raise ValidationError({"last_day": f"{shared.person} will have left {shared.employer}. Choose an earlier day"})
     shared.shared_by, shared.charged_until = by, shared.starts_on
     constraints.save(shared)
     _record("shares someone", shared, shared.employer, by=by)
@@ -127,6 +129,7 @@ def agree(sharing, *, asked_at, by):
     constraints.save(sharing)
     _record("agreed to share someone", shared, sharing.school, by=by)
     emails.answered(sharing, "agreed", by=by)
+    emails.promised_twice(shared)
     return sharing
 
 
@@ -257,6 +260,7 @@ def come_after_all(absence, *, by):
         absence.starts_on = first
         outbox.withdraw(about=absence)
         emails.away(absence, by=by, is_back=True)
+        emails.promised_twice(shared)
 
 
 def _first_day_to_come(shared, absence):

@@ -3,8 +3,9 @@
 from clusters import members
 from outbox import actions as outbox
 from outbox.models import Email
+from resources.cover.models import CoverRequest
 from resources.staff.models import DAY, WeeklyTime
-from resources.staff.timetable import AWAY, coming_months, visits
+from resources.staff.timetable import AWAY, coming_months, is_at_work, visits
 
 
 def asked(sharing, *, by):
@@ -59,14 +60,25 @@ def away(absence, *, by, is_back=False):
 
 
 def closed_days_changed(school, before, after, *, by):
-    """The person and their employer learn of visits that `school` has called off by closing, and of those that are on
-    again. `before` and `after` are what `timetable.expected_at` returns."""
+    """The person, their employer and the schools that join a lesson at `school` learn of visits that it has called off
+    by closing, and of those that are on again. `before` and `after` are what `timetable.expected_at` returns."""
     for shared, now in after.items():
         was = before.get(shared, now)
         closed, opened = (sorted({day for day, *_ in those}) for those in (was - now, now - was))
-        if closed or opened:
-            to = [*members.budget_holders([shared.employer]), *filter(None, [shared.person])]
-            _send("closed", shared, to=to, by=by, shared=shared, school=school, closed=closed, opened=opened)
+        others = {pk for *_, pk in was ^ now} - {school.pk}
+        if others or (was != now and school != shared.employer):  # an employer tells its own staff that it's closed
+            to = [*members.budget_holders([shared.employer_id, *others]), *filter(None, [shared.person])]
+            context = {"school": school, "closed": closed, "opened": opened, "is_host": bool(others)}
+            _send("closed", shared, to=to, by=by, shared=shared, **context)
+
+
+def promised_twice(shared):
+    """A school that has promised the person as cover for a time at which their timetable now has them elsewhere."""
+    for cover in CoverRequest.objects.upcoming().filter(person=shared.person).for_guard() if shared.person else ():
+        if is_at_work(shared.person, cover.starts_at, cover.ends_at):
+            line = f"{shared.person} is now also due at another school then, by their timetable. Please choose one"
+            outbox.take_back(line, about=cover)
+            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover)
 
 
 def _send(template, about, *, to, by, **context):

@@ -49,10 +49,10 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(person=user)
 
     def coming_to(self, school):
-        """Those whom another school employs, and who work for `school` or in its building."""
-        sharing = SharingSchool.objects.filter(school=school).values("shared")
+        """Those who work in the building of `school`, or whom it shares with their employer."""
+        sharing = SharingSchool.objects.filter(school=school).exclude(shared__employer=school).values("shared")
         there = WeeklyTime.objects.filter(place=school).values("shared")
-        return self.any_of(Q(pk__in=sharing), Q(pk__in=there)).not_ended().exclude(employer=school)
+        return self.any_of(Q(pk__in=sharing), Q(pk__in=there)).not_ended()
 
     def employed_by(self, school):
         return self.filter(employer=school)

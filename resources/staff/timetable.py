@@ -179,10 +179,20 @@ def is_at_work(user, starts_at, ends_at):
 def coming_months(shared, sharing):
     """{first day of a month: Total} of what `sharing` gets from today on, if it agrees."""
     found = defaultdict(Total)
-    for visit in visits(shared, timezone.localdate(), shared.last_day):
-        if sharing in visit.schools and visit.takes_place_for(sharing):
-            found[visit.day.replace(day=1)].add(visit, sharing)
+    for visit in _coming(shared, sharing):
+        found[visit.day.replace(day=1)].add(visit, sharing)
     return dict(found)
+
+
+def unknown_terms(shared, sharing):
+    """A sentence, in a list, if `sharing` has visits ahead that may be in holidays which nobody has entered yet."""
+    days = {visit.day for visit in _coming(shared, sharing)}
+    return closures.beyond_terms([sharing.school], days, closures.terms_of([sharing.school]))
+
+
+def _coming(shared, sharing):
+    ahead = visits(shared, timezone.localdate(), shared.last_day)
+    return [visit for visit in ahead if sharing in visit.schools and visit.takes_place_for(sharing)]
 
 
 def month_to_charge(shared):

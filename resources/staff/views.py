@@ -22,7 +22,7 @@ from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
 from resources.staff import actions
 from resources.staff.forms import AgreeForm, AwayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
-from resources.staff.timetable import AWAY, Total, coming_months, visits
+from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
 COMING_UP = 8
 FREE_DAYS = "Holidays, closed days and days when they’re away cost nothing"
@@ -184,6 +184,7 @@ def agree_to_share(request, sharing):
         title=f"Will {sharing.school.short_name} share {shared.name}?",
         lead=f"{shared.job_title}, employed by {shared.employer}, until {dates.day(shared.last_day)}.",
         rows=[*_why(shared, sharing), *([] if shared.is_free else months)],
+        warnings=unknown_terms(shared, sharing),
         happens=[
             "You pay nothing"
             if shared.is_free

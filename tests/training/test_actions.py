@@ -173,7 +173,9 @@ def test_cancelling_tells_everyone_why_and_withdraws_what_has_not_gone_out(cast,
     assert emails_to(cast.sbm)[0].state == Email.State.WITHDRAWN
 
 
-def test_a_course_can_no_longer_be_cancelled_once_a_session_has_begun(cast, course, session, now):
+def test_a_confirmed_course_can_no_longer_be_cancelled_once_a_session_has_begun(cast, course, session, now):
+    places.reserve(course, cast.moss_bank, by=cast.sbm)
+    actions.confirm(course, by=cast.organiser)
     now.move_to(session.starts_at)
 
     with pytest.raises(ValidationError, match="has begun, so the course can no longer be cancelled"):

@@ -3,17 +3,23 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters.models import HistoryLine
 from funding.panel import actions as panel
+from home.rooms import actions as rooms
+from ledger import actions as ledger
+from ledger.funds.actions import open_fund
+from ledger.models import Fund, SharedInvoice
+from ledger.shares import actions as shares
 from meetings.agenda import actions as agenda
 from meetings.attendance import actions as attendance
 from meetings.minutes import actions as minutes
 from partnerships.models import Story
 from partnerships.stories import actions as stories
 from resources.bookings import actions as bookings
-from resources.models import Booking
+from resources.models import Booking, Resource
 from tests import factories
 from tests.funding.conftest import give_money
 from tests.pages import day_in, press, submit, words
@@ -21,8 +27,11 @@ from tests.present import now
 from tests.resources.conftest import minibus, share
 from tests.resources.helpers import at
 from tests.training.conftest import course, draft, on, opened, reserve, session
+from tests.training.events.typed import publish
 from training import actions as courses
+from training.costs import actions as costs
 from training.places import actions as places
+from training.tickets import actions as tickets
 
 __all__ = ["course", "draft", "minibus", "now", "on", "opened", "reserve", "session", "share"]
 
@@ -160,3 +169,78 @@ def test_members_hear_of_new_readers_and_of_a_new_constitution(cast, sign_in, ne
     readers, constitution = news_to(cast.member)[-2:]
     assert "who can read its earlier meetings" in readers
     assert constitution.endswith("changed the constitution")
+
+
+def test_a_higher_price_can_be_refused_while_the_invoice_is_a_draft(cast, sign_in, course, reserve, now, news_to):
+    (place,) = reserve(cast.moss_bank)
+    now.move_to(AFTER_THE_FREE_DAY)
+    cost = {"net_pence": 10_000, "vat_pence": 0}
+    invoice = costs.share_cost(course, split=costs.BOOKED, payer=cast.brook_lane, by=cast.organiser, **cost)
+
+    submit(sign_in(cast.organiser), "training:change", course.pk, net_pence="5000", vat_pence="1000")
+    assert "for free" not in news_to(cast.sbm)[-1]  # not while the invoice names its place
+    ledger.withdraw(invoice, by=cast.organiser)
+
+    assert not places.cancel(place, by=cast.sbm).still_pays
+
+
+def test_the_others_are_asked_again_if_an_organiser_lowers_their_own_schools_fee(cast, told):
+    fund = open_fund(Fund(group=cast.cluster, name="Cluster fund"), by=cast.organiser)
+    fee = SharedInvoice(group=cast.cluster, title="Fee", net_pence=200_000, split="equal", into_fund=fund)
+    fee = ledger.add(fee, parts={cast.moss_bank: 1, cast.brook_lane: 1}, payers={}, by=cast.organiser)
+    shares.agree(fee.shares.for_guard().get(school=cast.moss_bank), by=cast.sbm)
+    told()
+
+    fee.net_pence = 100_000
+    ledger.redraft(fee, parts={cast.moss_bank: 1}, payers={}, by=cast.organiser)
+
+    assert cast.sbm.email in told()
+    with pytest.raises(ValidationError, match="Wait until"):
+        ledger.issue(fee, by=cast.organiser)
+
+
+def test_a_booking_is_not_made_longer_at_a_price_that_no_longer_holds(cast, share):
+    bus = share(rate_pence=None, rate_unit="", needs_approval=False)
+    booking = Booking(resource=bus, school=cast.moss_bank, purpose="Trip", starts_at=at(14, 10), ends_at=at(14, 11))
+    booking = bookings.book(booking, by=cast.sbm)
+    Resource.objects.update(rate_pence=5000, rate_unit="hour")
+
+    booking.starts_at, booking.ends_at = at(28, 8), at(28, 9)
+    booking = bookings.move(booking, seen=booking.version, by=cast.sbm)
+    booking.ends_at = at(28, 17)
+    with pytest.raises(ValidationError, match="The price has changed"):
+        bookings.move(booking, seen=booking.version, by=cast.sbm)
+
+
+def test_another_school_does_not_get_a_hall_without_approval_by_moving_its_meeting(cast, share):
+    meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-01-14")
+    rooms.hold(meeting, share(kind="room", name="Hall", needs_approval=True), by=cast.organiser)
+
+    meeting.refresh_from_db()
+    meeting.starts_at, meeting.ends_at = at(21, 8), at(21, 17)
+    rooms.change(meeting, seen=meeting.version, by=cast.member)
+
+    assert not Booking.objects.live().exists()
+
+
+def test_a_further_session_goes_to_the_waiting_list_first(cast, opened, on, now):
+    course = opened(on(14), maximum=2, minimum=1)
+    places.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    (waiting,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    now.move_to("2027-01-15T09:00Z")
+    course.maximum = 3
+    courses.change(course, seen=course.version, by=cast.organiser)
+
+    courses.add_session(on(28, course=course), by=cast.organiser)
+
+    waiting.refresh_from_db()
+    assert waiting.is_held
+
+
+def test_a_stranger_gets_no_ticket_once_an_event_is_private(cast, sign_in):
+    event = publish(cast.cluster, by=cast.organiser, is_public="on", programme="")
+    ticket = tickets.ask(event, [], name="A Stranger", email="stranger@private.example")
+    submit(sign_in(cast.organiser), "training:change_event", event.pk, is_public="")
+
+    with pytest.raises(ValidationError, match="now only for"):
+        tickets.confirm(ticket)

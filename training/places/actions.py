@@ -25,7 +25,7 @@ from training.places.models import TIME_TO_CANCEL, Place
 from training.places.schools import school_that_sends
 from training.qualifications import actions as qualifications
 
-OWN_PLACE = "You can’t record that you attended yourself. Ask someone else who runs the course."
+OWN_PLACE = "You can’t record that you attended yourself. Ask another organiser, or the governance officer."
 HAS_BEGUN = "Every session of this course has begun, so no more places can be reserved."
 WAITS = "The school is on the waiting list. You can name someone once it has the place."
 

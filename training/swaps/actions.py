@@ -15,7 +15,7 @@ from training.places import actions as places
 from training.swaps import emails
 
 NOBODY_ELSE = "Every other school has all the places it can have. You can name someone else, or cancel the place."
-SCHOOLS_WAIT = "Schools are waiting for a place. Cancel yours: the first of them gets it, and you don’t pay."
+SCHOOLS_WAIT = "Schools are waiting for a place. Cancel yours, and the first of them gets it."
 
 
 def could_take(place):

@@ -53,6 +53,8 @@ def confirm(ticket):
             emails.ticket(booked)
             return booked
         ticket.user, ticket.name, ticket.email = user, "", ""
+    if not (event.is_public or (user and event.school_of(user))):  # it was public when they asked
+        raise ValidationError(f"This event is now only for: {event.for_whom}.")
     return _admit(event, ticket)
 
 

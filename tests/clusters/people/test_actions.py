@@ -374,14 +374,6 @@ def test_a_chair_of_governors_invitation_puts_no_head_beside_one_who_came_meanwh
         actions.accept(offered, by=friend)
 
 
-def test_an_officers_invitation_to_a_second_head_outlasts_the_officer(cast):
-    cast.member.posts.update(accepted_at=timezone.now() - timedelta(days=100))
-    offered = actions.offer(cast.moss_bank, job=Job.HEAD, email=cast.deputy.email, name="Deputy", by=cast.officer)
-    cast.officer.posts.update(ends_on=timezone.localdate())
-
-    assert actions.accept(offered, by=cast.deputy).accepted_at
-
-
 def test_a_chair_of_governors_does_not_renew_an_invitation_to_a_second_head(cast):
     chair = factories.person()
     factories.post(chair, cast.moss_bank, Job.CHAIR_OF_GOVERNORS)

@@ -22,10 +22,10 @@ from tests.pages import hidden, text
 def test_nobody_puts_themselves_on_a_panel_and_others_are_asked_first(money, cast, emails_to):
     own, other = cast.organiser.posts.get(school=cast.brook_lane), cast.member.posts.get()
 
-    with pytest.raises(ValidationError, match="You can’t put yourself on a panel"):
+    with pytest.raises(ValidationError, match="Only the chair or another organiser"):
         actions.choose(money.budget, [own, other], by=cast.organiser)
     on_panel = money.sits(cast.organiser, cast.brook_lane)
-    with pytest.raises(ValidationError, match="allow yourself to award from the reserve"):
+    with pytest.raises(ValidationError, match="let you award from the reserve"):
         actions.choose(money.budget, [own, other], reserve=[own], by=cast.organiser)
     on_panel.delete()
     actions.choose(money.budget, [other], reserve=[other], by=cast.organiser)

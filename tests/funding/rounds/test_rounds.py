@@ -4,12 +4,15 @@ from datetime import date, timedelta
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from funding.models import Budget
+from funding.models import Budget, Round
+from funding.rounds import actions
 from funding.rounds.dates import suggested
 from funding.tasks import tell_panels
 from meetings.models import Term
+from tests import factories
 from tests.pages import confirm, day_in, send, text
 
 TERMS = [
@@ -89,3 +92,29 @@ def test_someone_hears_that_requests_wait_for_a_panel_with_nobody_on_it(cast, mo
 
     assert "nobody is on the panel" in emails_to(reader)[-1].text
     assert ("Invite an organiser" in emails_to(reader)[-1].text) != has_organiser
+
+
+def test_a_round_that_is_extended_is_announced_and_its_panel_is_asked_again(cast, money, told):
+    money.sits(cast.lender, cast.brook_lane)
+    money.request()
+    longer = money.round
+    with time_machine.travel(f"{longer.closes_on + timedelta(days=1)}T10:00Z"):
+        tell_panels()
+        told()
+        longer.closes_on, longer.panel_on = (day + timedelta(days=28) for day in (longer.closes_on, longer.panel_on))
+        actions.change(longer, by=cast.organiser)
+    assert "Changed: a panel meets on" in told()[cast.member.email][0]
+
+    with time_machine.travel(f"{longer.closes_on + timedelta(days=1)}T10:00Z"):
+        tell_panels()
+    assert cast.lender.email in told()
+
+
+def test_no_request_goes_to_a_panel_whose_meeting_was_moved_and_is_over(cast, money):
+    last_day = money.round.closes_on
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day=str(last_day - timedelta(days=2)))
+    Round.objects.update(meeting=meeting)
+    assert Round.objects.open()
+
+    with time_machine.travel(f"{last_day}T10:00Z"), pytest.raises(ValidationError, match="No panel is planned"):
+        money.request()

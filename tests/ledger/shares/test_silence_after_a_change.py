@@ -123,14 +123,15 @@ def test_a_school_that_was_never_emailed_is_not_asked_by_its_acting_heads_own_em
     assert "counts as agreement" not in row(seven, sign_in, "School 102")
 
 
-def test_silence_counts_once_a_school_is_asked_again_and_told_so(seven, time_machine, sign_in):
+def test_a_school_that_had_to_answer_still_must_when_it_is_asked_again(seven, time_machine, sign_in):
     ask(seven, {1: 600})
     change(seven, {1: 100})
     change(seven, {1: 200})
     deliver()
     go_past(time_machine)
 
-    assert "counts as agreement" in row(seven, sign_in, "School 102")
+    assert "that counts" not in asks(seven.heads[1]).get(state="sent").body
+    assert "counts as agreement" not in row(seven, sign_in, "School 102")
 
 
 def test_silence_counts_where_the_email_that_arrived_said_so(seven, time_machine, sign_in):
@@ -147,10 +148,12 @@ def test_silence_counts_where_the_email_that_arrived_said_so(seven, time_machine
     assert "counts as agreement" in row(seven, sign_in, "School 102")
 
 
-def test_a_school_that_is_left_out_and_put_back_must_answer(seven, time_machine):
+@pytest.mark.parametrize("meanwhile", [[{2: 100}], [{1: 0, 2: 100}], [{2: 100}, {1: 90, 2: 100}]])
+def test_a_school_that_is_left_out_and_put_back_must_answer(seven, time_machine, meanwhile):
     invoice = ask(seven, {1: 100, 2: 100})
     query(share_of(invoice, seven.schools[1]), reason="We never ordered this", by=seven.heads[1])
-    change(seven, {2: 100})
+    for shares in meanwhile:
+        change(seven, shares)
     invoice = change(seven, {1: 100, 2: 100})
     agree(share_of(invoice, seven.schools[2]), by=seven.heads[2])
     deliver()

@@ -5,9 +5,11 @@ from datetime import date
 import pytest
 
 from clusters.models import HistoryLine
+from home import actions as home
 from meetings.models import ClosedDay, Term
 from meetings.terms import actions
 from meetings.terms.reading import TermDates
+from tests import factories
 
 FIRST, SECOND = date(2027, 1, 4), date(2027, 2, 12)
 
@@ -62,3 +64,28 @@ def test_two_people_change_closed_days_and_nothing_is_lost(cast):
         "changed the closed days: closed on Friday 12 February, boiler; open on Monday 4 January",
         "changed the closed days: closed on Thursday 6 May, polling day",
     ]
+
+
+def test_schools_and_organisers_hear_that_a_half_term_has_moved(cast, told):
+    def spring(last, first):
+        days = (date(2027, 1, 4), date(2027, 2, last)), (date(2027, 2, first), date(2027, 3, 25))
+        return [Term(first_day=first_day, last_day=last_day) for first_day, last_day in days]
+
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-02-11")
+    told()
+    actions.set_terms(cast.ashworth, spring(12, 22), by=cast.officer)
+    assert not told()
+
+    actions.set_terms(cast.ashworth, spring(5, 15), by=cast.officer)
+
+    heard = told()
+    assert "8 to 12 February, now holidays; 15 to 19 February, now in term" in heard[cast.sbm.email][0]
+    assert "The term dates have changed, so this is now in the holidays" in heard[cast.organiser.email]
+
+
+def test_whoever_runs_a_meeting_hears_that_its_host_is_closed(cast, news_to):
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
+
+    home.set_closed_days(cast.moss_bank, {date(2027, 1, 14): "INSET"}, by=cast.sbm)
+
+    assert "is now closed that day" in news_to(cast.organiser)[-1]

@@ -366,6 +366,8 @@ def test_the_autumn_after_a_summer_term_is_of_the_same_year(then):
         ("Half term starts\tHalf term ends\tHalf term starts\tHalf term ends", "23 October\t2 November"),
         ("First day\tMid-term start date\tMid-term end date\tLast day", "26 October\t30 October"),
         ("Half term starts\tHalf term ends\tSchool reopens\tTerm ends", "23 October\t2 November"),
+        ("Half term starts\tHalf term ends\tBack to school\tTerm ends", "23 October\t2 November"),
+        ("Half term starts\tHalf term ends\tPupils back\tTerm ends", "23 October\t2 November"),
         ("Term starts\tHalf term ends\tHalf term starts\tTerm ends", "23 October\t2 November"),
     ],
 )

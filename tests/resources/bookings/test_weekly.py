@@ -111,3 +111,12 @@ def test_all_weeks_are_cancelled_in_one_email_when_the_sharing_stops(cast, swimm
 
     assert len(told()[cast.sbm.email]) == 1
     assert days(state="cancelled") == days()
+
+
+def test_weeks_without_term_dates_are_pointed_out(cast, minibus, sign_in):
+    cast.ashworth.terms.create(first_day=date(2027, 1, 4), last_day=date(2027, 2, 12))
+    typed = {"date": "2027-01-14"} | boxes("until", "26 2 2027") | {"start": "10am", "end": "midday"}
+
+    checked = send(sign_in(cast.sbm), minibus.get_absolute_url(), **typed, purpose="Trip")
+
+    assert "We don’t have the term dates for Thursday 18 February to Thursday 25 February" in text(checked)

@@ -2,13 +2,15 @@
 
 from datetime import UTC, date, datetime
 
+import pytest
+from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from ledger.models import Share, SharedInvoice
 from resources import tasks
 from resources.contracts import actions
 from resources.models import Contract
-from tests.pages import confirm, press, words
+from tests.pages import confirm, day_in, press, submit, words
 from tests.resources.helpers import page
 
 
@@ -79,3 +81,42 @@ def test_a_school_that_joins_in_may_is_invoiced_from_may(cast, contract, member,
     invoice = SharedInvoice.objects.get(number=2)
     assert invoice.delivered_on == date(2027, 5, 4)
     assert "4 May 2027 to 31 August 2027" in invoice.title
+
+
+def test_cutting_a_contract_short_says_that_it_was_invoiced_for_longer(cast, sign_in, draft, join, news_to):
+    contract = actions.record(
+        draft(payer=cast.brook_lane, notice_on=None, renews_on=None), schools=[], by=cast.organiser
+    )
+    join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on)
+    tasks.invoice_contracts()
+
+    last_day = day_in("last_day", date(2026, 12, 31))
+    client = sign_in(cast.organiser)
+    check = submit(client, "resources:change_contract", contract.pk, **last_day)
+    assert "Schools were invoiced for longer" in words(check)
+    confirm(client, check)
+    assert "Schools were invoiced for longer" in news_to(cast.sbm)[-1]
+
+
+def test_a_contract_that_is_cut_short_does_not_renew_after_its_end(cast, sign_in, contract):
+    last_day = day_in("last_day", date(2027, 6, 30))
+    refused = submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, **last_day)
+
+    assert "The contract now ends before this day" in words(refused)
+
+
+def test_a_school_cannot_join_for_a_year_that_would_never_be_invoiced(cast, draft, join, now):
+    two_years = draft(payer=cast.brook_lane, ends_on=date(2028, 9, 1), notice_on=None, renews_on=None)
+    contract = actions.record(two_years, schools=[], by=cast.organiser)
+    now.move_to("2027-09-06T09:00Z")
+
+    with pytest.raises(ValidationError, match="Choose a first day from Wednesday 1 September 2027"):
+        join(contract, cast.moss_bank, cast.sbm, starts_on=date(2027, 8, 31))
+    join(contract, cast.moss_bank, cast.sbm, starts_on=date(2027, 9, 1))
+
+
+def test_schools_hear_of_another_first_day(cast, contract, member, news_to):
+    contract.starts_on = date(2026, 10, 1)
+    actions.change(contract, seen=contract.version, by=cast.organiser)
+
+    assert "1 October" in news_to(cast.sbm)[-1]

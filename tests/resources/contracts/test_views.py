@@ -143,7 +143,7 @@ def test_a_contract_says_which_of_its_invoices_were_withdrawn(cast, draft, join,
 
 def test_an_earlier_last_day_is_checked_first_and_the_schools_are_told(cast, contract, member, sign_in, news_to):
     client = sign_in(cast.organiser)
-    earlier = day_in("last_day", contract.last_day - timedelta(days=1))
+    earlier = day_in("last_day", contract.last_day - timedelta(days=1)) | day_in("renews_on", contract.last_day)
 
     asked = submit(client, "resources:change_contract", contract.pk, **earlier)
     assert "You can’t make the last day later again" in words(asked)

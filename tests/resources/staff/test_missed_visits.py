@@ -4,11 +4,13 @@ from datetime import UTC, date, datetime
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
+from home.actions import set_closed_days
 from resources.models import Absence
 from resources.staff import actions
 from resources.staff.timetable import is_at_work
-from tests.pages import text
+from tests.pages import text, words
 from tests.resources.helpers import at, page
 
 
@@ -84,3 +86,41 @@ def test_a_missed_last_visit_can_be_entered_until_it_is_charged(cast, therapist,
 
     assert "already been charged" not in text(client.get(page("be_away", therapist)))
     assert page("be_away", therapist) in text(client.get(therapist.get_absolute_url()))
+
+
+@pytest.mark.parametrize("host", ["moss_bank", "brook_lane"])
+def test_a_school_hears_that_the_place_of_its_lesson_is_closed(cast, therapist, add, agree, third, told, host):
+    add(cast.ferndale, place=getattr(cast, host))
+    agree()
+    told()
+
+    set_closed_days(getattr(cast, host), {date(2027, 1, 14): "INSET"}, by=cast.officer)
+
+    assert {third.email, therapist.person.email} <= told().keys()
+
+
+def test_an_employer_tells_its_own_staff_that_it_is_closed(cast, add, told):
+    add(cast.brook_lane)
+    told()
+
+    set_closed_days(cast.brook_lane, {date(2027, 1, 14): "INSET"}, by=cast.lender)
+
+    assert not told()
+
+
+def test_a_school_is_warned_before_it_agrees_to_weeks_without_term_dates(cast, sign_in, therapist, add):
+    cast.ashworth.terms.create(first_day=date(2027, 1, 4), last_day=date(2027, 2, 12))
+    add(cast.moss_bank)
+    sharing = actions.ask(therapist, by=cast.lender).schools.get()
+
+    page = sign_in(cast.sbm).get(reverse("resources:agree_to_share", args=[sharing.pk]))
+
+    assert "We don’t have the term dates for Thursday 18 February to Thursday 18 March" in words(page)
+
+
+def test_nobody_is_shared_beyond_their_last_day_at_the_employer(cast, therapist):
+    therapist.person.posts.update(ends_on=date(2027, 6, 1))
+    therapist.pk, therapist.starts_on, therapist.ends_on = None, date(2027, 4, 12), date(2027, 6, 2)
+
+    with pytest.raises(ValidationError, match="Bronwen Hughes will have left"):
+        actions.share(therapist, by=cast.lender)

@@ -1,0 +1,124 @@
+"""Invitations, roles and promises don't outlive the people and schools that they rest on."""
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from accounts import actions as accounts
+from clusters import tasks
+from clusters.models import Post, School, Succession
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from clusters.successions import actions as successions
+from resources import tasks as resource_tasks
+from resources.cover import actions as cover
+from tests import factories
+from tests.present import now
+from tests.resources.conftest import need, site_manager, third
+from tests.resources.helpers import certify
+from tests.resources.staff.conftest import add, agree, therapist
+
+__all__ = ["add", "agree", "need", "now", "site_manager", "therapist", "third"]
+
+
+@pytest.fixture
+def invite(cast):
+    """Invite a stranger to Moss Bank."""
+
+    def invited(job, *, by, **days):
+        stranger = factories.person("stranger@private.example")
+        return people.offer(cast.moss_bank, job=job, email=stranger.email, name="A Stranger", by=by, **days)
+
+    return invited
+
+
+def accept(post):
+    return people.accept(post, by=post.user)
+
+
+def test_the_invitation_of_a_removed_officer_must_be_sent_again(cast, invite, now):
+    rogue = factories.person("rogue@ashworth.example")
+    job = factories.post(rogue, cast.ashworth)
+    post = invite(Job.HEAD, by=rogue)
+    people.end(job, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="has left"):
+        accept(post)
+    now.shift(120)
+    people.resend(post, by=cast.officer)
+    assert accept(post).accepted_at
+
+
+def test_an_invitation_from_a_closed_account_does_not_work(cast, invite):
+    post = invite(Job.SBM, by=cast.member)
+    accounts.close_account(cast.member, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="has left"):
+        accept(post)
+
+
+def test_an_invitation_sent_after_giving_notice_ends_with_its_sender(cast, invite, now):
+    people.end(cast.member.posts.get(school=cast.moss_bank), ends_on=date(2026, 11, 25), by=cast.officer)
+    post = invite(Job.SBM, by=cast.member)
+    now.move_to("2026-11-25T09:00Z")
+
+    with pytest.raises(ValidationError, match="has left"):
+        accept(post)
+
+
+def test_the_next_head_teacher_can_accept_after_the_last_one_has_left(cast, invite, now):
+    people.end(cast.member.posts.get(school=cast.moss_bank), ends_on=date(2026, 11, 25), by=cast.officer)
+    post = invite(Job.HEAD, starts_on=date(2026, 11, 25), by=cast.member)
+    now.move_to("2026-11-27T09:00Z")
+
+    assert accept(post).accepted_at
+
+
+def test_roles_end_a_year_after_their_school_closed(cast, now):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=date(2026, 11, 20))
+    people_there = cast.sbm.posts.filter(school=cast.moss_bank)
+
+    now.move_to("2027-11-20T09:00Z")
+    tasks.empty_closed_schools()
+    assert people_there.current()
+
+    now.move_to("2027-11-21T09:00Z")
+    tasks.empty_closed_schools()
+    assert not people_there.current()
+    assert Post.objects.current().filter(school=cast.brook_lane)
+
+
+def test_leaders_have_time_to_finish_even_if_the_register_has_no_closing_day_yet(cast):
+    academy = factories.school("Moss Bank Academy", opened_on=date(2027, 1, 1))
+    link = Succession.objects.create(predecessor=cast.moss_bank, successor=academy, successor_urn=academy.urn)
+    post = cast.sbm.posts.get(school=cast.moss_bank)
+
+    successions.confirm(link, people=[post], by=cast.officer)
+
+    assert cast.sbm.posts.get(school=cast.moss_bank).ends_on == date(2027, 5, 1)
+
+
+@pytest.mark.parametrize(("leaves_on", "is_asked_again"), [(date(2027, 1, 14), True), (date(2027, 1, 15), False)])
+def test_cover_is_asked_for_again_if_its_person_will_have_left(
+    cast, need, site_manager, told, leaves_on, is_asked_again
+):
+    asked = cover.accept(cover.ask(need(), by=cast.sbm), school=cast.brook_lane, person=site_manager, by=cast.lender)
+    people.end(site_manager.posts.get(), ends_on=leaves_on, by=cast.organiser)
+    told()
+
+    resource_tasks.withdraw_cover_of_leavers()
+
+    asked.refresh_from_db()
+    assert (asked.lender is None) == (cast.sbm.email in told()) == is_asked_again
+
+
+def test_an_employer_hears_that_it_has_promised_someone_twice(cast, need, therapist, add, agree, third, news_to):
+    certify(therapist.person, renew_by="2027-07-01")
+    asked = cover.ask(need(school=cast.ferndale), by=third)
+    cover.accept(asked, school=cast.brook_lane, person=therapist.person, by=cast.lender)
+    add(cast.moss_bank)
+
+    agree()
+
+    assert "is now also due at another school" in news_to(cast.lender)[-1]
