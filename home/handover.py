@@ -25,14 +25,14 @@ ACTING_FOR = timedelta(days=366)
 """Earlier notes are shown too where the last person stayed for less than this: they may only have been acting."""
 
 
-def school_taken_over_by(user):
-    """The school at which `user` followed someone else in the last two months; None for everyone else."""
+def schools_taken_over_by(user):
+    """The schools at which `user` followed someone else in the last two months, the latest first."""
     schools = [school for school, day in roles_of(user).since.items() if day > timezone.localdate() - NEW_FOR]
     if not schools:
-        return None
+        return []
     mine = Post.objects.current().filter(user=user, school__in=schools, job__in=BUDGET_HOLDERS).select_related("school")
-    post = mine.filter(Exists(_former(OuterRef("school"), OuterRef("job"), user))).order_by("-starts_on").first()
-    return post.school if post else None
+    posts = mine.filter(Exists(_former(OuterRef("school"), OuterRef("job"), user))).order_by("-starts_on", "pk")
+    return list(dict.fromkeys(post.school for post in posts))
 
 
 def page_of(school, user):

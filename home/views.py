@@ -47,7 +47,7 @@ def home(request):
     if not request.user.is_authenticated:
         return front(request)
     template, page = person.page_of(request.user)
-    return render(request, template, page | {"taken_over": handovers.school_taken_over_by(request.user)})
+    return render(request, template, page | {"taken_over": handovers.schools_taken_over_by(request.user)})
 
 
 @requires(Permission.SCHOOL_TAKE_OVER, on=School)

@@ -20,6 +20,13 @@ def neighbours_of(user):
     return Group.objects.where(user, may=Permission.COVER_ASK).active().order_by("kind", "name").first()
 
 
+def groups_of_other_schools(user, schools):
+    """The groups in which `user` can ask for cover for a school that isn't among `schools`, by name."""
+    here = {school.pk for school in schools}
+    others = [group for group, led in roles_of(user).budgets.items() if led - here]
+    return list(Group.objects.where(user, may=Permission.COVER_ASK).active().filter(pk__in=others).order_by("name"))
+
+
 def schools_that_could_join(contract, user):
     """The schools that `user` may put into `contract` and that aren't in it."""
     if contract.is_over:

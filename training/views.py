@@ -38,6 +38,11 @@ from training.places.forms import NamesForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of
 
+CHANGES_AWARDS = (
+    "Another provider, qualification or time to renew also changes the record of everyone who has already attended. "
+    "If it’s only for later sessions, add a new course instead."
+)
+
 
 @signed_in
 def list_(request):
@@ -97,7 +102,7 @@ def detail(request, course):
         context["may_ask_cover"] = row.school in members.schools_led_by(user, course.group)
         context |= {"row": row, "form": NamesForm(course=course, row=row, sessions=sessions)}
         context["swaps"] = Swap.objects.open().of_course(course).for_listing()
-    if not own and user.has_perm(Permission.PLACE_TAKE, course):
+    if (not own or _sits_for_another(user, course, own)) and user.has_perm(Permission.PLACE_TAKE, course):
         context["may_take_place"] = not course.have_all_begun
         context["own_place"] = next((place for place in places if place.person_id == user.pk), None)
         context["is_waiting"] = any(place.is_waiting and place.asked_by_id == user.pk for place in places)
@@ -107,6 +112,12 @@ def detail(request, course):
         if any(session.is_over for session in sessions):
             context["said"] = Feedback.objects.of_course(course)
     return render(request, "training/detail.html", context)
+
+
+def _sits_for_another(user, course, own):
+    """Whether `user` is invited for a school whose places they don't reserve, such as one that they govern."""
+    seats = {school for group in course.groups for school in roles_of(user).seats.get(group.pk, ())}
+    return bool(seats - {row.school.pk for row in own})
 
 
 @requires(Permission.COURSE_COMMISSION, on=Group)
@@ -202,6 +213,7 @@ def change(request, course):
         title="Change the course",
         lead=told,
         happens=_frees_places("If the price rises", course) if course.opened_at else [],
+        warnings=[CHANGES_AWARDS] if course.award and course.places.attended().exists() else [],
         refusal=course.why_closed,
         done=lambda changed: "The change is saved." if changed else "Nothing changed, so nobody is told.",
         back=course,

@@ -70,9 +70,16 @@ def count_of_decision(request):
     return Counter({True: "yes", False: "maybe"}.get(vote.is_for, "no") for vote in request.votes.all())
 
 
-def average_score(seats):
-    """Of those who gave one; None if nobody has."""
-    scores = [seat.vote.score for seat in seats if seat.vote and seat.vote.score and not seat.interest]
+def votes_that_count(request, seats):
+    """Those of the `seats` or, once `request` is decided, those that decided it, whatever has changed since."""
+    if request.decided_at:
+        return list(request.votes.select_related("person").order_by("person__name", "pk"))
+    return [seat.vote for seat in seats if seat.vote and not seat.interest]
+
+
+def average_score(votes):
+    """Of those that have one; None if none has."""
+    scores = [vote.score for vote in votes if vote.score]
     return sum(scores) / len(scores) if scores else None
 
 

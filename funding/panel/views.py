@@ -12,7 +12,15 @@ from common.pages import form_page, press
 from funding.models import Budget, FundingRequest, PanelMember
 from funding.panel import actions
 from funding.panel.forms import BACK, DecideForm, InterestForm, PanelForm, RemarkForm, VoteForm
-from funding.panel.seats import average_score, count_of_decision, count_votes, seats_of, why_no_part, why_not_decided_by
+from funding.panel.seats import (
+    average_score,
+    count_of_decision,
+    count_votes,
+    seats_of,
+    votes_that_count,
+    why_no_part,
+    why_not_decided_by,
+)
 from funding.requests.actions import send_back
 from funding.requests.names import question_about
 
@@ -26,14 +34,16 @@ def request(request, asks):
     runs, seats = user.has_perm(Permission.FUNDING_RUN, asks), seats_of(asks)
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)
     sees_votes = is_on_panel and not why_no_part(user, asks)
+    counted = votes_that_count(asks, seats) if sees_votes else []
     lines, is_in_group = asks.lines.all(), user.has_perm(Permission.FUNDING_VIEW, asks.budget)
     context = {
         "asks": asks,
         "lines": lines,
         "per_term": sum(line.pence for line in lines),
         "remarks": asks.remarks.select_related("person"),
-        "seats": seats if sees_votes else [],
-        "average": average_score(seats),
+        "seats": seats if sees_votes and is_open else [],
+        "deciding_votes": counted if not is_open else [],
+        "average": average_score(counted),
         "runs": runs,
         "records": runs and sees_votes,
         "votes": [(seat.member.school, seat.shape) for seat in seats],

@@ -47,14 +47,14 @@ class Preview:
 @requires(Permission.FUNDING_ASK, on=Budget)
 def ask(request, budget):
     """Write a new request: ?school= says for which of one's schools, ?copy= which earlier one it begins as."""
-    own = members.schools_answered_for(request.user, budget.group) or members.schools_spoken_for(
-        request.user, budget.group
-    )
+    spoken_for = members.schools_spoken_for(request.user, budget.group)
+    first = members.schools_answered_for(request.user, budget.group) or spoken_for
+    own = list(dict.fromkeys([*first, *spoken_for]))
     asks = FundingRequest(budget=budget, school=members.one_of(own, request.GET.get("school")))
     lines, partners = [], []
     if copied := request.GET.get("copy"):
         seen = FundingRequest.objects.where(request.user, may=Permission.FUNDING_VIEW)
-        earlier = get_object_or_404(seen.of_schools(own).sent().for_guard(), pk=id_in(copied))
+        earlier = get_object_or_404(seen.of_schools(first).sent().for_guard(), pk=id_in(copied))
         lines, partners = list(earlier.lines.all()), earlier.partners.all()
         for name in RequestForm.Meta.fields:
             if name != "partners":

@@ -91,24 +91,28 @@ def match(lines, recharges, *, own=(), payments=()):
             if back and back >= line.day:
                 doubt = f"The same amount went back on {dates.short_day(back)}"
             for recharge, part in open_.take(paid, pence):
-                again = _why_again(line, recharge, others[part], is_named=is_named)
+                again = _why_again(line, recharge, others[part], is_named=is_named, own=open_.own)
                 why = open_.why_unlikely(line, recharge) or again or doubt
                 found.setdefault(place, []).append(Match(line, recharge, open_.others[recharge], part, why))
     return [match for place in sorted(found) for match in found[place]]
 
 
-def _why_again(line, recharge, payments, *, is_named):
+def _why_again(line, recharge, payments, *, is_named, own):
     """Why `line` may be one of the `payments` of its amount over again; empty otherwise. Unless it `is_named` by the
-    reference of `recharge`, that may have been for another one between the same two."""
+    reference of `recharge`, that may have been for another one between the same two, or of another `own` school: a
+    file doesn't say whose account it is."""
     for payment in payments:
-        is_alike = payment.recharge == recharge or (not is_named and _parties(payment.recharge) == _parties(recharge))
+        is_between_same = _parties(payment.recharge, own) == _parties(recharge, own)
+        is_alike = payment.recharge == recharge or (not is_named and is_between_same)
         if is_alike and abs(payment.paid_on - line.day) <= NEAR:
             return f"The same amount is already recorded as paid on {dates.short_day(payment.paid_on)}"
     return ""
 
 
-def _parties(recharge):
-    return [getattr(recharge, f"{party}_id") for party in PARTIES]
+def _parties(recharge, own=()):
+    """The ids of who owes and is owed, with "own" for any of the schools `own`."""
+    ids, own = {party: getattr(recharge, f"{party}_id") for party in PARTIES}, {school.pk for school in own}
+    return ["own" if party.endswith("school") and pk in own else pk for party, pk in ids.items()]
 
 
 def ticked(values, recharges):

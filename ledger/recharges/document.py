@@ -97,7 +97,7 @@ def _carries_others(recharge):
 
 def _how_to_move(journal):
     councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
-    if len(councils) > 1:
+    if len(councils) > 1 and journal.left_pence:
         return (
             "The schools had the same council when the cost was shared. Ask both councils how to move the amount now."
         )

@@ -14,6 +14,8 @@ from ledger.statements.statement import Statement, in_rows, years
 
 A_YEAR = 5_000
 """More rows than a school has in a year."""
+YEARS_SHOWN = 4
+"""Choosing the earliest of them shows one more."""
 
 
 @requires(Permission.STATEMENT_VIEW, on=School)
@@ -28,7 +30,7 @@ def statement(request, school):
     context = {
         "school": school,
         "year": year,
-        "years": [(each, each == year) for each in of_school],
+        "years": [(each, each == year) for each in of_school[: max(of_school.index(year) + 2, YEARS_SHOWN)]],
         "statement": statement,
         "page": page,
         "layouts": [(name, title) for name, (title, _) in LAYOUTS.items() if name == "xero" or not school.is_partner],

@@ -119,7 +119,8 @@ def answered(request, token):
         return closed(request, question)
     if question.answer is None:
         return redirect("meetings:answer_by_email", token)
-    also_waiting = [each for each in waiting_for_reply(question.person) if each.meeting != question.meeting]
+    this = question.meeting, question.school
+    also_waiting = [each for each in waiting_for_reply(question.person) if (each.meeting, each.school) != this]
     return _details(
         request,
         question,

@@ -7,15 +7,13 @@ from meetings.attendance.models import Attendance
 
 
 def was_there(meeting):
-    """{school: whether it came} of the schools that were in the group on that day. Where nobody has recorded it, a
-    school that said it would come did. Two or three queries."""
+    """{school: whether it came}, by name, as the minutes have it: who is in the group may have changed since. Before
+    they are begun, a school came if it said it would. One or three queries."""
+    if recorded := meeting.attendances.select_related("school").order_by("school__name", "school__urn"):
+        return {each.school: each.state == Attendance.State.PRESENT for each in recorded}
     schools = members.member_schools(meeting.group, dates.in_london(meeting.starts_at).date())
-    if recorded := dict(meeting.attendances.values_list("school", "state")):
-        came = {school for school, state in recorded.items() if state == Attendance.State.PRESENT}
-    else:
-        coming = meeting.answers.up_to_date().exclude(choice=Answer.Choice.CANT_COME)
-        came = set(coming.values_list("school", flat=True))
-    return {school: school.pk in came for school in schools}
+    coming = set(meeting.answers.up_to_date().exclude(choice=Answer.Choice.CANT_COME).values_list("school", flat=True))
+    return {school: school.pk in coming for school in schools}
 
 
 def schools_away(meeting):

@@ -19,7 +19,7 @@ from meetings.invited import invited_to
 from meetings.minutes import emails
 from meetings.minutes.drafts import lock_minutes
 from meetings.minutes.merging import merge
-from meetings.minutes.models import ConfidentialPart, Correction, Note
+from meetings.minutes.models import ConfidentialPart, Correction, Minutes, Note
 from meetings.models import AgendaItem, Meeting
 from meetings.terms.closures import school_day_after
 from outbox import actions as outbox
@@ -40,12 +40,14 @@ def begin(meeting, *, by):
 @transaction.atomic
 def name_note_taker(meeting, person, *, by):
     """Let `person` write the minutes of `meeting` in place of whoever else did; None leaves them to those who run it.
-    Raises ValidationError if it was cancelled, and for someone who isn't invited."""
+    Raises ValidationError if it was cancelled or its minutes are agreed, and for someone who isn't invited."""
     meeting = Meeting.objects.locked(meeting)
     if person == meeting.note_taker:
         return  # a second press
     if meeting.cancelled_at:
         raise ValidationError(meeting.why_closed)
+    if Minutes.objects.filter(meeting=meeting, agreed_at__isnull=False).exists():
+        raise ValidationError("The minutes have been agreed, and say who took the notes.")
     if person and person not in invited_to(meeting).people:
         raise ValidationError({"person": f"{person} isn’t invited to this meeting. Choose someone else."})
     if meeting.note_taker:

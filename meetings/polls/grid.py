@@ -62,10 +62,11 @@ class Column:
 
 
 class Grid:
-    """The answers of all schools that are in the poll's group today. Four queries."""
+    """The answers of all schools that are in the poll's group today, or were when it ended. Four queries."""
 
     def __init__(self, poll):
-        self.poll, self.posts = poll, members.seated_posts(poll.group)
+        ended_at = poll.meeting.booked_at if poll.meeting else poll.cancelled_at
+        self.poll, self.posts = poll, members.seated_posts(poll.group, ended_at and timezone.localdate(ended_at))
         given = {
             (answer.date_id, answer.school_id): answer.choice for answer in PollAnswer.objects.filter(date__poll=poll)
         }

@@ -3,9 +3,9 @@ child."""
 
 from django.core.validators import MaxValueValidator
 from django.db import models
-from django.db.models import Prefetch, Q
+from django.db.models import Exists, OuterRef, Prefetch, Q
 
-from partnerships.years import OfSchoolYear
+from partnerships.years import OfSchoolYear, year_of
 
 SMALL = 5
 """Fewer than that could show who is meant, so only the group's own people see it. Others get totals rounded to it, so
@@ -16,6 +16,11 @@ class TallyQuerySet(models.QuerySet):
     def current(self):
         """Those that the schools count now."""
         return self.filter(ended_at=None)
+
+    def counted_in(self, year):
+        """The same, and for a school year that is over those that have numbers in it."""
+        had_numbers = Exists(TermNumber.objects.filter(tally=OuterRef("pk"), year=year))
+        return self.filter(Q(ended_at=None) | had_numbers) if year < year_of() else self.current()
 
     def with_numbers(self, year):
         """With their numbers of the school year `year`, by school."""

@@ -27,7 +27,7 @@ def numbers(request, group):
         "school_year": years.label(year),
         "picks": years.picks(year),
         "terms": TermNumber.Term.labels,
-        "tables": [(tally, *_table(tally, by_school)) for tally in group.tallies.current().with_numbers(year)],
+        "tables": [(tally, *_table(tally, by_school)) for tally in group.tallies.counted_in(year).with_numbers(year)],
         "own": members.schools_led_by(request.user, group),
     }
     return render(request, "partnerships/tallies/list.html", context)

@@ -23,8 +23,8 @@ def hold(room, thing, *, schools, by):
     """Book `room` for the time of `thing`, on each of its days, in place of any that it holds. Return the first
     booking. The caller has locked `thing`, so that nobody moves it meanwhile. Raises what booking it does.
 
-    If `by` books for several schools, one of the `schools` that take part comes first."""
-    own = sorted(schools_that_book(by, room), key=lambda school: school not in schools)
+    If `by` books for several schools, the host comes first, and then the other `schools` that take part."""
+    own = sorted(schools_that_book(by, room), key=lambda school: (school != thing.host_school, school not in schools))
     release(thing, reason="Another room was chosen", by=by)
     school = room.owner if room.owner in own else own[0]
     bookings = [_book(room, school, thing, times, by=by) for times in thing.times]

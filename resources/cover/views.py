@@ -23,7 +23,7 @@ from resources.cover.forms import AcceptForm, AskForm
 from resources.cover.links import read_link
 from resources.forms import ReasonForm
 from resources.models import CoverRequest, SupplyPerson, Work
-from resources.schools import own_schools
+from resources.schools import groups_of_other_schools, own_schools
 from resources.uses.views import used_page
 
 
@@ -48,6 +48,7 @@ def ask_cover(request, group):
     that day, where not every school can help or none has signed up, where one asks for one of several schools, or where
     a specialist on the group's list could come. The address may say when: ?date=2027-01-14&start=9am&end=4pm."""
     own, day = own_schools(request.user, group), dates.day_in(request.GET.get("date"))
+    other_groups = groups_of_other_schools(request.user, own)
 
     def check(form):
         cover, schools = form.instance, actions.schools_to_ask(form.instance)
@@ -73,7 +74,8 @@ def ask_cover(request, group):
         request,
         form,
         lambda form: actions.ask(form.instance, by=request.user),
-        title="Ask for cover",
+        title=f"Ask for cover at {own[0].short_name}" if other_groups and len(own) == 1 else "Ask for cover",
+        other_groups=other_groups,
         adds="a request for cover",
         lead=f"Schools of {group} that could help are asked, the nearest first. The first to accept sends someone.",
         template="resources/cover/ask.html",

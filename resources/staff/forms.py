@@ -77,7 +77,7 @@ class ShareForm(PeriodForm):
         cleaned = super().clean()
         shared, post = self.instance, cleaned.get("post")
         if post:
-            shared.person, shared.employer, cleaned["person_name"] = post.user, post.school, ""
+            shared.person, cleaned["employer"], cleaned["person_name"] = post.user, post.school, ""
         if cleaned.get("rate_pence") is not None:
             shared.rate_unit = Unit.HOUR
         return cleaned | {"vat_percent": _vat_of(cleaned, cleaned.get("work"))}
@@ -182,12 +182,16 @@ class AwayForm(PeriodForm):
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
-        if self.instance.shared.employer not in schools:
+        employer = self.instance.shared.employer
+        if employer not in schools:
             del self.fields["covered_by"]
+        self.fields["school"].label_from_instance = lambda school: "All schools" if school == employer else school
         ask_which_school(self, schools)
         self.initial["starts_on"] = timezone.localdate()
 
     def clean(self):
         if not self.cleaned_data.get("last_day"):
             self.cleaned_data["last_day"] = self.cleaned_data.get("starts_on")
+        if self.cleaned_data.get("school") not in (None, self.instance.shared.employer):
+            self.cleaned_data["covered_by"] = self.instance.covered_by = ""
         return super().clean()

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
-from clusters.models import Group
+from clusters.models import Group, School
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
@@ -270,10 +270,11 @@ def be_away(request, shared):
     """Say that the person doesn't come: the employer for all schools, another for itself."""
     is_employer, theirs = request.user.has_perm(Permission.STAFF_RUN, shared), schools_that_share(shared, request.user)
     refusal = "" if is_employer or theirs else "Your school hasn’t agreed to share them."
+    schools = theirs | School.objects.filter(pk=shared.employer_id) if is_employer else theirs
     absence = Absence(shared=shared, covered_by=shared.covered_by if is_employer else "")
     return form_page(
         request,
-        AwayForm(request.POST or None, instance=absence, schools=[shared.employer] if is_employer else theirs),
+        AwayForm(request.POST or None, instance=absence, schools=schools),
         lambda form: actions.be_away(form.instance, by=request.user),
         title=f"{shared.name} is away" if is_employer else f"{shared.name} didn’t come, or isn’t coming",
         happens=[

@@ -82,6 +82,7 @@ def event(request, pk):
         day=form.day,
         is_guest=is_guest,
         may_run=may_run,
+        counts_for=not is_guest and len(roles_of(user).jobs) > 1 and event.school_of(user),
         **more,
     )
 
