@@ -15,7 +15,7 @@ from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
 from clusters.permissions.scope import PARTS
-from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, Job, Role, job_rank
+from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, Job, Permission, Role, job_rank
 from clusters.schools.models import school_names
 
 ENOUGH_ORGANISERS = 2
@@ -158,22 +158,24 @@ def budget_holders_by_school(schools):
     return [(school, held[school.pk]) for school in schools]
 
 
-def sender_is_there(offer):
-    """Whether whoever made the `offer` of a post still has a role in which they could have. Whoever leaves may invite
-    the next person in their own role, unless their account was closed."""
+def why_not_in_force(offer):
+    """Why the `offer` of a post must be sent again: whoever made it couldn't make it today. Empty if they could, and
+    for a handover, unless their account was closed."""
     sender = offer.offered_by
-    if not sender or not sender.is_active:
-        return not sender
-    if sender.is_superuser or offer.replaces_id:
-        return True
-    near = Q(job=Job.OFFICER)
-    if offer.school_id:
-        near |= Q(school=offer.school_id)
-    if offer.group_id or (offer.school and offer.school.is_partner):
-        near |= Q(group__isnull=False)  # a group's organisers also invite to its parts and to its partners
-    held = sender.posts.accepted()
-    followed = held.filter(school=offer.school_id, job=offer.job, ends_on=offer.starts_on) if offer.school_id else ()
-    return held.current().filter(near).exists() or bool(followed)
+    if not sender or (sender.is_active and (offer.replaces_id or _may_invite(sender, offer))):
+        return ""
+    return f"{sender}, who invited you, has left. Ask the governance officer at the council to invite you again."
+
+
+def _may_invite(sender, offer):
+    if offer.group:
+        return sender.has_perm(Permission.GROUP_INVITE_PEOPLE, offer.group)
+    if offer.authority:  # the first officer of a new council is invited by one of the old
+        return sender.is_superuser or roles_of(sender).anywhere({Role.OFFICER})
+    inviting = Group.objects.where(sender, may=Permission.GROUP_INVITE_SCHOOLS)
+    has_it = Q(memberships__school=offer.school) | Q(school_invitations__school=offer.school)
+    is_their_partner = offer.school.is_partner and inviting.filter(has_it).exists()
+    return is_their_partner or sender.has_perm(Permission.SCHOOL_INVITE_PEOPLE, offer.school)
 
 
 def organisers(group):

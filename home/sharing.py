@@ -16,6 +16,7 @@ ROWS = ["Cover, in hours", "Rooms, in hours", "Trips in vehicles", "Miles in veh
 ROWS += ["Places on courses", "Help, in days"]
 AGREED = Q(agreed_at__isnull=False)
 PENCE = ExpressionWrapper(F("rate_pence") * F("used_quantity"), DecimalField())
+CHARGED = AGREED & Q(recharge__invoice__credit_note=None)
 HOUR = timedelta(hours=1)
 
 
@@ -40,7 +41,9 @@ def page_of(school, chosen=""):
 
 def _count_cover(school, during, given, got):
     agreed = CoverRequest.objects.filter(Q(lender=school) | Q(school=school), AGREED, **during).order_by()
-    for lender, hours, pence in agreed.values_list("lender").annotate(Sum("used_quantity"), pence=Sum(PENCE)):
+    for lender, hours, pence in agreed.values_list("lender").annotate(
+        Sum("used_quantity"), pence=Sum(PENCE, filter=CHARGED)
+    ):
         side = given if lender == school.pk else got
         side.update({"Cover, in hours": hours, "pence": pence or 0})
 
@@ -50,7 +53,7 @@ def _count_bookings(school, during, given, got):
     booked = booked.exclude(school=F("resource__owner")).order_by().values_list("resource__owner", "resource__kind")
     miles = Sum("used_quantity", filter=AGREED & Q(rate_unit="mile"))
     for owner, kind, number, time, driven, pence in booked.annotate(
-        number=Count("pk"), time=Sum(F("ends_at") - F("starts_at")), driven=miles, pence=Sum(PENCE, filter=AGREED)
+        number=Count("pk"), time=Sum(F("ends_at") - F("starts_at")), driven=miles, pence=Sum(PENCE, filter=CHARGED)
     ):
         side = given if owner == school.pk else got
         if kind == "room":

@@ -38,7 +38,7 @@ from resources.models import Booking, CoverRequest, SharedPerson
 COUNCIL = {"Governance officers": Role.OFFICER, "Advisers": Role.ADVISER}
 MINUTE = 60
 WEEK = 7 * 24 * 60 * MINUTE
-STAFF_ARE_TOLD = "If this changes when shared staff come, they and their school get an email"
+STAFF_ARE_TOLD = "If this changes visits of shared staff, any other school that it affects gets an email"
 
 
 @public

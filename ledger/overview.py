@@ -36,6 +36,11 @@ class ShareLine:
     cost_now: int
     """The same with all corrections that were issued."""
 
+    @property
+    def has_vat(self):
+        """Whether that includes VAT, because the school can't reclaim it."""
+        return abs(self.cost) != abs(self.share.net_pence)
+
 
 class Overview:
     """`invoice`, from for_guard(), as `user` may see it."""
@@ -52,7 +57,8 @@ class Overview:
         self.paid = list(invoice.paid_lines.all())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
         related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
-        unpaid = [each for each in related if each.left_pence]
+        refunds = invoice.credit_note.recharges.for_listing() if invoice.is_cancelled else []
+        unpaid = [each for each in [*related, *refunds] if each.left_pence]
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         invoice.is_unpaid = bool(unpaid)
 
@@ -104,6 +110,9 @@ class Overview:
     def _standing(self, share, recharge, may_answer):
         if recharge and recharge.is_credit and recharge.unrecorded_pence:
             return "Still to receive", "none"
+        owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]
+        if recharge and len(owing) > 1 and not recharge.days_late:
+            return f"{pounds(sum(owing))} left", "none"
         if recharge:
             return recharge.status, STATES.get(recharge.status, "none")
         if not share.needs_agreement:

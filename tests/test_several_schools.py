@@ -19,6 +19,7 @@ from tests.resources.conftest import share, third
 from tests.resources.staff.conftest import add, agree, therapist
 from tests.training.conftest import draft, on, opened
 from tests.training.events.typed import publish
+from training.places import actions as places
 
 __all__ = ["add", "agree", "draft", "now", "on", "opened", "seven", "share", "therapist", "third"]
 
@@ -88,10 +89,14 @@ def test_a_head_teacher_books_training_as_the_governor_of_another_school(cast, s
     factories.post(cast.member, cast.brook_lane, "governor")
     course = opened(on(), group=cast.governors, by=cast.officer)
 
-    said = words(sign_in(cast.member).get(course.get_absolute_url()))
+    places.reserve(course, cast.moss_bank, by=cast.member)
+    client = sign_in(cast.member)
+    assert "Book my place" in words(client.get(course.get_absolute_url()))
 
-    assert "Who is going from Moss Bank" in said
-    assert "Book my place" in said
+    submit(client, "training:take", course.pk)
+
+    taken = {place.school: place.person for place in course.places.all()}
+    assert taken == {cast.moss_bank: None, cast.brook_lane: cast.member}
 
 
 def test_an_event_says_for_which_school_a_place_counts(cast, sign_in):

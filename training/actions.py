@@ -123,7 +123,8 @@ def _free_if_worse(course, before):
     """Let schools keep the last free day of `before`, and cancel free for some days if the price has risen. Returns the
     last of those days; None if nothing is worse, or if it's too late to cancel."""
     today, free_until = timezone.localdate(), max(course.free_until, before.free_until)
-    if course.net_pence > before.net_pence:
+    is_shared = (invoice := invoice_of(course)) and (invoice.is_asked or invoice.is_issued)
+    if course.net_pence > before.net_pence and not is_shared:
         free_until = max(free_until, today + TIME_TO_CANCEL)
     if free_until == course.free_until or free_until < today or not places.takes_people(course):
         return None
@@ -180,7 +181,7 @@ def cancel(course, *, reason, seen=None, by):
 
 def why_not_cancelled(course):
     """Why `course` can't be cancelled any more; empty while it can, and if it never went ahead."""
-    went_ahead = course.confirmed_at or course.places.exclude(attendance="").exists()
+    went_ahead = course.confirmed_at or invoice_of(course) or course.places.exclude(attendance="").exists()
     if went_ahead and (begun := course.sessions.not_cancelled().begun().first()):
         return (
             f"The session on {dates.moment(begun.starts_at)} has begun, so the course can no longer be cancelled. "

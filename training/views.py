@@ -36,7 +36,7 @@ from training.forms import (
 from training.models import Course, Feedback, Session, Swap
 from training.places.forms import NamesForm
 from training.places.models import Place
-from training.places.schools import own_schools, schools_of
+from training.places.schools import own_schools, schools_of, schools_that_send
 
 CHANGES_AWARDS = (
     "Another provider, qualification or time to renew also changes the record of everyone who has already attended. "
@@ -102,22 +102,18 @@ def detail(request, course):
         context["may_ask_cover"] = row.school in members.schools_led_by(user, course.group)
         context |= {"row": row, "form": NamesForm(course=course, row=row, sessions=sessions)}
         context["swaps"] = Swap.objects.open().of_course(course).for_listing()
-    if (not own or _sits_for_another(user, course, own)) and user.has_perm(Permission.PLACE_TAKE, course):
+    senders = schools_that_send(user, course) - {row.school.pk for row in own}  # such as one that they govern
+    if (senders or not own) and user.has_perm(Permission.PLACE_TAKE, course):
         context["may_take_place"] = not course.have_all_begun
         context["own_place"] = next((place for place in places if place.person_id == user.pk), None)
-        context["is_waiting"] = any(place.is_waiting and place.asked_by_id == user.pk for place in places)
+        waiting = {place.school_id for place in places if place.is_waiting and place.asked_by_id == user.pk}
+        context["is_waiting"] = bool(waiting & senders)
     if user.has_perm(Permission.COURSE_RUN, course):
         context["delivery"] = Email.objects.about(course).delivery()
         context["may_invite"] = roles_of(user).may_in_several_groups(Permission.COURSE_COMMISSION)
         if any(session.is_over for session in sessions):
             context["said"] = Feedback.objects.of_course(course)
     return render(request, "training/detail.html", context)
-
-
-def _sits_for_another(user, course, own):
-    """Whether `user` is invited for a school whose places they don't reserve, such as one that they govern."""
-    seats = {school for group in course.groups for school in roles_of(user).seats.get(group.pk, ())}
-    return bool(seats - {row.school.pk for row in own})
 
 
 @requires(Permission.COURSE_COMMISSION, on=Group)

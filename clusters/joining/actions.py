@@ -7,10 +7,14 @@ from django.db import transaction
 from django.utils import timezone
 
 from accounts import actions as accounts
+from clusters import members
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.people import emails
+from clusters.permissions.people import people_with
+from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
+from outbox import actions as outbox
 
 
 @transaction.atomic
@@ -27,9 +31,13 @@ def invite_all(invitations, *, by):
 @transaction.atomic
 def remind(post):
     """Send the person of `post`, who hasn't answered, a new link: once for each time that is due, however many workers
-    try."""
-    now = timezone.now()
-    if Post.objects.to_remind().filter(pk=post.pk).update(reminded_at=now):
+    try. If whoever invited them has left, those who can invite them again are told instead."""
+    if not Post.objects.to_remind().filter(pk=post.pk).update(reminded_at=timezone.now()):
+        return
+    if members.why_not_in_force(post):
+        line = f"{post.offered_by} has left, so {post.holder} can’t accept to be {post.title}. Invite them again"
+        outbox.tell(line, to=people_with(WHO_MAY[Permission.POST_CHANGE], on=post), about=post.place)
+    else:
         person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)
         _, token = accounts.invite(
             person.email, person.name, purpose=post.title, about=post, until=until, by=post.offered_by

@@ -92,13 +92,17 @@ def found(group, *, by):
 def join(invitation, *, name, password):
     """Create the account of the invited person, with the post that the `invitation` is for; return them. What else they
     are invited to waits for their answer. Raises ValidationError if the invitation can't be used."""
-    post = next((each for each in Post.objects.offered_to(invitation.user) if label_of(each) == invitation.about), None)
-    if post:
+    if post := post_of(invitation):
         Post.objects.locked(post)  # before the person, as everywhere
     user = accounts.accept(invitation, name=name, password=password)
     if post:
         accept(post, by=user)
     return user
+
+
+def post_of(invitation):
+    """The offered post that `invitation` is for; None if it's for something else."""
+    return next((each for each in Post.objects.offered_to(invitation.user) if label_of(each) == invitation.about), None)
 
 
 @transaction.atomic
@@ -113,10 +117,8 @@ def accept(post, *, by):
     post = Post.objects.locked(post)
     if post.accepted_at:
         return post
-    if post.problem:
-        raise ValidationError(post.problem)
-    if not members.sender_is_there(post):
-        raise ValidationError(f"{post.offered_by} has left. Ask {post.place} to send the invitation again.")
+    if problem := post.problem or members.why_not_in_force(post):
+        raise ValidationError(problem)
     if _heads_in_the_way(post, by=post.offered_by).filter(accepted_at__gte=post.offered_at).exists():
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.ends_on and post.starts_on >= former.ends_on:  # who did it before has left, or will

@@ -16,6 +16,7 @@ from accounts import actions as accounts
 from accounts import attempts
 from accounts.forms import JoinForm
 from accounts.models import Invitation
+from clusters import members
 from clusters.models import Grant, Group, LocalAuthority, Membership, Post, School
 from clusters.people import actions
 from clusters.people.forms import HandOverForm, InvitationForm, JobsForm, RepresentativesForm, TermForm
@@ -303,6 +304,7 @@ def join(request):
             str(opened.pk),
             "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
         ),
+        refusal=members.why_not_in_force(post) if (post := actions.post_of(opened)) else "",
         button="Accept and join",
         done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
         back="home",

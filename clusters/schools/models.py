@@ -94,10 +94,13 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.filter(~Exists(leaders), status=School.Status.CLOSED)
 
     def long_closed_with_people(self):
-        """Those that closed over a year ago and where someone still has a role, unless they may yet move to another."""
+        """Those that closed over a year ago and where someone still has a role, unless they may yet move to another or
+        were given time to finish in that year."""
+        a_year_ago = timezone.now() - timedelta(days=365)
         posts = apps.get_model("clusters", "Post").objects.not_ended().filter(school=OuterRef("pk"))
-        links = apps.get_model("clusters", "Succession").objects.undecided().filter(predecessor=OuterRef("pk"))
-        closed = self.filter(status=School.Status.CLOSED, closes_on__lt=timezone.localdate() - timedelta(days=365))
+        links = apps.get_model("clusters", "Succession").objects.not_dismissed().filter(predecessor=OuterRef("pk"))
+        links = links.exclude(confirmed_at__lt=a_year_ago)
+        closed = self.filter(status=School.Status.CLOSED, closes_on__lt=timezone.localdate(a_year_ago))
         return closed.filter(Exists(posts), ~Exists(links))
 
     def with_clusters(self):

@@ -182,7 +182,7 @@ def _invite(held, days, *, by):
         if post.job not in BUDGET_HOLDERS:
             post.ends_on = first
         elif not post.school.closes_on:  # the register may say so later
-            post.ends_on = min(post.ends_on or date.max, first + TIME_TO_FINISH)
+            post.ends_on = min(post.ends_on or date.max, max(first, timezone.localdate()) + TIME_TO_FINISH)
         post.save(update_fields=["ends_on"])
 
 

@@ -42,6 +42,9 @@ class Support(models.TextChoices):
 
 
 class FundingRequestQuerySet(ScopedQuerySet):
+    def written_by(self, user):
+        return self.filter(drafted_by=user)
+
     def of_schools(self, schools):
         return self.filter(school__in=schools)
 
@@ -248,7 +251,8 @@ class FundingRequest(models.Model):
         if self.decided_at:
             return "This is decided. You can ask for something else."
         if self.sent_at and self.round and not self.round.is_open:
-            return f"This went to the panel on {dates.near_day(self.round.closes_on)}, so it can’t be changed any more."
+            day = dates.near_day(self.round.last_day_to_ask)
+            return f"This went to the panel on {day}, so it can’t be changed any more."
         return ""
 
     @property

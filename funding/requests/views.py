@@ -54,7 +54,8 @@ def ask(request, budget):
     lines, partners = [], []
     if copied := request.GET.get("copy"):
         seen = FundingRequest.objects.where(request.user, may=Permission.FUNDING_VIEW)
-        earlier = get_object_or_404(seen.of_schools(first).sent().for_guard(), pk=id_in(copied))
+        theirs = seen.of_schools(first) | seen.of_schools(own).written_by(request.user)
+        earlier = get_object_or_404(theirs.sent().for_guard(), pk=id_in(copied))
         lines, partners = list(earlier.lines.all()), earlier.partners.all()
         for name in RequestForm.Meta.fields:
             if name != "partners":

@@ -19,7 +19,7 @@ class RoundQuerySet(ScopedQuerySet):
 
     def to_meet(self):
         """Without those whose meeting is over: it may have moved to before the last day to ask."""
-        return self.exclude(meeting__ends_at__lt=timezone.now(), meeting__cancelled_at=None)
+        return self.exclude(meeting__starts_at__date__lt=timezone.localdate(), meeting__cancelled_at=None)
 
     def to_read(self):
         """Those that have closed, with requests that the panel hasn't been told to read."""
@@ -80,6 +80,10 @@ class Round(models.Model):
         return dates.in_london(self.meeting.starts_at).date() if self.meeting else self.panel_on
 
     @property
+    def last_day_to_ask(self):
+        """`closes_on`, unless its meeting has moved to before that. Needs `meeting`."""
+        return min(self.closes_on, self.meets_on) if self.meeting and not self.meeting.cancelled_at else self.closes_on
+
+    @property
     def is_open(self):
-        """Needs `meeting`."""
-        return min(self.closes_on, self.meets_on) >= timezone.localdate()
+        return self.last_day_to_ask >= timezone.localdate()

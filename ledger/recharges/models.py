@@ -49,9 +49,9 @@ class RechargeQuerySet(ScopedQuerySet):
         return {pk for row in self.values_list(*TO_INVOICE) for pk in row}
 
     def paid_lately(self):
-        """Those that were paid, the latest first."""
+        """Those that were paid, the latest first, with `paid_pence`."""
         paid = self.filter(left_pence=0, cancelled_at=None, included_in=None)
-        return paid.for_listing().order_by("-invoice__posting_on", "-pk")
+        return paid.for_listing().with_paid().order_by("-invoice__posting_on", "-pk")
 
     def unpaid(self):
         """Those of which something is still to be paid."""

@@ -32,6 +32,10 @@ class LineQuerySet(ScopedQuerySet):
     def of_group(self, group):
         return self.filter(invoice__group=group)
 
+    def to_suppliers(self):
+        """Without what one school charges another for its staff and things."""
+        return self.filter(invoice__items=[])
+
     def issued_in(self, year):
         """Lines of invoices issued in `year`."""
         return self.filter(invoice__posting_on__gte=year.starts_on, invoice__posting_on__lt=year.ends_on)

@@ -95,6 +95,7 @@ def why(request, share):
     context = {
         "share": share,
         "invoice": invoice,
+        "is_corrected": invoice.is_issued and invoice.corrections.issued().not_cancelled().exists(),
         "net": net,
         "vat": vat,
         "sharing": len([weight for weight in weights if weight]),

@@ -94,7 +94,12 @@ class Statement:
     @property
     def to_suppliers(self):
         """(net, VAT) that the school paid to suppliers for the group."""
-        return PaidLine.objects.of_school(self.school).issued_in(self.year).total()
+        return PaidLine.objects.of_school(self.school).to_suppliers().issued_in(self.year).total()
+
+    @property
+    def to_get_back(self):
+        """What it paid or lent for the `accruals` of all schools, its own share included; in pence, without VAT."""
+        return PaidLine.objects.of_school(self.school).delivered_in(self.year).not_issued_in(self.year).total()[0]
 
     @property
     def accruals(self):

@@ -17,7 +17,7 @@ from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
 from meetings.invited import invited_to
 from meetings.minutes import emails
-from meetings.minutes.drafts import lock_minutes
+from meetings.minutes.drafts import keep_answers, lock_minutes
 from meetings.minutes.merging import merge
 from meetings.minutes.models import ConfidentialPart, Correction, Minutes, Note
 from meetings.models import AgendaItem, Meeting
@@ -192,6 +192,7 @@ def send(meeting, *, by):
         return minutes  # a second press
     if meeting.followups.unfinished().exists():
         raise ValidationError(FINISH_ACTIONS)
+    keep_answers(meeting, by=by)  # a school may have been put into the group since they were begun
     minutes.sent_at = timezone.now()
     minutes.correct_by = last_day_to_correct(meeting.group)
     minutes.save()

@@ -20,18 +20,19 @@ def lock_minutes(meeting, *, by):
         raise ValidationError(why)
     minutes, is_new = Minutes.objects.get_or_create(meeting=meeting, defaults={"started_by": by})
     if is_new:
-        _keep_answers(meeting, by=by)
+        keep_answers(meeting, by=by)
     if minutes.agreed_at:
         raise ValidationError("These minutes have been agreed, so they can’t be changed. Add a correction.")
     meeting.minutes = minutes
     return meeting
 
 
-def _keep_answers(meeting, *, by):
-    """Record that the schools came as they answered."""
+def keep_answers(meeting, *, by):
+    """Record that the schools came as they answered, but for those of which it's recorded already."""
     Attendance.objects.bulk_create(
         Attendance(meeting=meeting, school=row.school, state=state, person=person, name=name, recorded_by=by)
         for row in rows_of(meeting)
+        if not row.attendance
         for state, person, name in [row.came]
     )
 

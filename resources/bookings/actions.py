@@ -63,8 +63,9 @@ def move(booking, *, seen, by):
             gone = f"{booking.resource} is no longer shared with {booking.school}"
             raise ValidationError(f"{gone}, so it can’t be booked for longer or for another time.")
         times.refuse_unless_open(booking)
-        if booking.has_old_price and booking.ends_at - booking.starts_at > before.ends_at - before.starts_at:
-            raise ValidationError("The price has changed since you booked. Make another booking for the extra time.")
+        is_longer = booking.ends_at - booking.starts_at > before.ends_at - before.starts_at
+        if is_longer and booking.has_old_price and not booking.held_for:  # a meeting doesn't lose its room over it
+            raise ValidationError("The price has risen since you booked. To have it for longer, cancel and book again.")
         if booking.needs_approval:
             booking.state, booking.decided_by, booking.decided_at = State.ASKED, None, None
     booking.free_again_at = booking.ends_at + (before.free_again_at - before.ends_at)

@@ -309,10 +309,10 @@ class Booking(Used):
 
     @property
     def has_old_price(self):
-        """Whether its school would pay more, or for something else, if it booked today. Needs the resource."""
+        """Whether its school would pay more for its time if it booked today. Needs the resource."""
         resource = self.resource
         is_dearer = (resource.rate_pence or 0) > (self.rate_pence or 0) or resource.rate_unit != self.rate_unit
-        return bool(resource.rate_pence) and is_dearer and not self.is_own
+        return resource.rate_unit in (Unit.HOUR, Unit.DAY) and is_dearer and not self.is_own
 
     @property
     def why_closed(self):

@@ -67,7 +67,8 @@ def follow(thing, *, before, by):
     times = [(start, end) for start, end in thing.times if start > timezone.now()]
     left = sorted(set(times) - {(booking.starts_at, booking.ends_at) for booking in held})
     for booking in held:
-        if (booking.starts_at, booking.ends_at) not in times:
+        was = booking.starts_at, booking.ends_at
+        if was not in times:
             if not left:
                 _give_back(booking, reason=f"“{thing}” isn’t on that day any more.", by=by)
                 continue
@@ -77,7 +78,7 @@ def follow(thing, *, before, by):
         try:
             if booking.resource.owner != thing.host_school:
                 raise ValidationError("It is somewhere else now.")
-            if _skips_approval(booking, by):
+            if _skips_approval(booking, *was, by=by):
                 raise ValidationError("Its school approves each booking, so please ask for it again.")
             with transaction.atomic():
                 actions.move(booking, seen=booking.version, by=by)
@@ -87,9 +88,11 @@ def follow(thing, *, before, by):
     return lost
 
 
-def _skips_approval(booking, by):
-    """Whether `by` would move what a school holds for itself, though they'd need its approval to book it."""
-    return booking.is_own and booking.resource.needs_approval and not by.has_perm(Permission.BOOKING_MOVE, booking)
+def _skips_approval(booking, starts_at, ends_at, *, by):
+    """Whether `by`, who would need its approval to book it, takes what a school holds for itself beyond those times."""
+    is_within = starts_at <= booking.starts_at and booking.ends_at <= ends_at
+    needs_approval = booking.is_own and booking.resource.needs_approval and not is_within
+    return needs_approval and not by.has_perm(Permission.BOOKING_MOVE, booking)
 
 
 def is_lost(name, thing, lost):

@@ -185,6 +185,8 @@ class AwayForm(PeriodForm):
         employer = self.instance.shared.employer
         if employer not in schools:
             del self.fields["covered_by"]
+        elif len(schools) > 1:
+            self.fields["covered_by"].label = "If it’s all schools, who covers?"
         self.fields["school"].label_from_instance = lambda school: "All schools" if school == employer else school
         ask_which_school(self, schools)
         self.initial["starts_on"] = timezone.localdate()

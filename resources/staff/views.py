@@ -278,7 +278,7 @@ def be_away(request, shared):
         lambda form: actions.be_away(form.instance, by=request.user),
         title=f"{shared.name} is away" if is_employer else f"{shared.name} didn’t come, or isn’t coming",
         happens=[
-            "The schools affected get an email, and don’t pay for those days"
+            "The schools affected are told, and don’t pay for those days"
             if is_employer
             else f"You don’t pay for these days. {shared.employer} will see this in its daily summary"
         ],

@@ -1,6 +1,6 @@
 """What people agreed to doesn't become something else without their hearing of it."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -208,13 +208,18 @@ def test_a_booking_is_not_made_longer_at_a_price_that_no_longer_holds(cast, shar
     booking.starts_at, booking.ends_at = at(28, 8), at(28, 9)
     booking = bookings.move(booking, seen=booking.version, by=cast.sbm)
     booking.ends_at = at(28, 17)
-    with pytest.raises(ValidationError, match="The price has changed"):
+    with pytest.raises(ValidationError, match="The price has risen"):
         bookings.move(booking, seen=booking.version, by=cast.sbm)
 
 
 def test_another_school_does_not_get_a_hall_without_approval_by_moving_its_meeting(cast, share):
     meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-01-14")
     rooms.hold(meeting, share(kind="room", name="Hall", needs_approval=True), by=cast.organiser)
+
+    meeting.refresh_from_db()
+    meeting.ends_at -= timedelta(minutes=15)
+    rooms.change(meeting, seen=meeting.version, by=cast.member)
+    assert Booking.objects.live().exists()
 
     meeting.refresh_from_db()
     meeting.starts_at, meeting.ends_at = at(21, 8), at(21, 17)

@@ -67,6 +67,7 @@ def test_the_votes_of_an_award_stay_when_the_panel_changes(cast, sign_in):
     Budget.objects.update(has_scores=True)
     money.sits(cast.organiser, cast.brook_lane)
     money.sits(cast.third, cast.ferndale)
+    money.sits(cast.member)
     request = money.request()
     panel.vote(request, person=cast.organiser, is_for=True, score=5, by=cast.organiser)
     panel.vote(request, person=cast.third, is_for=False, score=1, by=cast.third)
@@ -77,6 +78,7 @@ def test_the_votes_of_an_award_stay_when_the_panel_changes(cast, sign_in):
     said = words(sign_in(cast.organiser).get(request.get_absolute_url()))
     assert f"{cast.third} Score 1 Against" in said
     assert "Average score: 3 " in said
+    assert f"{cast.member} It’s their school’s request" in said
     for outsider in cast.third, cast.member:
         assert "Score 1" not in words(sign_in(outsider).get(request.get_absolute_url()))
 
@@ -125,3 +127,16 @@ def test_a_statement_can_be_opened_six_years_later(seven, sign_in, now):
 
     assert "April 2026 to March 2027" in words(client.get(f"{page}?year=2027-04"))
     assert str(invoice) in words(client.get(f"{page}?year=2026-04"))
+
+
+def test_a_school_that_is_put_in_while_the_minutes_are_a_draft_is_still_asked(cast, now, emails_to):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
+    now.move_to("2026-11-24T17:00Z")
+    decisions.record(meeting, text="We buy a minibus", by=cast.organiser)
+    school, head = factories.school("Late School"), factories.person()
+    factories.post(head, school)
+    groups.put_in(cast.cluster, [school], starts_on=date(2026, 11, 1), by=cast.officer)
+
+    minutes.send(meeting, by=cast.organiser)
+
+    assert emails_to(head)[-1].subject.startswith("What you missed")

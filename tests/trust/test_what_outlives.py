@@ -40,6 +40,8 @@ def accept(post):
 def test_the_invitation_of_a_removed_officer_must_be_sent_again(cast, invite, now):
     rogue = factories.person("rogue@ashworth.example")
     job = factories.post(rogue, cast.ashworth)
+    factories.post(rogue, cast.elsewhere)
+    factories.post(rogue, cast.moss_bank, Job.GOVERNOR)
     post = invite(Job.HEAD, by=rogue)
     people.end(job, by=cast.officer)
 
@@ -67,12 +69,17 @@ def test_an_invitation_sent_after_giving_notice_ends_with_its_sender(cast, invit
         accept(post)
 
 
-def test_the_next_head_teacher_can_accept_after_the_last_one_has_left(cast, invite, now):
-    people.end(cast.member.posts.get(school=cast.moss_bank), ends_on=date(2026, 11, 25), by=cast.officer)
-    post = invite(Job.HEAD, starts_on=date(2026, 11, 25), by=cast.member)
-    now.move_to("2026-11-27T09:00Z")
+def test_a_dead_invitation_is_not_sent_again_and_the_officer_hears_of_it(cast, invite, now, told):
+    post = invite(Job.SBM, by=cast.member)
+    cast.member.posts.update(ends_on=date(2026, 11, 24))
+    now.move_to("2026-12-01T09:00Z")
+    told()
 
-    assert accept(post).accepted_at
+    tasks.remind_invited()
+
+    heard = told()
+    assert post.user.email not in heard
+    assert "Invite them again" in heard[cast.officer.email][0]
 
 
 def test_roles_end_a_year_after_their_school_closed(cast, now):

@@ -16,13 +16,12 @@ from django.utils import timezone
 from accounts.models import User
 from clusters import history
 from clusters.models import Post
-from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing
 from common.wording import count
 from training.models import Course, Session
 from training.places import emails
 from training.places.models import TIME_TO_CANCEL, Place
-from training.places.schools import school_that_sends
+from training.places.schools import school_that_sends, schools_that_send
 from training.qualifications import actions as qualifications
 
 OWN_PLACE = "You can’t record that you attended yourself. Ask another organiser, or the governance officer."
@@ -64,7 +63,7 @@ def take(course, *, by):
     Whoever waited and has a place now takes it by asking again. Raises ValidationError as `reserve` and `name` do.
     """
     course = Course.objects.locked(course)
-    place = course.places.not_cancelled().asked_for_themselves(by).first()
+    place = course.places.not_cancelled().asked_for_themselves(by, schools_that_send(by, course)).first()
     if place is None:
         place = reserve(course, school_that_sends(by, course), by=by)[0]
     if place.is_waiting or place.person == by:
@@ -80,7 +79,7 @@ def stop_waiting(course, *, by):
     Raises ValidationError if none waits: it may have moved up.
     """
     course = Course.objects.locked(course)
-    place = course.places.waiting().filter(school__in=roles_of(by).jobs).asked_for_themselves(by).first()
+    place = course.places.waiting().asked_for_themselves(by, schools_that_send(by, course)).first()
     if place is None:
         raise ValidationError("You’re no longer on the waiting list. Your school may have the place now.")
     cancel(place, by=by)

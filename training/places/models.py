@@ -28,9 +28,9 @@ class PlaceQuerySet(ScopedQuerySet):
         places = super().for_guard().filter(course__event=None)
         return places.select_related("course__group", "session__host_school", "school", "person")
 
-    def asked_for_themselves(self, user):
-        """The place that `user` takes, or that they asked for and nobody is named for."""
-        return self.filter(Q(person=user) | Q(asked_by=user) & ~IS_NAMED).order_by("person", "pk")
+    def asked_for_themselves(self, user, schools):
+        """The place that `user` takes, or that they asked for at one of `schools` and nobody is named for."""
+        return self.filter(Q(person=user) | Q(asked_by=user, school__in=schools) & ~IS_NAMED).order_by("person", "pk")
 
     def for_listing(self):
         """By school."""

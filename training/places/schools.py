@@ -66,14 +66,24 @@ def own_schools(course, rows, user):
     return [found.get(school) or _row(course, school, []) for school in own] + left
 
 
+def schools_that_send(user, course):
+    """The ids of the schools for which `user` sits in one of the groups of `course`. Those for which they reserve count
+    only if there is no other: an unnamed place there is the school's, and not their own."""
+    roles = roles_of(user)
+    seats, budgets = (
+        {school for group in course.groups for school in schools.get(group.pk, ())}
+        for schools in (roles.seats, roles.budgets)
+    )
+    return seats - budgets or seats
+
+
 def school_that_sends(user, course):
-    """The school for which `user` sits in one of the groups of `course`, and which pays for their own place. Of
-    several, the one for which they have asked already, or else that with the fewest places."""
-    seats = roles_of(user).seats
-    own = list(course.schools().filter(pk__in=[pk for group in course.groups for pk in seats.get(group.pk, ())]))
+    """Which of them pays for the place of `user`: the one for which they have asked already, or else that with the
+    fewest places."""
+    own = list(course.schools().filter(pk__in=schools_that_send(user, course)))
     if len(own) > 1:
         places = course.places.not_cancelled()
-        asked = places.asked_for_themselves(user).values_list("school", flat=True).first()
+        asked = places.asked_for_themselves(user, own).values_list("school", flat=True).first()
         own.sort(key=lambda school: (school.pk != asked, places.of_school(school).count()))
     return own[0] if own else None
 

@@ -182,8 +182,8 @@ def test_the_pages_take_few_queries(client, inviter, link, django_assert_num_que
 
     with django_assert_num_queries(4):
         client.get(link)
-    for status in (200, 410):
-        with django_assert_num_queries(1):
+    for status, number in (200, 2), (410, 1):
+        with django_assert_num_queries(number):
             assert client.get(OPENED).status_code == status
         spoil(expires_at=timezone.now() - timedelta(days=1))
 

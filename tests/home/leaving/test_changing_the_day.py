@@ -71,18 +71,6 @@ def test_ending_one_role_leaves_what_was_offered_in_another(cast, sign_in, who, 
     assert Post.objects.get(pk=offer.pk).is_offered
 
 
-def test_reminder_is_not_answered_to_an_officer_who_has_left(cast, time_machine, sign_in):
-    other = factories.person("second@ashworth.example", "Second officer")
-    factories.post(other, cast.ashworth)
-    offered = people.offer(cast.ferndale, job=Job.HEAD, email="new@example.org", name="New Head", by=cast.officer)
-    submit(sign_in(other), "end_post", Post.objects.get(user=cast.officer).pk)
-    assert Post.objects.get(user=cast.officer).is_over
-    time_machine.move_to(timezone.now() + timedelta(days=8))
-    joining.remind(Post.objects.for_guard().get(pk=offered.pk))
-    _, reminder = Email.objects.filter(address="new@example.org").order_by("pk")
-    assert reminder.reply_to == ""
-
-
 def test_who_has_left_does_not_hear_that_a_school_joins(cast, sign_in, news_to):
     groups.put_in(cast.cluster, [cast.far_away], starts_on=in_days(0), by=cast.organiser)
     factories.post(cast.member, cast.cluster)

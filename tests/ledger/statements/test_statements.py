@@ -32,7 +32,7 @@ def test_a_statement_says_what_each_side_pays_and_what_is_open(seven, sign_in):
     creditor = words(sign_in(seven.heads[0]).get(page("statement", seven.schools[0])))
 
     assert "you pay others £188.58" in debtor
-    assert "you still owe £10.00" in debtor
+    assert "you still owe from this year £10.00" in debtor
     assert "First aid" in debtor
     assert "others pay you £1,131.43" in creditor
     assert "£1,320.00 plus £250.00 VAT" in creditor
@@ -46,7 +46,7 @@ def test_what_was_cancelled_is_not_paid_and_what_was_paid_comes_back(seven, sign
     unpaid, paid = (words(sign_in(seven.heads[index]).get(page("statement", seven.schools[index]))) for index in (1, 2))
 
     assert "Cancelled" in unpaid
-    assert "still owed to you £178.57" in paid
+    assert "still owed to you from this year £178.57" in paid
     assert not Recharge.objects.of_school(seven.schools[1]).unpaid().exists()
 
 
@@ -110,7 +110,10 @@ def test_files_have_the_schools_own_columns_and_codes_and_no_formula(seven, sign
 
 def test_files_add_up_to_the_statement_and_name_what_a_credit_belongs_to(seven, sign_in):
     """Also where the cost falls and its VAT rises, or a credit is settled with something else."""
-    invoice, school = seven.issued(), seven.schools[1]
+    school = seven.schools[1]
+    school.type = "Academy converter"  # so that VAT changes hands
+    school.save()
+    invoice = seven.issued()
     correction = correct(invoice, totals=(110_000, 32_000), parts=seven.parts, reason="VAT", by=seven.organiser)
     seven.issued(correction)
     client = sign_in(seven.heads[1])
@@ -136,7 +139,7 @@ def test_queries_of_a_statement(seven, sign_in, costs):
     client = sign_in(seven.heads[1])
 
     names = ("statement", "statement_csv", "statement_xlsx")
-    assert [queries(client, page(name, seven.schools[1])) for name in names] == [8, 6, 6]
+    assert [queries(client, page(name, seven.schools[1])) for name in names] == [9, 6, 6]
 
 
 @pytest.fixture

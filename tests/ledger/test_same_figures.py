@@ -1,0 +1,87 @@
+"""An amount is the same on every page and in every file that shows it."""
+
+from datetime import date
+
+import pytest
+import time_machine
+from django.urls import reverse
+
+from clusters.models import School
+from ledger import actions
+from ledger.corrections.actions import correct
+from ledger.payments import actions as payments
+from tests.pages import words
+
+COST = {"net_pence": 140_000, "vat_pence": 28_000}
+"""£200.00 for each of the seven schools."""
+
+
+@pytest.fixture
+def read(seven, sign_in):
+    """What a page says to the head teacher of the second school."""
+    return lambda url: words(sign_in(seven.heads[1]).get(url))
+
+
+def owed_for(invoice, seven):
+    return invoice.recharges.get(debtor_school=seven.schools[1])
+
+
+def pay_part(invoice, seven, pence):
+    payment = payments.record(owed_for(invoice, seven), reference="J1", pence=pence, by=seven.organiser)
+    payments.confirm(payment, by=seven.heads[0])
+
+
+def corrected(invoice, seven, net):
+    return seven.issued(correct(invoice, parts=seven.parts, totals=(net, net // 5), reason="New", by=seven.organiser))
+
+
+def test_whoever_leaves_a_group_reads_what_is_left_to_pay(seven, read):
+    pay_part(seven.issued(**COST), seven, 15_000)
+
+    assert "still owed £50.00" in read(reverse("leave_group", args=[seven.schools[1].memberships.get().pk]))
+
+
+def test_the_list_of_what_is_paid_has_the_amount_that_was_paid(seven, read):
+    invoice = seven.issued(**COST)
+    corrected(invoice, seven, 70_000)
+    seven.pay(owed_for(invoice, seven))
+
+    assert "£100.00 Paid" in read(reverse("ledger:owed", query={"show": "paid"}))
+
+
+def test_a_corrected_share_says_all_that_is_left_and_that_it_was_corrected(seven, read):
+    invoice = seven.issued(**COST)
+    pay_part(corrected(invoice, seven, 175_000), seven, 4_000)
+
+    assert "£210.00 left" in read(invoice.get_absolute_url())
+    assert "has been corrected since" in read(invoice.shares.get(school=seven.schools[1]).get_absolute_url())
+
+
+def test_a_cancelled_invoice_shows_the_refund_that_is_due(seven, read):
+    invoice = seven.issued(**COST)
+    seven.pay(owed_for(invoice, seven))
+    actions.cancel(invoice, reason="Wrong", by=seven.organiser)
+
+    assert "Still to receive" in read(invoice.get_absolute_url())
+
+
+def test_a_share_says_when_it_includes_vat(seven, read):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Other independent school")
+
+    assert "£240.00 with VAT" in read(seven.issued(**COST).get_absolute_url())
+
+
+def test_the_school_that_paid_sees_at_the_end_of_the_year_what_it_will_get_back(seven, sign_in):
+    with time_machine.travel("2027-04-12T09:00Z"):
+        seven.issued(**COST, invoiced_on=date(2027, 3, 20), delivered_on=date(2027, 3, 15))
+        statement = reverse("ledger:statement", args=[seven.schools[0].pk], query={"year": "2026-04"})
+
+        assert "paid or provided £1,400.00" in words(sign_in(seven.heads[0]).get(statement))
+
+
+def test_the_usual_file_has_no_vat_for_a_journal_transfer(seven, sign_in):
+    seven.issued(**COST)
+
+    file = sign_in(seven.heads[1]).get(reverse("ledger:statement_csv", args=[seven.schools[1].pk]))
+
+    assert "200.00,0.00,200.00" in file.getvalue().decode()
