@@ -164,14 +164,16 @@ def why_not_in_force(offer):
     sender = offer.offered_by
     if not sender or (sender.is_active and (offer.replaces_id or _may_invite(sender, offer))):
         return ""
-    return f"{sender}, who invited you, has left. Ask the governance officer at the council to invite you again."
+    return f"{sender}, who invited you, can no longer give this role. Ask the governance officer to invite you again."
 
 
 def _may_invite(sender, offer):
     if offer.group:
         return sender.has_perm(Permission.GROUP_INVITE_PEOPLE, offer.group)
     if offer.authority:  # the first officer of a new council is invited by one of the old
-        return sender.is_superuser or roles_of(sender).anywhere({Role.OFFICER})
+        plans = ReorganisationPart.objects.filter(authority=offer.authority).select_related("reorganisation__authority")
+        councils = [offer.authority, *(part.reorganisation.authority for part in plans)]
+        return any(sender.has_perm(Permission.AREA_RUN, council) for council in councils)
     inviting = Group.objects.where(sender, may=Permission.GROUP_INVITE_SCHOOLS)
     has_it = Q(memberships__school=offer.school) | Q(school_invitations__school=offer.school)
     is_their_partner = offer.school.is_partner and inviting.filter(has_it).exists()

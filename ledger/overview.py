@@ -38,8 +38,8 @@ class ShareLine:
 
     @property
     def has_vat(self):
-        """Whether that includes VAT, because the school can't reclaim it."""
-        return abs(self.cost) != abs(self.share.net_pence)
+        """Whether that includes VAT, because the school can't reclaim it. Not known once it's corrected."""
+        return self.cost_now == self.cost and abs(self.cost) != abs(self.share.net_pence)
 
 
 class Overview:
@@ -57,8 +57,8 @@ class Overview:
         self.paid = list(invoice.paid_lines.all())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
         related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
-        refunds = invoice.credit_note.recharges.for_listing() if invoice.is_cancelled else []
-        unpaid = [each for each in [*related, *refunds] if each.left_pence]
+        unpaid = [each for each in related if each.left_pence]
+        self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         invoice.is_unpaid = bool(unpaid)
 
@@ -108,6 +108,8 @@ class Overview:
         return shares_now(self.invoice) if self._issued_corrections else {}
 
     def _standing(self, share, recharge, may_answer):
+        if refund := next((each for each in self.refunds if each.debtor_school_id == share.school_id), None):
+            return "Still to receive" if refund.is_credit else "To pay back", "none"
         if recharge and recharge.is_credit and recharge.unrecorded_pence:
             return "Still to receive", "none"
         owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]

@@ -31,12 +31,13 @@ def invite_all(invitations, *, by):
 @transaction.atomic
 def remind(post):
     """Send the person of `post`, who hasn't answered, a new link: once for each time that is due, however many workers
-    try. If whoever invited them has left, those who can invite them again are told instead."""
+    try. If whoever invited them no longer could, those who can invite them again are told instead."""
     if not Post.objects.to_remind().filter(pk=post.pk).update(reminded_at=timezone.now()):
         return
     if members.why_not_in_force(post):
-        line = f"{post.offered_by} has left, so {post.holder} can’t accept to be {post.title}. Invite them again"
-        outbox.tell(line, to=people_with(WHO_MAY[Permission.POST_CHANGE], on=post), about=post.place)
+        line = f"{post.offered_by} can no longer make {post.holder} {post.title}. Invite them again if that’s right"
+        to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)]
+        outbox.tell(line, to=to, about=post.place)
     else:
         person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)
         _, token = accounts.invite(

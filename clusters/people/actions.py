@@ -110,8 +110,8 @@ def accept(post, *, by):
     """Let `post`, which `by` was offered, count from now on; return it. Accepted twice, it is accepted once. A post
     that it replaces ends today.
 
-    Raises ValidationError once it was withdrawn, has expired or is over, if whoever offered it has left, or if it can't
-    be handed over any more.
+    Raises ValidationError once it was withdrawn, has expired or is over, if whoever offered it no longer could, or if
+    it can't be handed over any more.
     """
     former = Post.objects.locked(post.replaces) if post.replaces_id else None
     post = Post.objects.locked(post)

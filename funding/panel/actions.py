@@ -158,10 +158,6 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     # The votes that remain are the count of this decision, whoever leaves the panel later.
     voters = [seat.member.person_id for seat in seats if not seat.interest]
     request.votes.filter(interest="").exclude(person__in=voters).delete()
-    for seat in seats:
-        if seat.interest:
-            stood_aside = {"interest": seat.interest, "recorded_by": by}
-            request.votes.get_or_create(person_id=seat.member.person_id, defaults=stood_aside)
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
     promise(request, pence)

@@ -33,8 +33,9 @@ class LineQuerySet(ScopedQuerySet):
         return self.filter(invoice__group=group)
 
     def to_suppliers(self):
-        """Without what one school charges another for its staff and things."""
-        return self.filter(invoice__items=[])
+        """Without what one school charges another for its staff and things, and what cancels or corrects that."""
+        earlier = ("invoice__cancels", "invoice__corrects", "invoice__cancels__corrects")
+        return self.filter(*(Q(**{path: None}) | Q(**{f"{path}__items": []}) for path in earlier), invoice__items=[])
 
     def issued_in(self, year):
         """Lines of invoices issued in `year`."""

@@ -85,3 +85,22 @@ def test_the_usual_file_has_no_vat_for_a_journal_transfer(seven, sign_in):
     file = sign_in(seven.heads[1]).get(reverse("ledger:statement_csv", args=[seven.schools[1].pk]))
 
     assert "200.00,0.00,200.00" in file.getvalue().decode()
+
+
+def test_a_later_cancellation_is_not_called_income(seven, sign_in):
+    with time_machine.travel("2027-03-12T09:00Z"):
+        invoice = seven.issued(**COST)
+    with time_machine.travel("2027-04-12T09:00Z"):
+        actions.cancel(invoice, reason="Wrong", by=seven.organiser)
+        statement = reverse("ledger:statement", args=[seven.schools[0].pk], query={"year": "2026-04"})
+
+        assert "recharged for it by £1,400.00" in words(sign_in(seven.heads[0]).get(statement))
+
+
+def test_what_a_school_lends_is_not_paid_to_suppliers_even_once_it_is_cancelled(seven, sign_in):
+    invoice = seven.issued(**COST, items=[{"text": "Minibus", **COST}])
+    client, statement = sign_in(seven.heads[0]), reverse("ledger:statement", args=[seven.schools[0].pk])
+    assert "paid suppliers" not in words(client.get(statement))
+
+    actions.cancel(invoice, reason="Waived", by=seven.organiser)
+    assert "paid suppliers" not in words(client.get(statement))

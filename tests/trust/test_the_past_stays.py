@@ -73,7 +73,8 @@ def test_the_votes_of_an_award_stay_when_the_panel_changes(cast, sign_in):
     panel.vote(request, person=cast.third, is_for=False, score=1, by=cast.third)
     panel.decide(request, outcome="no", reason="Not this year", by=cast.organiser)
 
-    panel.choose(money.budget, [cast.organiser.posts.get(school=cast.brook_lane)], by=cast.organiser)
+    staying = [person.posts.get(job="head") for person in (cast.organiser, cast.member)]
+    panel.choose(money.budget, staying, by=cast.organiser)
 
     said = words(sign_in(cast.organiser).get(request.get_absolute_url()))
     assert f"{cast.third} Score 1 Against" in said

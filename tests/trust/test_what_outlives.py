@@ -11,6 +11,7 @@ from clusters.models import Post, School, Succession
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.successions import actions as successions
+from outbox.models import Email
 from resources import tasks as resource_tasks
 from resources.cover import actions as cover
 from tests import factories
@@ -45,7 +46,7 @@ def test_the_invitation_of_a_removed_officer_must_be_sent_again(cast, invite, no
     post = invite(Job.HEAD, by=rogue)
     people.end(job, by=cast.officer)
 
-    with pytest.raises(ValidationError, match="has left"):
+    with pytest.raises(ValidationError, match="can no longer give this role"):
         accept(post)
     now.shift(120)
     people.resend(post, by=cast.officer)
@@ -56,7 +57,7 @@ def test_an_invitation_from_a_closed_account_does_not_work(cast, invite):
     post = invite(Job.SBM, by=cast.member)
     accounts.close_account(cast.member, by=cast.officer)
 
-    with pytest.raises(ValidationError, match="has left"):
+    with pytest.raises(ValidationError, match="can no longer give this role"):
         accept(post)
 
 
@@ -65,7 +66,7 @@ def test_an_invitation_sent_after_giving_notice_ends_with_its_sender(cast, invit
     post = invite(Job.SBM, by=cast.member)
     now.move_to("2026-11-25T09:00Z")
 
-    with pytest.raises(ValidationError, match="has left"):
+    with pytest.raises(ValidationError, match="can no longer give this role"):
         accept(post)
 
 
@@ -129,3 +130,27 @@ def test_an_employer_hears_that_it_has_promised_someone_twice(cast, need, therap
     agree()
 
     assert "is now also due at another school" in news_to(cast.lender)[-1]
+
+
+def test_a_handover_outlasts_whoever_leaves_but_they_get_no_replies(cast, now):
+    office = cast.organiser.posts.get(group=cast.cluster)
+    people.leave(cast.organiser.posts.get(school=cast.brook_lane), successors={office: cast.member}, by=cast.organiser)
+    cast.organiser.posts.current().update(ends_on=date(2026, 11, 24))
+    now.move_to("2026-12-01T09:00Z")
+
+    tasks.remind_invited()
+
+    reminder = Email.objects.filter(address=cast.member.email).latest("pk")
+    assert (reminder.subject.split(":")[0], reminder.reply_to) == ("Reminder", "")
+    assert accept(office.successors.get()).accepted_at
+
+
+def test_an_officer_of_another_council_appoints_nobody_after_leaving(cast):
+    leaver = factories.person("leaver@ashworth.example")
+    job = factories.post(leaver, cast.ashworth)
+    factories.post(leaver, cast.elsewhere)
+    post = people.offer(cast.ashworth, job=Job.OFFICER, email=cast.sbm.email, name="A Friend", by=leaver)
+    Post.objects.filter(pk=job.pk).update(ends_on=date(2026, 11, 23))
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(post)

@@ -6,7 +6,7 @@ from itertools import groupby
 
 from clusters import members
 from clusters.models import School
-from clusters.permissions.roles import BUDGET_HOLDERS, roles_for, roles_of
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_for
 from clusters.permissions.table import Role
 from common import dates
 from training.models import Session
@@ -69,12 +69,12 @@ def own_schools(course, rows, user):
 def schools_that_send(user, course):
     """The ids of the schools for which `user` sits in one of the groups of `course`. Those for which they reserve count
     only if there is no other: an unnamed place there is the school's, and not their own."""
-    roles = roles_of(user)
-    seats, budgets = (
+    roles = roles_for(user, {Role.HELPER})
+    seats, budgets, helped = (
         {school for group in course.groups for school in schools.get(group.pk, ())}
-        for schools in (roles.seats, roles.budgets)
+        for schools in (roles.seats, roles.budgets, roles.helped)
     )
-    return seats - budgets or seats
+    return seats - budgets - helped or seats
 
 
 def school_that_sends(user, course):
