@@ -83,9 +83,7 @@ def impact_of(priority):
     """ "Attendance: from 91.1% (2025/26) to 92.4% (2026/27)", up to its year; empty without two figures."""
     measure = priority.measure
     ours = measure.comparators.all()[:1] if measure else []
-    known = [
-        figure for line in ours for figure in line.figures.all() if figure.has_value and figure.year <= priority.year
-    ]
+    known = [each for line in ours for each in line.figures.all() if each.has_value and each.year <= priority.year]
     if len(known) < 2:
         return ""
     first, last = (f"{measure.format(figure.value)} ({figure.school_year})" for figure in (known[0], known[-1]))

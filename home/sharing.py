@@ -41,9 +41,8 @@ def page_of(school, chosen=""):
 
 def _count_cover(school, during, given, got):
     agreed = CoverRequest.objects.filter(Q(lender=school) | Q(school=school), AGREED, **during).order_by()
-    for lender, hours, pence in agreed.values_list("lender").annotate(
-        Sum("used_quantity"), pence=Sum(PENCE, filter=CHARGED)
-    ):
+    sums = agreed.values_list("lender").annotate(Sum("used_quantity"), pence=Sum(PENCE, filter=CHARGED))
+    for lender, hours, pence in sums:
         side = given if lender == school.pk else got
         side.update({"Cover, in hours": hours, "pence": pence or 0})
 

@@ -73,12 +73,10 @@ def count_of_decision(request):
 def votes_that_count(request, seats):
     """Those of the `seats` or, once `request` is decided, those that decided it, whatever has changed since.
     Unsaved ones follow for members who have none because the request is their school's."""
-    if request.decided_at:
-        aside = [
-            Vote(person=seat.member.person, interest=seat.interest) for seat in seats if seat.interest and not seat.vote
-        ]
-        return [*request.votes.select_related("person").order_by("person__name", "pk"), *aside]
-    return [seat.vote for seat in seats if seat.vote and not seat.interest]
+    if not request.decided_at:
+        return [seat.vote for seat in seats if seat.vote and not seat.interest]
+    aside = [Vote(person=seat.member.person, interest=OWN_SCHOOL) for seat in seats if seat.interest and not seat.vote]
+    return [*request.votes.select_related("person").order_by("person__name", "pk"), *aside]
 
 
 def average_score(votes):

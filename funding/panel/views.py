@@ -42,7 +42,7 @@ def request(request, asks):
         "per_term": sum(line.pence for line in lines),
         "remarks": asks.remarks.select_related("person"),
         "seats": seats if sees_votes and is_open else [],
-        "deciding_votes": counted if not is_open else [],
+        "deciding_votes": [] if is_open else counted,
         "average": average_score(counted),
         "runs": runs,
         "records": runs and sees_votes,

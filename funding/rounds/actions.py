@@ -31,7 +31,8 @@ def change(round, *, by):
     """Save what was changed on `round`, and tell the group's people of new days. If schools can send requests again,
     the panel is asked again to read them."""
     before = Round.objects.select_for_update(no_key=True).get(pk=round.pk)
-    round.panel_on, round.told_at = round.meets_on, None if round.is_open else before.told_at
+    round.panel_on = round.meets_on
+    round.told_at = None if round.is_open else before.told_at
     constraints.save(round)
     days = f"{dates.near_day(round.meets_on)}, with requests by {dates.near_day(round.closes_on)}"
     history.record(f"changed when a panel meets: {days}", by=by, group=round.budget.group, about=round.budget)

@@ -70,15 +70,17 @@ def to_ask_again(shares, recharges, before, recharges_before, *, by):
     """Those of the new `shares` and `recharges` that cost their school more than those before, or make it pay more to
     someone. All of them if a fund would pay anyone more, or get less from a school of `by`: that is their money too."""
     cost = {share.school: share.gross_pence for share in before}
-    owed = {(each.payer, each.payee): abs(each.left_pence) for each in recharges_before}
-    more = {each.payer for each in recharges if abs(each.left_pence) > owed.get((each.payer, each.payee), -1)}
-    now = {(each.payer, each.payee): abs(each.left_pence) for each in recharges}
-    let_off = [
-        payer for (payer, payee), was in owed.items() if isinstance(payee, Fund) and now.get((payer, payee), 0) < was
-    ]
-    is_for_all = any(isinstance(payer, Fund) for payer in more) or any(each.pk in roles_of(by).jobs for each in let_off)
+    was, now = _by_parties(recharges_before), _by_parties(recharges)
+    more = {payer for (payer, payee), pence in now.items() if pence > was.get((payer, payee), -1)}
+    less = [(payer, payee) for (payer, payee), pence in was.items() if now.get((payer, payee), 0) < pence]
+    is_let_off = any(isinstance(payee, Fund) and payer.pk in roles_of(by).jobs for payer, payee in less)
+    is_for_all = is_let_off or any(isinstance(payer, Fund) for payer in more)
     more |= {share.school for share in shares if share.gross_pence > cost.get(share.school, 0)}
     return [share for share in shares if share.needs_agreement and (is_for_all or share.school in more)]
+
+
+def _by_parties(recharges):
+    return {(each.payer, each.payee): abs(each.left_pence) for each in recharges}
 
 
 def keep_answers(invoice, before, recharges_before, *, by):

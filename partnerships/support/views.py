@@ -194,14 +194,13 @@ def remove_visit(request, offer):
 @requires(Permission.HELP_VIEW, on=HelpOffer)
 def write_what_changed(request, offer):
     """Write what changed, or agree to what the other school wrote."""
+
+    def keep_private(_):
+        actions.keep_private(offer, school=school, by=request.user)
+
     school = _side_of(request.user, offer)
     other, group = offer.other(school), offer.request.group
     is_asked = offer.written_for == other
-    keep_private = (
-        "Don’t share this",
-        lambda _: actions.keep_private(offer, school=school, by=request.user),
-        "It isn’t shared.",
-    )
     return form_page(
         request,
         WriteForm(request.POST or None, instance=copy.copy(offer)),
@@ -221,7 +220,7 @@ def write_what_changed(request, offer):
             "Someone has written this since you opened the page. Please read it first.",
         ),
         button="Agree" if is_asked else "Send it",
-        instead=keep_private if is_asked else None,
+        instead=("Don’t share this", keep_private, "It isn’t shared.") if is_asked else None,
         refusal="This has already been shared with the group." if offer.story else "",
         done=lambda offer: f"Shared with {group}." if offer.story else f"We’re asking {other.short_name}.",
         back=offer,

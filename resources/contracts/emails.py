@@ -51,9 +51,7 @@ def ends_earlier(contract, before, *, by):
     """Those who look after the contract, and the leaders of its schools."""
     line = f"It now ends on {dates.day(contract.last_day)}, instead of {dates.day(before.last_day)}"
     if contract.members.invoiced_beyond(contract.ends_on).exists():
-        line += (
-            ". Schools were invoiced for longer: its organisers correct that shared invoice if the supplier refunds it"
-        )
+        line += ". Schools were invoiced for longer: an organiser corrects that if the supplier refunds it"
     outbox.tell(line, to=_everyone_in(contract), about=contract, by=by)
 
 

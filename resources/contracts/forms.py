@@ -93,7 +93,8 @@ class ChangeForm(SharedForm, ContractForm):
     helper = FormLayout(*ContractForm.helper.layout, "lowers_prices")
 
     def clean(self):
-        ended_on, cleaned = self.instance.ends_on, super().clean()
+        ended_on = self.instance.ends_on  # before the form changes it
+        cleaned = super().clean()
         ends_on, renews_on = self.instance.ends_on, cleaned.get("renews_on")
         if renews_on and ends_on < min(ended_on, renews_on):
             self.add_error("renews_on", "The contract now ends before this day. Change it, or leave it empty")

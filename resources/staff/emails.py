@@ -74,7 +74,9 @@ def closed_days_changed(school, before, after, *, by):
 
 def promised_twice(shared):
     """A school that has promised the person as cover for a time at which their timetable now has them elsewhere."""
-    for cover in CoverRequest.objects.upcoming().filter(person=shared.person).for_guard() if shared.person else ():
+    if not shared.person:
+        return
+    for cover in CoverRequest.objects.upcoming().filter(person=shared.person).for_guard():
         if is_at_work(shared.person, cover.starts_at, cover.ends_at):
             line = f"{shared.person} is now also due at another school then, by their timetable. Please choose one"
             outbox.take_back(line, about=cover)

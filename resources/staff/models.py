@@ -49,7 +49,7 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(person=user)
 
     def coming_to(self, school):
-        """Those who work in the building of `school`, or whom it shares with their employer."""
+        """Those who work in the building of `school`, or for it while another school employs them."""
         sharing = SharingSchool.objects.filter(school=school).exclude(shared__employer=school).values("shared")
         there = WeeklyTime.objects.filter(place=school).values("shared")
         return self.any_of(Q(pk__in=sharing), Q(pk__in=there)).not_ended()
