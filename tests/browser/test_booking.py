@@ -223,12 +223,15 @@ def test_lists_and_the_calendar_address(page, sign_in_page, cast):
 
 def test_the_focus_stays_with_the_months_at_the_earliest_one(page, sign_in_page, cast):
     sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
-    stay_and_click(page.locator("#month-after"))
-    expect(page.locator("#month-before")).to_be_visible()
 
-    while page.locator("#month-before").count():
+    def turn(button):
+        """The page may open with a month before its own already, so only the heading shows that it has turned."""
         month = page.locator(".cal-head h3").inner_text()
-        stay_and_click(page.locator("#month-before"))
+        stay_and_click(page.locator(button))
         expect(page.locator(".cal-head h3")).not_to_have_text(month)
+
+    turn("#month-after")
+    while page.locator("#month-before").count():
+        turn("#month-before")
 
     expect(page.locator("#month-after")).to_be_focused()
