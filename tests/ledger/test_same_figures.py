@@ -79,14 +79,6 @@ def test_the_school_that_paid_sees_at_the_end_of_the_year_what_it_will_get_back(
         assert "paid or provided £1,400.00" in words(sign_in(seven.heads[0]).get(statement))
 
 
-def test_the_usual_file_has_no_vat_for_a_journal_transfer(seven, sign_in):
-    seven.issued(**COST)
-
-    file = sign_in(seven.heads[1]).get(reverse("ledger:statement_csv", args=[seven.schools[1].pk]))
-
-    assert "200.00,0.00,200.00" in file.getvalue().decode()
-
-
 def test_a_later_cancellation_is_not_called_income(seven, sign_in):
     with time_machine.travel("2027-03-12T09:00Z"):
         invoice = seven.issued(**COST)

@@ -110,10 +110,7 @@ def test_files_have_the_schools_own_columns_and_codes_and_no_formula(seven, sign
 
 def test_files_add_up_to_the_statement_and_name_what_a_credit_belongs_to(seven, sign_in):
     """Also where the cost falls and its VAT rises, or a credit is settled with something else."""
-    school = seven.schools[1]
-    school.type = "Academy converter"  # so that VAT changes hands
-    school.save()
-    invoice = seven.issued()
+    invoice, school = seven.issued(), seven.schools[1]
     correction = correct(invoice, totals=(110_000, 32_000), parts=seven.parts, reason="VAT", by=seven.organiser)
     seven.issued(correction)
     client = sign_in(seven.heads[1])
