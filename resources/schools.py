@@ -46,11 +46,13 @@ def schools_that_book(user, resource):
 
 
 def schools_that_share(shared, user):
-    """The schools that agreed to share the person `shared`, of those of which `user` is head teacher or business
-    manager."""
+    """The schools for which `user` says that the person `shared` is away: those that they lead and that agreed to
+    share them, and the employer if they run the timetable."""
     led = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    agreed = {each.school_id for each in shared.schools.all() if each.agreed_at}
-    return School.objects.filter(pk__in=agreed & set(led))
+    schools = {each.school_id for each in shared.schools.all() if each.agreed_at} & set(led)
+    if user.has_perm(Permission.STAFF_RUN, shared):
+        schools.add(shared.employer_id)
+    return School.objects.filter(pk__in=schools)
 
 
 def groups_of(school):

@@ -111,7 +111,8 @@ def change(course, *, seen, by):
         course.save()
     qualifications.update_from_course(before, course, by=by)
     _record(f"changed “{before}”: {describe_changes(changed)}", course, by=by)
-    if (free_until := _free_if_worse(course, before)) and not invoice_of(course):  # which would have to change too
+    free_until = _free_if_worse(course, before)
+    if free_until and not invoice_of(course):  # a place that is on an invoice is free only once that is changed too
         news += f". You can cancel your places for free until {dates.day(free_until)}, if they haven’t started"
     if course.opened_at and news:
         emails.changed(course, news, by=by)

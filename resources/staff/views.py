@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
-from clusters.models import Group, School
+from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
@@ -268,9 +268,9 @@ def _end_page(request, shared, title, act, *, back=None):
 @requires(Permission.STAFF_ANSWER, on=SharedPerson)
 def be_away(request, shared):
     """Say that the person doesn't come: the employer for all schools, another for itself."""
-    is_employer, theirs = request.user.has_perm(Permission.STAFF_RUN, shared), schools_that_share(shared, request.user)
-    refusal = "" if is_employer or theirs else "Your school hasn’t agreed to share them."
-    schools = theirs | School.objects.filter(pk=shared.employer_id) if is_employer else theirs
+    is_employer = request.user.has_perm(Permission.STAFF_RUN, shared)
+    schools = schools_that_share(shared, request.user)
+    refusal = "" if schools else "Your school hasn’t agreed to share them."
     absence = Absence(shared=shared, covered_by=shared.covered_by if is_employer else "")
     return form_page(
         request,

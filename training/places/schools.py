@@ -50,10 +50,7 @@ def own_schools(course, rows, user):
     """The same for the schools for which `user` reserves places, also if they have none yet: first their own, then
     those whose training they book. A school that has left keeps the places it holds, and gets no more."""
     roles = roles_for(user, {Role.HELPER})
-    budgets, helped = (
-        {school for group in course.groups for school in schools.get(group.pk, ())}
-        for schools in (roles.budgets, roles.helped)
-    )
+    budgets, helped = _in_groups_of(course, roles.budgets), _in_groups_of(course, roles.helped)
     own = [school for school in members.schools_of(user) if school.pk in budgets] if budgets else []
     own += School.objects.filter(pk__in=helped - budgets) if helped else []
     found = {row.school: row for row in rows}
@@ -70,11 +67,13 @@ def schools_that_send(user, course):
     """The ids of the schools for which `user` sits in one of the groups of `course`. Those for which they reserve count
     only if there is no other: an unnamed place there is the school's, and not their own."""
     roles = roles_for(user, {Role.HELPER})
-    seats, budgets, helped = (
-        {school for group in course.groups for school in schools.get(group.pk, ())}
-        for schools in (roles.seats, roles.budgets, roles.helped)
-    )
-    return seats - budgets - helped or seats
+    seats = _in_groups_of(course, roles.seats)
+    return seats - _in_groups_of(course, roles.budgets) - _in_groups_of(course, roles.helped) or seats
+
+
+def _in_groups_of(course, schools):
+    """Those of `schools`, {group's id: ids of schools}, that are in a group of `course`."""
+    return {school for group in course.groups for school in schools.get(group.pk, ())}
 
 
 def school_that_sends(user, course):
