@@ -239,7 +239,7 @@ def accept(invitation, *, by):
     withdrawn or has expired."""
     group, invitation = _locked_with_group(invitation)
     if invitation.accepted_at:
-        return Membership.objects.not_ended().get(group=group, school=invitation.school)
+        return Membership.objects.not_ended().filter(group=group, school=invitation.school).latest("starts_on")
     if reason := group.why_closed or why_not_answered(invitation, by=by):
         raise ValidationError(reason)
     _answer(invitation, "accepted_at", by=by)

@@ -15,7 +15,7 @@ from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
 from clusters.permissions.scope import PARTS
-from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, Job, Permission, Role, job_rank
+from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, LEADERS, Job, Permission, Role, job_rank
 from clusters.schools.models import school_names
 
 ENOUGH_ORGANISERS = 2
@@ -159,25 +159,37 @@ def budget_holders_by_school(schools):
 
 
 def why_not_in_force(offer):
-    """Why the `offer` of a post must be sent again: whoever made it couldn't make it today. Empty if they could, and
-    for a handover, unless their account was closed."""
+    """Why the `offer` of a post must be sent again: whoever made it couldn't make it today. Empty if they could."""
     sender = offer.offered_by
-    if not sender or (sender.is_active and (offer.replaces_id or _may_invite(sender, offer))):
+    if not sender or may_give(sender, offer):
         return ""
     return f"{sender}, who invited you, can no longer give this role. Ask the governance officer to invite you again."
 
 
-def _may_invite(sender, offer):
-    if offer.group:
-        return sender.has_perm(Permission.GROUP_INVITE_PEOPLE, offer.group)
-    if offer.authority:  # the first officer of a new council is invited by one of the old
-        plans = ReorganisationPart.objects.filter(authority=offer.authority).select_related("reorganisation__authority")
-        councils = [offer.authority, *(part.reorganisation.authority for part in plans)]
-        return any(sender.has_perm(Permission.AREA_RUN, council) for council in councils)
-    inviting = Group.objects.where(sender, may=Permission.GROUP_INVITE_SCHOOLS)
-    has_it = Q(memberships__school=offer.school) | Q(school_invitations__school=offer.school)
-    is_their_partner = offer.school.is_partner and inviting.filter(has_it).exists()
-    return is_their_partner or sender.has_perm(Permission.SCHOOL_INVITE_PEOPLE, offer.school)
+def may_give(person, offer):
+    """Whether `person` could make the `offer` of a post today. People can hand over their own after they have left."""
+    if not person.is_active or person.pk == offer.user_id:
+        return False
+    if offer.replaces:
+        return person.pk == offer.replaces.user_id or person.has_perm(Permission.JOB_HAND_OVER, offer.replaces)
+    if offer.authority:
+        return any(person.has_perm(Permission.AREA_RUN, each) for each in _who_appoints_officers(offer.authority))
+    if offer.school and offer.school.is_partner:
+        has_it = Q(memberships__school=offer.school) | Q(school_invitations__school=offer.school)
+        if Group.objects.where(person, may=Permission.GROUP_INVITE_SCHOOLS).filter(has_it).exists():
+            return True
+    if offer.job in LEADERS:
+        return person.has_perm(Permission.LEADER_INVITE, offer.place)
+    permission = Permission.GROUP_INVITE_PEOPLE if offer.group else Permission.SCHOOL_INVITE_PEOPLE
+    return person.has_perm(permission, offer.place)
+
+
+def _who_appoints_officers(authority):
+    """`authority` and, as long as it has neither schools nor groups, the councils that plan to give it some."""
+    if authority.schools.exists() or authority.groups.exists():
+        return [authority]
+    parts = authority.parts.to_come().select_related("reorganisation__authority")
+    return [authority, *(part.reorganisation.authority for part in parts)]
 
 
 def organisers(group):

@@ -4,10 +4,10 @@ from celery import shared_task
 from django.conf import settings
 from django.utils import timezone
 
+from clusters.governors import actions as governors
 from clusters.interests import actions as interests
 from clusters.joining import actions as joining
 from clusters.models import Declaration, ImportRun, Post, School
-from clusters.people import actions as posts
 from clusters.register import actions as register
 from clusters.register import fetching
 from clusters.successions import actions as successions
@@ -45,7 +45,9 @@ def update_register():
 @shared_task(expires=3600)
 def tell_of_terms(after=0):
     """Tell people of terms of office that end soon."""
-    tasks.in_batches(Post.objects.with_term_ending().for_guard(), posts.tell_of_term, task=tell_of_terms, after=after)
+    tasks.in_batches(
+        Post.objects.with_term_ending().for_guard(), governors.tell_of_term, task=tell_of_terms, after=after
+    )
 
 
 @shared_task(expires=3600)

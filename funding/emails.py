@@ -2,7 +2,8 @@
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import Permission, Role
+from clusters.permissions.table import MONEY_MANAGERS, Permission, Role
+from common.money import pounds
 from outbox import actions as outbox
 
 
@@ -48,6 +49,12 @@ def rules_changed(budget, before, rules, *, by):
     """The same people, and whoever held the money before."""
     to = [*who_runs(budget), *_who_holds(budget), *_who_holds(before)]
     outbox.tell(f"{by} changed it: {rules}", to=to, about=budget, by=by)
+
+
+def to_be_sent(budget, pence, *, by):
+    """Whoever holds the money, and whoever records that it has gone."""
+    line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid"
+    outbox.tell(line, to=[*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)], about=budget, by=by)
 
 
 def _who_holds(budget):

@@ -1,20 +1,30 @@
 """What waits for someone of the money that their groups award. Nobody else is asked about."""
 
+from itertools import groupby
+
 from django.urls import reverse
 
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import MONEY_MANAGERS, Permission
+from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
-from common.todo import ToDo, soonest
+from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
 from funding.models import Budget, FundingRequest, PanelMember
+from funding.panel.seats import why_not_answered_by
+from ledger.models import Recharge
 
 
 def waiting_for(user):
-    """The first ToDos of `user`. No query for people whose groups award no money, four for the others."""
+    """The first ToDos of `user`. No query for people whose groups award no money, a few for the others."""
     if not roles_of(user).awarding:
         return []
-    return soonest([*_panels(user), *_own(user), *_to_pay(user)])
+    return soonest([*_panels(user), *_own(user), *_to_answer(user), *_to_pay(user), *_to_record(user)])
+
+
+def waiting_in(authority):
+    """The ToDos of its governance officers. In a small group, nobody else can answer a school that disagrees."""
+    requests = FundingRequest.objects.of_authority(authority).to_answer().select_related("school", "disagreement")
+    return [_disagreement(asks) for asks in requests.order_by("disagreement__answer_by")[:AT_MOST]]
 
 
 def _panels(user):
@@ -47,6 +57,21 @@ def _own(user):
             yield ToDo(f"The panel has a question about “{asks}”", str(asks.school), "Answer", asks.get_absolute_url())
 
 
+def _to_answer(user):
+    """Schools that disagree with a decision of a group that the person runs."""
+    groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_HEAR])
+    requests = FundingRequest.objects.filter(budget__group__in=groups).to_answer().for_guard()
+    return [_disagreement(asks) for asks in requests if not why_not_answered_by(user, asks)]
+
+
+def _disagreement(asks):
+    text, url = (
+        f"{asks.school.short_name} disagrees with a decision",
+        reverse("funding:answer_disagreement", args=[asks.pk]),
+    )
+    return ToDo(text, "About its request for money", "Answer", url, asks.disagreement.answer_by, asks.school)
+
+
 def _to_pay(user):
     """Awards that are due, for whoever manages the money of a group."""
     groups = roles_of(user).places_with("group", MONEY_MANAGERS)
@@ -54,3 +79,14 @@ def _to_pay(user):
         verb, button = ("Ask a colleague to pay", "Open") if budget.own_pence else ("Pay", "Pay")
         url = reverse("funding:pay", args=[budget.pk])
         yield ToDo(f"{verb} {pounds(budget.due_pence)} to schools", str(budget), button, url, about=budget.group)
+
+
+def _to_record(user):
+    """What the funds of those groups are to pay, and nobody has recorded as paid."""
+    groups = roles_of(user).places_with("group", MONEY_MANAGERS)
+    recharges = Recharge.objects.payable_by_funds_of(groups).unrecorded().due().for_paying()
+    for invoice, owed in groupby(recharges, key=lambda recharge: recharge.invoice):
+        owed = list(owed)
+        text = f"Record {pounds(sum(each.unrecorded_pence for each in owed))} once it has gone to the schools"
+        url = reverse("ledger:group_owed", args=[invoice.group.slug], query={"invoice": invoice.pk})
+        yield ToDo(text, str(invoice), "Record", url, owed[0].due_on, invoice.group)

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
 
+import funding.home
 from clusters.models import Group, LocalAuthority, Post, ReorganisationPart, School, Succession
 from clusters.permissions.roles import AWARDS_MONEY, roles_of
 from clusters.permissions.table import WHO_MAY, Job, Permission
@@ -70,6 +71,8 @@ class Area:
         if self.authority.has_successors:
             url, why = reverse("clusters:successions", args=[code]), "Until then the new school isn’t in its groups"
             yield ToDo("Check academy conversions and mergers", why, "Check", url)
+        if self.awards_money:
+            yield from funding.home.waiting_in(self.authority)
         soon = timezone.now() + SOON
         without_clerk = [group for group in self.governor_groups if not (group.has_help or group.is_asked)]
         urgent = [group for group in without_clerk if group.meets_at and group.meets_at < soon]

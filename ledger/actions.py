@@ -10,7 +10,9 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.models import Group
+from clusters.permissions.people import people_with
 from clusters.permissions.roles import roles_of
+from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing, wording
 from ledger import emails
 from ledger.allocation import allocate
@@ -183,6 +185,8 @@ def ask(invoice, *, by, answer_by=None):
     others = asking.agree_own(invoice.shares.needing_agreement().by_member(), by=by)
     _record(f"asked the schools to agree “{invoice}”", invoice, by=by)
     asking.send_question(invoice, others, recharges, by=by)
+    if not people_with(MONEY_MANAGERS, on=invoice).exists():
+        emails.nobody_issues(invoice)
     return invoice
 
 

@@ -1,6 +1,10 @@
 """Who is told about shared invoices and recharges. A school reads of its own share and its own payments alone."""
 
+from django.urls import reverse
+
 from clusters import members
+from clusters.permissions.people import people_with
+from clusters.permissions.table import WHO_MAY, Permission
 from common.money import pounds
 from ledger.recharges.calculation import next_steps
 from outbox import actions as outbox
@@ -14,6 +18,16 @@ def asked(invoice, shares, recharges, *, only, by, before=None, why="", once="")
     for school in told:
         told[school]["before"] = (before or {}).get(school)
     _send("asked", invoice, told, by=by, once=once, why=why)
+
+
+def nobody_issues(invoice):
+    """Those who can invite an organiser, in their summary. They may not see the shared invoice, so it isn't named."""
+    group = invoice.group
+    line = (
+        "Its schools are sharing a cost, and it has no organiser or business manager to issue the recharges. Invite one"
+    )
+    url = reverse("clusters:invite_to_group", args=[group.slug])
+    outbox.tell(line, to=people_with(WHO_MAY[Permission.GROUP_INVITE_PEOPLE], on=group), about=group, url=url)
 
 
 def withdrawn(invoice, *, by):

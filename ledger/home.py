@@ -47,7 +47,8 @@ def _to_agree(user):
 
 
 def _to_issue(user):
-    """Questions of schools where the person doesn't work, and the shared invoices that every school agreed."""
+    """Questions of schools where the person doesn't work, and the shared invoices that every school agreed, or should
+    have answered by now."""
     invoices = (
         SharedInvoice.objects.where(user, may=Permission.INVOICE_ISSUE).asked().with_replies().select_related("group")
     )
@@ -59,8 +60,13 @@ def _to_issue(user):
             yield ToDo(text, str(invoice), "Read it", invoice.get_absolute_url(), invoice.answer_by, share.school)
     agreed = [invoice for invoice in invoices if not invoice.has_question and not invoice.awaits_replies]
     # Whether silence counts takes long to find out, so it's asked only where the last day to answer is over.
-    if late := [invoice.pk for invoice in invoices if invoice.awaits_replies and invoice.is_past_answers]:
-        agreed += SharedInvoice.objects.filter(pk__in=late).select_related("group").ready_to_issue()
+    if late := [invoice for invoice in invoices if invoice.awaits_replies and invoice.is_past_answers]:
+        agreed += (
+            SharedInvoice.objects.filter(pk__in=[each.pk for each in late]).select_related("group").ready_to_issue()
+        )
+    for invoice in [each for each in late if each not in agreed and not each.has_question][:AT_MOST]:
+        text, url = f"{invoice}: not every school has replied", invoice.shares_url
+        yield ToDo(text, str(invoice.group), "See who", url, invoice.answer_by, invoice.group)
     for invoice in agreed[:AT_MOST]:
         text, url = f"{invoice}: issue the recharges", reverse("ledger:issue", args=[invoice.pk])
         yield ToDo(text, str(invoice.group), "Check", url, invoice.answer_by, invoice.group)

@@ -24,8 +24,9 @@ from ledger.codes import CfrCode
 from ledger.files.models import InvoiceFile
 from ledger.finance.models import FinanceSettings, OwnCode
 from ledger.funds.models import Fund, FundLine
+from ledger.payment_terms.models import PaymentTerms
 from ledger.payments.models import Payment
-from ledger.recharges.models import PaymentTerms, Recharge
+from ledger.recharges.models import Recharge
 from ledger.shares.models import Agreement, PaidLine, Share, with_silence
 
 __all__ = ["Agreement", "CfrCode", "FinanceSettings", "Fund", "FundLine", "InvoiceFile", "OwnCode", "PaidLine"]

@@ -35,11 +35,8 @@ class ShareLine:
     """What it costs the school's budget or, where a fund pays, what the school gets; in pence."""
     cost_now: int
     """The same with all corrections that were issued."""
-
-    @property
-    def has_vat(self):
-        """Whether that includes VAT, because the school can't reclaim it. Not known once it's corrected."""
-        return self.cost_now == self.cost and abs(self.cost) != abs(self.share.net_pence)
+    has_vat: bool
+    """Whether that includes VAT, because the school can't reclaim it."""
 
 
 class Overview:
@@ -77,9 +74,9 @@ class Overview:
                 continue
             may_answer = is_own and share.needs_agreement and self.invoice.is_asked and not self.invoice.why_closed
             says, kind = self._standing(share, owed.get(share.school_id), may_answer)
-            cost = cost_of(share)
-            now = self.shares_now[share.school].cost if share.school in self.shares_now else cost
-            found.append(ShareLine(share, says, kind, is_own, may_answer, self._sign * cost, self._sign * now))
+            now = self.shares_now.get(share.school, share)
+            costs = self._sign * cost_of(share), self._sign * cost_of(now)
+            found.append(ShareLine(share, says, kind, is_own, may_answer, *costs, cost_of(now) != now.net_pence))
         return sorted(found, key=lambda line: not line.is_own)
 
     @property
@@ -130,7 +127,13 @@ class Overview:
             return "Not asked yet", "none"
         if share.email_is_lost and not may_answer:
             return "No reply: our email didn’t reach its current leaders", "away"
+        if self.invoice.is_past_answers and share.school_id not in self._with_leaders:
+            return "No reply: nobody there can answer", "away"
         return ("Your turn", "wait") if may_answer else ("No reply yet", "none")
+
+    @cached_property
+    def _with_leaders(self):
+        return members.with_budget_holders([share.school_id for share in self.shares])
 
     @property
     def may_cancel(self):

@@ -6,6 +6,7 @@ from ledger import views
 from ledger.corrections import views as corrections
 from ledger.finance import views as finance
 from ledger.funds import views as funds
+from ledger.payment_terms import views as payment_terms
 from ledger.payments import views as payments
 from ledger.recharges import views as recharges
 from ledger.shares import views as shares
@@ -30,7 +31,7 @@ urlpatterns = [
     path("costs/shares/<int:pk>/why/", shares.why, name="why"),
     path("costs/owed/", recharges.owed, name="owed"),
     path("groups/<slug:slug>/costs/owed/", recharges.group_owed, name="group_owed"),
-    path("groups/<slug:slug>/costs/terms/", recharges.terms, name="terms"),
+    path("groups/<slug:slug>/costs/terms/", payment_terms.terms, name="terms"),
     path("costs/recharges/<int:pk>/", recharges.recharge, name="recharge"),
     path("costs/recharges/<int:pk>.pdf", recharges.recharge_pdf, name="recharge_pdf"),
     path("costs/recharges/<int:pk>.csv", recharges.recharge_csv, name="recharge_csv"),

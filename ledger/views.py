@@ -256,7 +256,9 @@ def ask(request, invoice):
 def withdraw(request, invoice):
     """Withdraw one whose recharges aren't issued yet."""
     owed = "the shared invoice stays as it was issued" if invoice.corrects_id else "nobody owes anything for it"
-    again = NOT_AGAIN if invoice.group.is_closed and not invoice.corrects_id else "You can add it again"
+    again = "You can add it again" + (", but the portal won’t do that by itself" if invoice.about else "")
+    if invoice.group.is_closed and not invoice.corrects_id:
+        again = NOT_AGAIN
     return form_page(
         request,
         None,

@@ -1,6 +1,7 @@
 """Who is invited to a meeting, who runs it, and who hears what schools answer."""
 
 from dataclasses import dataclass
+from datetime import date
 
 from django.utils import timezone
 from django.utils.functional import cached_property
@@ -59,19 +60,28 @@ def invited_to(meeting, schools=None):
 
 
 def seated_since(group, invited):
-    """{person's id: the latest day on which they began to sit in `group` for one of the `invited` schools}."""
+    """{person's id: the latest day on which they began to sit in `group` for one of the `invited` schools or, if they
+    sit for none, the day since when they have a job in it}."""
     joined_on, since = dict(group.memberships.current().values_list("school", "starts_on")), {}
     for school, posts in invited.posts.items():
         for person in _holders(posts):
             held = [post for post in posts if post.user_id == person and post.accepted_at]
-            first = min(max(post.starts_on, timezone.localdate(post.accepted_at)) for post in held)
+            first = min(map(_held_since, held))
             since[person] = max(first, joined_on.get(school.pk, first), since.get(person, first))
+    for post in group.posts.current().accepted().filter(user__in=invited.others):
+        since[post.user_id] = min(_held_since(post), since.get(post.user_id, date.max))
     return since
 
 
+def _held_since(post):
+    return max(post.starts_on, timezone.localdate(post.accepted_at))
+
+
 def who_runs(meeting):
-    """Whoever booked `meeting`, and its group's chairs, organisers and clerks: they decide what schools ask for."""
-    return people_with({Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}, on=meeting)
+    """Whoever booked `meeting`, and its group's chairs, organisers and clerks: they decide what schools ask for.
+    Where all of them have left, the governance officers."""
+    people = people_with({Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}, on=meeting)
+    return people or members.officers_of(meeting.group.authority)
 
 
 def who_may_see(meeting, people):

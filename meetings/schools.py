@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 
 from clusters import members
-from clusters.models import Post, School
+from clusters.models import Post, School, Succession
 from clusters.schools.models import current_clusters
 from common import dates
 from meetings.answers.models import Answer
@@ -87,13 +87,20 @@ def rows_of(meeting, posts=None):
     posts = posts or members.seated_posts(meeting.group, day)
     answers = _by_school(meeting.answers.select_related("given_by"), posts)
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
+    followed = _successors_of(attendance.keys() - posts.keys())
     rows = []
-    for school in dict.fromkeys([*posts, *attendance]):
+    for school in dict.fromkeys([*(each for each in posts if each.pk not in followed), *attendance]):
         answer = answers.get(school)
         current = answer if answer and answer.schedule_version == meeting.schedule_version else None
         is_host = school.pk == meeting.host_school_id
         rows.append(SchoolRow(school, posts.get(school, []), current, attendance.get(school), is_host))
     return rows
+
+
+def _successors_of(schools):
+    """The ids of the academies that `schools` became. A conversion that is backdated leaves one row, not two."""
+    confirmed = Succession.objects.confirmed()
+    return set(confirmed.filter(predecessor__in=schools).values_list("successor", flat=True)) if schools else set()
 
 
 def _by_school(rows, known):

@@ -66,7 +66,7 @@ def cancelled(course, *, by):
 
 def decision_due(course):
     """Those who run the course confirm or cancel it today. Needs the course's numbers."""
-    _send("decision_due", course, course.organisers(), by=None)
+    _send("decision_due", course, course.organisers() or members.officers_of(course.group.authority), by=None)
 
 
 def session_added(session, *, by):

@@ -169,7 +169,7 @@ class GovernorsForm(ListForm):
 
 
 def _new_in(post, category, days):
-    """What `people.actions.set_term` should change of `post`. A term that is over is left out: the list may be old."""
+    """What `actions.set_term` should change of `post`. A term that is over is left out: the list may be old."""
     new, today = {}, timezone.localdate()
     if days.get("ends", today) < today:
         return new

@@ -36,7 +36,7 @@ def remind(post):
         return
     if members.why_not_in_force(post):
         line = f"{post.offered_by} can no longer make {post.holder} {post.title}. Invite them again if that’s right"
-        to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)]
+        to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if members.may_give(each, post)]
         outbox.tell(line, to=to, about=post.place)
     else:
         person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)

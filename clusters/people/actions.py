@@ -1,9 +1,8 @@
-"""What can be done with posts: invite people to them, accept or decline, hand over, renew, end.
+"""What can be done with posts: invite people to them, accept or decline, hand over, end.
 
 A post counts once its person accepts it, and nobody appoints themselves.
 """
 
-import copy
 from datetime import timedelta
 
 from django.core.exceptions import ValidationError
@@ -18,7 +17,6 @@ from clusters.people import emails
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.table import ACCOUNTABLE, Job, Permission
 from common import constraints, dates
-from common.wording import lower_first
 from outbox import actions as outbox
 from outbox.models import label_of
 
@@ -164,10 +162,13 @@ def withdraw(post, *, by):
 def resend(post, *, by):
     """Invite the person of `post` again. Links sent for it before stop working.
 
-    Raises ValidationError once it was accepted, if it has ended, and within a minute of the last invitation.
+    Raises ValidationError once it was accepted, if it has ended, within a minute of the last invitation, and unless
+    `by` could make the offer themselves.
     """
     post = Post.objects.locked(post)
     _refuse_unless_offered(post)
+    if refusal := why_not_resent(post, by=by):
+        raise ValidationError(refusal)
     if post.offered_at > timezone.now() - RESEND_AFTER:
         raise ValidationError(f"An invitation was sent to {post.holder} less than a minute ago.")
     if other := _heads_in_the_way(post, by=by).first():
@@ -177,6 +178,13 @@ def resend(post, *, by):
     post.save(update_fields=["offered_at", "offered_by"])
     _record(f"invited {post.holder} again to be {post.title}", post, by=by)
     _invite(post, by=by)
+
+
+def why_not_resent(post, *, by):
+    """Why `by` can't invite the person of `post` again; empty if they can."""
+    if by == post.user:
+        return NOT_YOURSELF
+    return "" if members.may_give(by, post) else "You can’t give this role. Ask the governance officer."
 
 
 @transaction.atomic
@@ -196,7 +204,7 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
         return
     ends_on = max(ends_on or timezone.localdate(), post.starts_on)
     if post.ends_on and post.ends_on <= ends_on:
-        raise ValidationError(_already_ended(post))
+        raise ValidationError(already_ended(post))
     if post.job == Job.OFFICER and list(members.officers_of(post.authority)) == [post.user]:
         raise ValidationError(f"{post.user} is the last governance officer. Invite another one first.")
     if is_last_organiser(post) and not leaves_nobody:
@@ -234,20 +242,22 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         if office.ends_on == day and office not in successors:
             continue
         only_the_day_changes = bool(office.ends_on) and office not in successors
-        _stop(office, max(day, office.starts_on), keeps_successor=only_the_day_changes, by=by)
+        day = max(day, office.starts_on)
+        _stop(office, day, keeps_successor=only_the_day_changes, by=by)
         if to := successors.get(office):
             _refuse_outsider(office.group, to)
             if taken := office.successors.accepted().first():
                 raise ValidationError(f"{taken.user} has already agreed to take over as {office.title}.")
-            follows = {"starts_on": office.ends_on, "replaces": office}
-            _offer(Post(user=to, group=office.group, job=office.job, **follows), by=by)
+            _offer(Post(user=to, group=office.group, job=office.job, starts_on=day, replaces=office), by=by)
 
 
 def _stop(post, ends_on, *, keeps_successor=False, by):
     """With `keeps_successor`, whoever has agreed to take over, or was asked to by `by`, follows on the new day."""
     post.ends_on = post.term_told_on = ends_on  # whoever resigns needs no email that a term of office ends
+    if post.is_to_come and ends_on == post.starts_on:  # it never begins, so it's over today
+        post.starts_on = post.ends_on = post.term_told_on = timezone.localdate()
     post.full_clean()
-    post.save(update_fields=["ends_on", "term_told_on"])
+    post.save(update_fields=["starts_on", "ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
     for each in _offers_that_end_with(post):
@@ -285,46 +295,6 @@ def is_last_organiser(post):
     if post.job != Job.ORGANISER or not post.accepted_at or post.is_over:
         return False
     return not members.organisers(post.group).exclude(pk=post.user_id).exists()
-
-
-@transaction.atomic
-def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
-    """Renew or correct the term of office of `post`: it runs until the day before `ends_on`, and the person is told.
-    `starts_on` is since when they serve, at the latest since they were invited; `category`, which type of governor they
-    are. What is None stays as it is.
-
-    Raises ValidationError for one's own post, for one that is over, and for a day that has gone.
-    """
-    if post.user == by:
-        raise ValidationError(NOT_YOURSELF)
-    post = Post.objects.locked(post)
-    if post.is_over:
-        raise ValidationError(_already_ended(post))
-    if ends_on and ends_on <= max(timezone.localdate(), post.starts_on):
-        raise ValidationError("The last day of the term must be today or later, and not before it begins.")
-    before = copy.copy(post)
-    post.starts_on = min(starts_on or post.starts_on, post.latest_start)
-    post.ends_on = ends_on or post.ends_on
-    post.category = post.category if category is None else category
-    with constraints.checked(Post):
-        post.save(update_fields=["starts_on", "ends_on", "category"])
-    if (post.starts_on, post.category) != (before.starts_on, before.category):
-        what = lower_first(post.get_category_display() or "governor")
-        _record(f"recorded {post.holder} as {what} since {dates.day(post.starts_on)}", post, by=by)
-    if post.ends_on != before.ends_on:
-        verb = "renewed" if before.ends_on and post.ends_on > before.ends_on else "set"
-        text = f"{verb} the term of office of {post.user} as {post.title}, until {dates.day(post.last_day)}"
-        _record(text, post, by=by)
-        emails.term_set(post, by=by)
-    return post
-
-
-@transaction.atomic
-def tell_of_term(post):
-    """Tell the person of `post` and those who look after their school that the term of office ends: once for each term,
-    however many workers try."""
-    if Post.objects.with_term_ending().filter(pk=post.pk).update(term_told_on=post.ends_on):
-        emails.term_ends(post)
 
 
 def _heads_in_the_way(post, *, by):
@@ -374,7 +344,7 @@ def _withdraw_links(post):
 
 def _refuse_unless_offered(post):
     if post.is_over:
-        raise ValidationError(_already_ended(post))
+        raise ValidationError(already_ended(post))
     if post.accepted_at:
         raise ValidationError(f"{post.holder} has already accepted, and is {post.title}.")
 
@@ -395,7 +365,8 @@ def _refuse_outsider(group, to):
         )
 
 
-def _already_ended(post):
+def already_ended(post):
+    """What someone reads who would change `post`, which is over or has its last day."""
     if not post.accepted_at:
         return f"This invitation to be {post.title} is no longer open."
     if post.is_over:

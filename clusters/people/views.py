@@ -17,6 +17,7 @@ from accounts import attempts
 from accounts.forms import JoinForm
 from accounts.models import Invitation
 from clusters import members
+from clusters.governors import actions as governors
 from clusters.models import Grant, Group, LocalAuthority, Membership, Post, School
 from clusters.people import actions
 from clusters.people.forms import HandOverForm, InvitationForm, JobsForm, RepresentativesForm, TermForm
@@ -178,7 +179,7 @@ def invite_again(request, post):
             "If the address is wrong, withdraw the invitation and invite them at the right one",
         ],
         button="Send the invitation again",
-        refusal="" if post.is_offered else post.problem,
+        refusal=actions.why_not_resent(post, by=request.user) if post.is_offered else post.problem,
         done="The invitation is on its way.",
         back=post.place,
     )
@@ -235,7 +236,7 @@ def term(request, post):
     return form_page(
         request,
         TermForm(request.POST or None, post=post),
-        lambda form: actions.set_term(
+        lambda form: governors.set_term(
             post,
             ends_on=form.cleaned_data["last_on"] + timedelta(days=1),
             category=form.cleaned_data.get("category"),

@@ -65,6 +65,8 @@ def decline(member, *, by):
     outbox.withdraw(about=member)
     member.delete()
     emails.left_panel(budget, by=by)
+    if member.awards_reserve:
+        emails.stood_aside(budget.requests.undecided().for_guard())
 
 
 # --- before the decision -------------------------------------------------------------------------------
@@ -90,6 +92,7 @@ def declare(request, *, person, interest, by):
     refuse_identifiers(interest)
     said = {"is_for": None, "score": None, "interest": interest}
     _keep_vote(request, person, said, by=by)
+    emails.stood_aside([FundingRequest.objects.locked(request)])  # with this vote
 
 
 def _keep_vote(request, person, said, *, by):
@@ -155,9 +158,7 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     if pence:
         _refuse_without_votes(request, seats)
         _refuse_too_much(budget, request, pence)
-    # The votes that remain are the count of this decision, whoever leaves the panel later.
-    voters = [seat.member.person_id for seat in seats if not seat.interest]
-    request.votes.filter(interest="").exclude(person__in=voters).delete()
+    _keep_who_took_part(request, seats, by=by)
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
     promise(request, pence)
@@ -167,6 +168,16 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     history.record(f"{result} {request.by_schools}{source}", by=by, group=budget.group, about=request)
     emails.decided(request, by=by)
     return request
+
+
+def _keep_who_took_part(request, seats, *, by):
+    """Leave the votes that count, and one for each member who stood aside, whoever joins or leaves the panel later."""
+    voters = [seat.member.person_id for seat in seats if not seat.interest]
+    request.votes.filter(interest="").exclude(person__in=voters).delete()
+    for seat in seats:
+        if seat.interest:
+            stood_aside = {"interest": seat.interest, "recorded_by": by}
+            request.votes.get_or_create(person_id=seat.member.person_id, defaults=stood_aside)
 
 
 def _refuse_without_votes(request, seats):

@@ -1,6 +1,7 @@
 """The emails about a panel and what it decides."""
 
-from funding.emails import who_asks, who_runs
+from funding.emails import nobody_decides, people_of, who_asks, who_runs
+from funding.panel.seats import who_awards_reserve
 from outbox import actions as outbox
 
 
@@ -21,9 +22,17 @@ def left_panel(budget, *, by):
 
 
 def remarked(request, *, by):
-    """Both sides."""
+    """Both sides, and those of the panel who wrote something before."""
     line = f"{by} asks or answers something about a request of {request.school}"
-    outbox.tell(line, to={*who_asks(request), *who_runs(request.budget)}, about=request.budget, by=by)
+    wrote = people_of(request.budget.panel.accepted().filter(person__in=request.remarks.values("person")))
+    outbox.tell(line, to={*who_asks(request), *who_runs(request.budget), *wrote}, about=request.budget, by=by)
+
+
+def stood_aside(requests):
+    """Those who choose the panel, about each of `requests` that can't wait and that nobody is left to decide."""
+    for request in requests:
+        if request.is_urgent and not who_awards_reserve(request):
+            nobody_decides(request.budget, about=request, is_urgent=True)
 
 
 def decided(request, *, by):

@@ -49,6 +49,11 @@ def seats_of(request):
     ]
 
 
+def who_awards_reserve(request):
+    """The people who can decide `request` if it can't wait."""
+    return [seat.member.person for seat in seats_of(request) if seat.member.awards_reserve and not seat.interest]
+
+
 def _schools_with_an_interest(request):
     """The schools of `request`, the academies that any of them has become since and, where it is decided again, those
     to which its money was moved."""
@@ -71,12 +76,10 @@ def count_of_decision(request):
 
 
 def votes_that_count(request, seats):
-    """Those of the `seats` or, once `request` is decided, those that decided it, whatever has changed since.
-    Unsaved ones follow for members who have none because the request is their school's."""
-    if not request.decided_at:
-        return [seat.vote for seat in seats if seat.vote and not seat.interest]
-    aside = [Vote(person=seat.member.person, interest=OWN_SCHOOL) for seat in seats if seat.interest and not seat.vote]
-    return [*request.votes.select_related("person").order_by("person__name", "pk"), *aside]
+    """Those of the `seats` or, once `request` is decided, those that decided it, whatever has changed since."""
+    if request.decided_at:
+        return list(request.votes.select_related("person").order_by("person__name", "pk"))
+    return [seat.vote for seat in seats if seat.vote and not seat.interest]
 
 
 def average_score(votes):
@@ -113,3 +116,10 @@ def why_not_decided_by(user, request):
     if not user.has_perm(Permission.FUNDING_RUN, request):
         return "The chair or an organiser of the group records what the panel decides."
     return ""
+
+
+def why_not_answered_by(user, request):
+    """Why `user` can't answer a disagreement about `request`; empty if they can."""
+    if request.decided_by == user:
+        return "You recorded the decision, so someone else must answer."
+    return why_no_part(user, request)

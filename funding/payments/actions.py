@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.permissions.roles import roles_of
 from common.money import pounds
+from funding.emails import to_be_sent
 from funding.models import Budget, FundingRequest, Instalment
 from funding.payments import emails
 from funding.payments.sharing import parts
@@ -78,6 +79,7 @@ def pay(budget, *, by):
     )
     invoice = ledger.issue(ledger.draft(invoice, parts=dict(owed), payers={}, by=by), by=by)
     Instalment.objects.filter(pk__in=[each.pk for each in due]).update(invoice=invoice)
+    to_be_sent(budget, -invoice.net_pence, by=by)
     return invoice
 
 

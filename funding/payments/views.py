@@ -38,6 +38,7 @@ def pay(request, budget):
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",
+            "Those who hold or manage the money read of it in their daily summary",
             f"Once the money has gone, {who} it. It counts when the school confirms it",
             "It can’t be undone, only cancelled and credited",
         ],

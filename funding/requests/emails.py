@@ -2,7 +2,7 @@
 
 from clusters import members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
-from funding.panel.seats import seats_of
+from funding.panel.seats import who_awards_reserve
 from outbox import actions as outbox
 
 
@@ -13,8 +13,7 @@ def asked(request, *, by):
 
 def urgent(request, *, by):
     """Those who award the reserve and have no interest, now. If there is none, those who choose them."""
-    to = [seat.member.person for seat in seats_of(request) if seat.member.awards_reserve and not seat.interest]
-    if to:
+    if to := who_awards_reserve(request):
         outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
     else:
         nobody_decides(request.budget, about=request, is_urgent=True)

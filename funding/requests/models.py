@@ -66,6 +66,13 @@ class FundingRequestQuerySet(ScopedQuerySet):
         """Those with whose decision their school disagrees."""
         return self.filter(disagreement__isnull=False)
 
+    def to_answer(self):
+        """Those of them whose school still waits for an answer."""
+        return self.disagreed().filter(disagreement__answered_at=None, budget__group__closed_at=None)
+
+    def of_authority(self, authority):
+        return self.filter(budget__group__authority=authority)
+
     def awarded(self):
         return self.filter(awarded_pence__gt=0)
 

@@ -7,7 +7,7 @@ from django.utils import timezone
 from clusters import history
 from common import constraints, dates
 from funding.models import Disagreement, FundingRequest
-from funding.panel.seats import why_no_part
+from funding.panel.seats import OWN_SCHOOL, why_not_answered_by
 from funding.results import emails
 from meetings.terms.closures import school_day_after
 
@@ -64,13 +64,6 @@ def disagree(request, *, text, by):
     return request
 
 
-def why_not_answered_by(user, request):
-    """Why `user` can't answer a disagreement about `request`; empty if they can."""
-    if request.decided_by == user:
-        return "You recorded the decision, so someone else must answer."
-    return why_no_part(user, request)
-
-
 @transaction.atomic
 def answer(disagreement, *, text, is_decided_again, by):
     """Answer a school that disagrees: the decision stands, or the next panel decides again. Until then what was
@@ -91,7 +84,7 @@ def answer(disagreement, *, text, is_decided_again, by):
                 raise ValidationError("There’s no panel planned that could reconsider it. Plan one first.")
         request.outcome, request.decided_at, request.decided_by = "", None, None
         constraints.save(request)
-        request.votes.filter(interest="").delete()
+        request.votes.filter(interest__in=["", OWN_SCHOOL]).delete()  # what people declared themselves stays
     history.record(f"answered {request.school}, which disagrees", by=by, group=request.budget.group, about=request)
     emails.answered(request, disagreement, by=by)
     return request

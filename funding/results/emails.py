@@ -4,6 +4,7 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from funding.emails import who_asks
+from funding.panel.seats import why_not_answered_by
 from outbox import actions as outbox
 
 
@@ -12,8 +13,9 @@ def ask_for_review(request):
 
 
 def disagreed(request, disagreement, *, by):
-    """Whoever may answer it and didn't decide."""
-    to = people_with(WHO_MAY[Permission.FUNDING_HEAR], on=request).exclude(pk=request.decided_by_id)
+    """Whoever may answer it."""
+    people = people_with(WHO_MAY[Permission.FUNDING_HEAR], on=request)
+    to = [person for person in people if not why_not_answered_by(person, request)]
     _send("disagrees", request, to, by=by, disagreement=disagreement)
 
 

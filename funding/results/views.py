@@ -10,6 +10,7 @@ from common.exports import amount, csv_response
 from common.pages import form_page
 from common.school_days import year_in_words, year_of
 from funding.models import Budget, FundingRequest, Review
+from funding.panel.seats import why_not_answered_by
 from funding.requests.names import question_about
 from funding.results import actions
 from funding.results.area import Totals
@@ -69,7 +70,7 @@ def answer_disagreement(request, asks):
         lead=f"“{disagreement.text}”",
         check=lambda form: question_about(asks.budget.group, form.cleaned_data["text"]),
         button="Send",
-        refusal=answered or actions.why_not_answered_by(request.user, asks),
+        refusal=answered or why_not_answered_by(request.user, asks),
         done="We’re telling the school.",
         back=asks,
     )

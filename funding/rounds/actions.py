@@ -47,6 +47,8 @@ def remove(round, *, by):
         raise ValidationError("Schools have already sent requests. Change the dates instead.")
     day = dates.near_day(round.meets_on)
     history.record(f"removed the panel on {day}", by=by, group=round.budget.group, about=round.budget)
+    if round.meets_on >= timezone.localdate():
+        emails.removed(round.budget, day, by=by)
     round.delete()
 
 

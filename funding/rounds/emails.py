@@ -1,7 +1,11 @@
 """The emails about the days on which a panel meets."""
 
 from clusters import members
+from clusters.permissions.people import people_with
+from clusters.permissions.table import WHO_MAY, Permission
+from common.wording import listed
 from funding.emails import nobody_decides, people_of, who_runs
+from funding.panel.seats import why_no_part
 from outbox import actions as outbox
 
 
@@ -15,10 +19,25 @@ def changed(budget, days, *, by):
     outbox.tell(f"Changed: a panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 
+def removed(budget, day, *, by):
+    """The same people."""
+    outbox.tell(f"The panel no longer meets on {day}", to=members.who_is_told(budget.group), about=budget, by=by)
+
+
 def to_read(round):
-    """The panel, with what the schools have sent."""
+    """The panel, with what the schools have sent; and whoever can find someone, if nobody could record a decision."""
     requests, to = round.requests.undecided().for_listing(), people_of(round.budget.panel.accepted())
     if requests and not to and (round.budget.has_votes or not who_runs(round.budget)):
         nobody_decides(round.budget, about=round)
     elif requests:
         outbox.send("funding/rounds/emails/to_read", to=to, about=round, round=round, requests=requests)
+        recorders = people_with(WHO_MAY[Permission.FUNDING_RUN], on=round.budget.group)
+        if left := [request for request in requests if all(why_no_part(each, request) for each in recorders)]:
+            _nobody_records(round, left)
+
+
+def _nobody_records(round, requests):
+    """The chair and the organisers or, where there is none, the officers."""
+    to = who_runs(round.budget) or members.officers_of(round.budget.group.authority)
+    schools = listed(list(dict.fromkeys(str(request.school) for request in requests)))
+    outbox.send("funding/rounds/emails/nobody_records", to=to, about=round, budget=round.budget, schools=schools)

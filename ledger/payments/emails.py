@@ -64,5 +64,5 @@ def undone(payment, *, by):
     if len(schools) < 2:
         to.update(people_with(MONEY_MANAGERS, on=recharge.invoice))
     context = {"payment": payment, "recharge": recharge, "invoice": recharge.invoice}
-    template = "ledger/payments/emails/undone"
-    outbox.send(template, to=to, about=recharge.invoice, by=by, include_by=True, **context)
+    template, once = "ledger/payments/emails/undone", f"payment {payment.pk}"  # the next one may read the same
+    outbox.send(template, to=to, about=recharge.invoice, by=by, include_by=True, once=once, **context)

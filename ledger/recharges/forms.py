@@ -1,12 +1,10 @@
-"""Mark several recharges as paid, and set how a group's recharges are paid."""
+"""Mark several recharges as paid, and say how others pay a school or a group."""
 
 from django import forms
 from django.utils import timezone
 
-from common.editing import SharedForm
-from common.forms import DateField, PoundsField
-from ledger.models import PaymentTerms, Recharge
-from meetings.decisions.forms import DecisionField, ask_which_decision
+from common.forms import DateField
+from ledger.models import Recharge
 
 
 class PaidForm(forms.Form):
@@ -41,34 +39,3 @@ class PayToForm(forms.ModelForm):
 
     def clean_pay_to(self):
         return self.cleaned_data["pay_to"] if "pay_to" in self.changed_data else self.instance.pay_to
-
-
-class TermsForm(SharedForm, PayToForm):
-    small_up_to_pence = PoundsField(
-        label="Settle small amounts with the next recharge, up to",
-        called="the amount",
-        at_most=10_000,
-        help_text="In pounds. Enter 0 if each recharge is paid on its own",
-    )
-    decision = DecisionField(help_text="Needed if small amounts wait for the next recharge")
-    closed_until = DateField(
-        label="The books are closed up to",
-        required=False,
-        help_text="Nothing is issued with an earlier posting date. Leave this empty while the year is open",
-    )
-
-    class Meta:
-        model = PaymentTerms
-        fields = ["days_to_pay", "remind_every", "small_up_to_pence", "decision", "pay_to", "closed_until"]
-        labels = {"days_to_pay": "Days to pay", "remind_every": "Days between reminders"}
-        help_texts = {"remind_every": "Enter 0 if the portal shouldn’t remind schools automatically"}
-
-    def __init__(self, *args, decisions, **kwargs):
-        super().__init__(*args, **kwargs)
-        ask_which_decision(self, decisions)
-
-    def clean_closed_until(self):
-        day = self.cleaned_data["closed_until"]
-        if day and day >= timezone.localdate():
-            raise forms.ValidationError("Choose a date in the past")
-        return day

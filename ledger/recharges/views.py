@@ -23,14 +23,13 @@ from common.pages import form_page, press
 from common.pagination import id_in, page_of
 from common.wording import count, listed
 from ledger.finance.files import file_of
-from ledger.models import PaymentTerms, Recharge
+from ledger.models import Recharge
 from ledger.parties import is_member
 from ledger.payments import actions as payments
 from ledger.payments.forms import BankFileForm
 from ledger.payments.views import marked_as_paid
 from ledger.recharges import actions, document
-from ledger.recharges.forms import PaidForm, TermsForm
-from meetings.models import Decision
+from ledger.recharges.forms import PaidForm
 
 ROWS = 100
 """A page has room for the fee of a large partnership, so that it can be ticked off at once."""
@@ -195,21 +194,3 @@ def recharge_csv(request, recharge):
         rows = [*rows, rest]
     header, rows = file_of((own or schools)[0], rows, layout="journal", has_own_codes=bool(own))
     return csv_response(recharge.reference, header, rows)
-
-
-@requires(Permission.TERMS_SET, on=Group)
-def terms(request, group):
-    """Set how soon recharges are paid, how often schools are reminded, and up to when the books are closed."""
-    terms = PaymentTerms.of_group(group)
-    decisions = Decision.objects.recent_for(request.user, group)
-    return form_page(
-        request,
-        TermsForm(request.POST or None, instance=terms, decisions=decisions),
-        lambda form: actions.set_terms(form.instance, by=request.user),
-        title="Days to pay, and closing the year",
-        lead=f"For {group}. Amounts and due dates of recharges already issued won’t change.",
-        happens=["If you change how members pay, their head teachers and business managers get an email"],
-        done="Saved.",
-        back=reverse("ledger:accounts", args=[group.slug]),
-        back_name="Costs",
-    )

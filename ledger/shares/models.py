@@ -61,6 +61,11 @@ class LineQuerySet(ScopedQuerySet):
         sums = {name: Coalesce(Sum(f"{name}_pence"), 0) for name in ("net", "vat")}
         return tuple(self.aggregate(**sums).values())
 
+    def up_and_down(self):
+        """(all that is above nothing, all that is below it) without VAT, in pence and without a sign."""
+        up, down = (Sum("net_pence", filter=side, default=0) for side in (Q(net_pence__gt=0), Q(net_pence__lt=0)))
+        return tuple(self.aggregate(up=up, down=-down).values())
+
     def by_member(self):
         """With the school, by name; partners last."""
         is_partner = Case(When(school__kind=School.Kind.SCHOOL, then=0), default=1)

@@ -98,8 +98,9 @@ class Statement:
 
     @property
     def to_get_back(self):
-        """What it paid or lent for the `accruals` of all schools, its own share included; in pence, without VAT."""
-        return PaidLine.objects.of_school(self.school).delivered_in(self.year).not_issued_in(self.year).total()[0]
+        """(what it paid or lent for the `accruals` of all schools, what later credits take off), its own share
+        included; in pence, without VAT."""
+        return PaidLine.objects.of_school(self.school).delivered_in(self.year).not_issued_in(self.year).up_and_down()
 
     @property
     def accruals(self):

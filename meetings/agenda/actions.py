@@ -58,7 +58,7 @@ def add(item, *, paper=None, by):
         _record(f"put “{item}” on the agenda of “{meeting}”", meeting, by=by)
     else:
         _record(f"suggested “{item}” for “{meeting}”", meeting, by=by)
-        outbox.tell(f"{by} suggested “{item}” for the agenda", to=who_runs(meeting), about=meeting, by=by)
+        outbox.tell(_suggestion(item), to=who_runs(meeting), about=meeting, by=by)
     if paper:
         _store(item, paper, by=by)
     return item
@@ -150,9 +150,14 @@ def remove(item, *, by):
     if why_kept := why_kept_of(item):
         raise ValidationError(why_kept)
     _forget_files(item.papers.all())
+    outbox.take_back(_suggestion(item), about=meeting)
     AgendaItem.objects.filter(pk=item.pk).delete()
     _number(meeting.agenda.accepted())
     _record(f"removed “{item}” from the agenda of “{meeting}”", meeting, by=by)
+
+
+def _suggestion(item):
+    return f"{item.brought_by} suggested “{item}” for the agenda"
 
 
 def why_kept_of(item):

@@ -2,7 +2,6 @@
 
 from django.core.exceptions import ValidationError
 
-from clusters.models import Succession
 from common import dates
 from meetings.attendance.models import Attendance
 from meetings.minutes.models import Minutes
@@ -29,15 +28,11 @@ def lock_minutes(meeting, *, by):
 
 
 def keep_answers(meeting, *, by):
-    """Record that the schools came as they answered, but for those of which it's recorded already, and academies that
-    came under their old name."""
-    rows = rows_of(meeting)
-    came = [row.school for row in rows if row.attendance and row.is_here]
-    followed = set(Succession.objects.confirmed().filter(predecessor__in=came).values_list("successor", flat=True))
+    """Record that the schools came as they answered, but for those of which it's recorded already."""
     Attendance.objects.bulk_create(
         Attendance(meeting=meeting, school=row.school, state=state, person=person, name=name, recorded_by=by)
-        for row in rows
-        if not row.attendance and row.school.pk not in followed
+        for row in rows_of(meeting)
+        if not row.attendance
         for state, person, name in [row.came]
     )
 

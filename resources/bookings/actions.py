@@ -36,6 +36,8 @@ def check(booking):
     booking.group = _group_of(booking)
     if not (booking.group or booking.is_own):
         raise ValidationError(f"{booking.resource} is not shared with {booking.school}. Choose another school.")
+    if booking.needs_approval and not emails.lenders(booking):
+        raise ValidationError(f"Nobody at {booking.resource.owner} can approve this now. Please phone the school.")
     booking.copy_terms()
     times.refuse_unless_open(booking)
     booking.full_clean()

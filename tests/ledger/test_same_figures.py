@@ -96,3 +96,26 @@ def test_what_a_school_lends_is_not_paid_to_suppliers_even_once_it_is_cancelled(
 
     actions.cancel(invoice, reason="Waived", by=seven.organiser)
     assert "paid suppliers" not in words(client.get(statement))
+
+
+def test_a_later_cancellation_and_income_to_come_have_a_figure_each(seven, sign_in):
+    with time_machine.travel("2027-03-12T09:00Z"):
+        invoice = seven.issued(**COST)
+    with time_machine.travel("2027-04-12T09:00Z"):
+        actions.cancel(invoice, reason="Wrong", by=seven.organiser)
+        seven.issued(net_pence=70_000, vat_pence=14_000, title="Another", invoiced_on=date(2027, 3, 20))
+        statement = reverse("ledger:statement", args=[seven.schools[0].pk], query={"year": "2026-04"})
+
+        said = words(sign_in(seven.heads[0]).get(statement))
+
+    assert "recharged for it by £1,400.00" in said
+    assert "paid or provided £700.00" in said
+
+
+def test_a_corrected_share_still_says_that_it_includes_vat(seven, read):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Other independent school")
+    invoice = seven.issued(**COST)
+
+    seven.issued(correct(invoice, parts=seven.parts, totals=(175_000, 35_000), reason="More", by=seven.organiser))
+
+    assert "£300.00 with VAT" in read(invoice.get_absolute_url())

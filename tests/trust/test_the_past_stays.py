@@ -8,6 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import actions as groups
+from clusters.models import Succession
+from clusters.successions import actions as successions
 from funding.models import Budget
 from funding.panel import actions as panel
 from home.plan import impact_of
@@ -16,6 +18,7 @@ from meetings.decisions import actions as decisions
 from meetings.minutes import actions as minutes
 from meetings.models import Decision
 from meetings.polls import actions as polls
+from meetings.schools import rows_of
 from partnerships.tallies import actions as tallies
 from tests import factories
 from tests.funding.conftest import give_money
@@ -73,13 +76,14 @@ def test_the_votes_of_an_award_stay_when_the_panel_changes(cast, sign_in):
     panel.vote(request, person=cast.third, is_for=False, score=1, by=cast.third)
     panel.decide(request, outcome="no", reason="Not this year", by=cast.organiser)
 
-    staying = [person.posts.get(job="head") for person in (cast.organiser, cast.member)]
-    panel.choose(money.budget, staying, by=cast.organiser)
+    panel.choose(money.budget, [cast.organiser.posts.get(job="head"), cast.sbm.posts.get()], by=cast.organiser)
+    panel.accept(money.budget.panel.get(person=cast.sbm))
 
     said = words(sign_in(cast.organiser).get(request.get_absolute_url()))
     assert f"{cast.third} Score 1 Against" in said
     assert "Average score: 3 " in said
     assert f"{cast.member} It’s their school’s request" in said
+    assert str(cast.sbm) not in said.partition("who voted how")[2]
     for outsider in cast.third, cast.member:
         assert "Score 1" not in words(sign_in(outsider).get(request.get_absolute_url()))
 
@@ -141,3 +145,17 @@ def test_a_school_that_is_put_in_while_the_minutes_are_a_draft_is_still_asked(ca
     minutes.send(meeting, by=cast.organiser)
 
     assert emails_to(head)[-1].subject.startswith("What you missed")
+
+
+@pytest.mark.parametrize("is_here", [True, False])
+def test_a_school_whose_conversion_is_backdated_counts_once(cast, now, is_here):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
+    now.move_to("2026-11-24T17:00Z")
+    attendance.record(meeting, cast.moss_bank, is_here=is_here, by=cast.organiser)
+    academy = factories.school("Moss Bank Academy", opened_on=date(2026, 11, 1))
+    link = Succession.objects.create(predecessor=cast.moss_bank, successor=academy, successor_urn=academy.urn)
+
+    successions.confirm(link, by=cast.officer)
+
+    meeting.refresh_from_db()
+    assert {row.school for row in rows_of(meeting)} == {cast.brook_lane, cast.moss_bank}

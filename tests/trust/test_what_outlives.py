@@ -10,6 +10,7 @@ from clusters import tasks
 from clusters.models import Post, School, Succession
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from clusters.reorganisations import actions as reorganisations
 from clusters.successions import actions as successions
 from outbox.models import Email
 from resources import tasks as resource_tasks
@@ -154,3 +155,61 @@ def test_an_officer_of_another_council_appoints_nobody_after_leaving(cast):
 
     with pytest.raises(ValidationError, match="can no longer give this role"):
         accept(post)
+
+
+@pytest.mark.parametrize(
+    ("who", "place", "job"),
+    [
+        ("member", "moss_bank", Job.HEAD),
+        ("member", "moss_bank", Job.CHAIR_OF_GOVERNORS),
+        ("organiser", "cluster", Job.CHAIR),
+    ],
+)
+def test_a_former_officer_who_may_still_invite_others_appoints_no_leader(cast, who, place, job):
+    officer, friend = getattr(cast, who), factories.person()
+    office = factories.post(officer, cast.ashworth)
+    offered = people.offer(getattr(cast, place), job=job, email=friend.email, name="A Friend", by=officer)
+
+    people.end(office, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(offered)
+
+
+@pytest.fixture
+def leaver(cast):
+    """The post of a second officer."""
+    return factories.post(factories.person("leaver@ashworth.example"), cast.ashworth)
+
+
+def test_a_former_officer_hands_over_nobodys_role(cast, leaver):
+    offered = people.hand_over(cast.organiser.posts.get(group=cast.cluster), cast.sbm, by=leaver.user)
+
+    people.end(leaver, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(offered)
+
+
+def test_nobody_sends_their_own_invitation_again(cast, leaver, now, news_to):
+    offered = people.offer(cast.cluster, job=Job.CHAIR, email=cast.organiser.email, name="A Friend", by=leaver.user)
+    people.end(leaver, by=cast.officer)
+    now.move_to("2026-12-01T09:00Z")
+
+    tasks.remind_invited()
+
+    assert (len(news_to(cast.organiser)), len(news_to(cast.officer))) == (0, 1)
+    with pytest.raises(ValidationError, match="can’t appoint yourself"):
+        people.resend(offered, by=cast.organiser)
+
+
+def test_a_former_officer_appoints_no_officer_by_a_plan_of_another_council(cast, leaver):
+    factories.post(leaver.user, cast.elsewhere)
+    offered = people.offer(cast.ashworth, job=Job.OFFICER, email=cast.sbm.email, name="A Friend", by=leaver.user)
+    Post.objects.filter(pk=leaver.pk).update(ends_on=date(2026, 11, 23))
+
+    plan = reorganisations.plan(cast.elsewhere, takes_effect_on=date(2027, 4, 1), by=leaver.user)
+    reorganisations.give(plan, cast.ashworth, schools=[cast.far_away], by=leaver.user)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(offered)

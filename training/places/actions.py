@@ -6,7 +6,6 @@ cancelled too late.
 """
 
 import copy
-from collections import Counter
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -171,7 +170,8 @@ def hand_over(place, school, *, by):
 @transaction.atomic
 def cancel(place, *, by):
     """Cancel `place`, or leave the waiting list. The first school waiting gets it and is told. Return the place, which
-    `still_pays` if it was cancelled too late and nobody has taken it.
+    `still_pays` if it was cancelled too late and nobody has taken it. If a school turns down a place that another had
+    cancelled too late, that one pays for it again.
 
     Raises ValidationError once its session has begun or if it was cancelled before.
     """
@@ -186,7 +186,11 @@ def cancel(place, *, by):
     place.save()
     what = "cancelled a place" if before.is_held else "left the waiting list"
     _record(f"{what} on “{course}” for {place.school}", course, place.school, by=by)
+    late = Place.objects.filter(pk=before.instead_of_id) if before.can_be_turned_down else Place.objects.none()
+    late.update(still_pays=True)
     is_taken = bool(fill_from_waiting_list(course, given_back=before, by=by))
+    if pays_again := late.paid().for_guard().first():
+        emails.pays_again(pays_again)
     place.refresh_from_db(fields=["still_pays"])
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)
     if before.is_held and not place.still_pays:
@@ -357,13 +361,14 @@ def _stop_charging(course, taken):
     """For each of the places `taken`, one that was cancelled too late is no longer paid for: the same school's, or else
     the one that was cancelled first."""
     late = list(course.places.filter(still_pays=True).order_by("cancelled_at", "pk")) if taken else []
-    wanted, own = Counter(place.school_id for place in taken), []
-    for place in late:
-        if wanted[place.school_id]:
-            wanted[place.school_id] -= 1
-            own.append(place)
-    freed = [*own, *(place for place in late if place not in own)][: len(taken)]
-    Place.objects.filter(pk__in=[place.pk for place in freed]).update(still_pays=False)
+    for place in taken:
+        place.instead_of = next((each for each in late if each.school_id == place.school_id), None)
+        late = [each for each in late if each != place.instead_of]
+    for place, first in zip([place for place in taken if not place.instead_of], late, strict=False):
+        place.instead_of = first
+    instead = [place for place in taken if place.instead_of]
+    Place.objects.bulk_update(instead, ["instead_of"])
+    Place.objects.filter(pk__in=[place.instead_of_id for place in instead]).update(still_pays=False)
 
 
 def _record(text, course, school=None, *, by):

@@ -44,6 +44,12 @@ def cancelled(before, what, *, still_pays, is_taken, by):
         uninvite(before, why="your school cancelled the place" if by else f"{school} has closed", by=by)
 
 
+def pays_again(place):
+    """The leaders of the school that cancelled `place` too late, in their summary."""
+    line = f"The place that {place.school} cancelled was turned down, so it pays for it until another school takes it"
+    outbox.tell(line, to=members.budget_holders([place.school]), about=place.course)
+
+
 def changed_since_shared(course, what, *, by):
     """Whoever can change the shared invoice of `course`, in their summary, if it was split by the places booked."""
     invoice = invoice_of(course)

@@ -175,6 +175,16 @@ class Place(models.Model):
     also_free_until = models.DateField(
         null=True, blank=True, editable=False, help_text="It can be cancelled free until then, whatever its course says"
     )
+    instead_of = models.ForeignKey(
+        "self",
+        on_delete=models.SET_NULL,
+        null=True,
+        blank=True,
+        editable=False,
+        db_index=False,
+        related_name="+",
+        help_text="The place that was cancelled too late, and is no longer paid for because of this one",
+    )
     person = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         on_delete=models.PROTECT,
@@ -301,6 +311,13 @@ class Place(models.Model):
     @property
     def is_free_to_cancel(self):
         return self.is_waiting or timezone.localdate() <= self.free_until
+
+    @property
+    def can_be_turned_down(self):
+        """Whether it's free to cancel only because it has just come from the waiting list."""
+        if not (self.is_held and self.has_moved_up and self.is_free_to_cancel):
+            return False
+        return self.course.free_until < timezone.localdate() <= timezone.localdate(self.reserved_at) + TIME_TO_CANCEL
 
     @property
     def name_alone(self):

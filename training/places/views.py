@@ -163,6 +163,8 @@ def cancel(request, place):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
     elif place.course.queue().exists():
         follows = "The first school on the waiting list gets it and pays for it"
+        if not place.is_free_to_cancel:
+            follows += f". {pays} if everyone on the list turns it down"
     elif place.is_free_to_cancel:
         follows = f"It costs nothing until {dates.day(place.free_until)}"
     else:

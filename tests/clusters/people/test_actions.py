@@ -161,13 +161,13 @@ def test_inviting_again_replaces_the_link_even_an_expired_one(cast, post):
     let_time_pass()
     Invitation.objects.update(sent_at="2026-01-01T09:00Z", expires_at="2026-01-08T09:00Z")
 
-    actions.resend(post, by=cast.member)
+    actions.resend(post, by=cast.officer)
 
     again, first = Invitation.objects.order_by("-pk")
     assert (first.problem, again.is_open, again.invited_by, again.purpose) == (
         "withdrawn",
         True,
-        cast.member,
+        cast.officer,
         post.title,
     )
     assert [email.state for email in Email.objects.order_by("pk")] == ["withdrawn", "queued"]
@@ -176,10 +176,10 @@ def test_inviting_again_replaces_the_link_even_an_expired_one(cast, post):
 
 def test_a_second_press_sends_nothing(cast, post):
     let_time_pass()
-    actions.resend(post, by=cast.member)
+    actions.resend(post, by=cast.officer)
 
     with pytest.raises(ValidationError, match="less than a minute ago"):
-        actions.resend(post, by=cast.member)
+        actions.resend(post, by=cast.officer)
 
     assert Email.objects.filter(state="queued").count() == 1
 

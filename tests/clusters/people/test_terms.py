@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from clusters import tasks
+from clusters.governors import actions as governors
 from clusters.models import HistoryLine, Post
 from clusters.people import actions
 from clusters.permissions.table import Job
@@ -67,7 +68,7 @@ def test_neither_a_term_that_is_over_nor_a_day_that_has_gone_can_be_set(cast, po
     ends(post, ended_in)
 
     with pytest.raises(ValidationError):
-        actions.set_term(post, ends_on=in_days(new_end), by=cast.officer)
+        governors.set_term(post, ends_on=in_days(new_end), by=cast.officer)
 
 
 def test_sixty_days_before_those_who_look_after_the_school_are_told_once(cast, post, news_to):
@@ -124,7 +125,7 @@ def test_no_email_for_heads_for_who_resigned_and_for_who_never_joined(cast, post
 def test_two_workers_tell_once(cast, post):
     ends(post)
 
-    at_once(*[lambda: actions.tell_of_term(post)] * 2)
+    at_once(*[lambda: governors.tell_of_term(post)] * 2)
 
     assert Email.objects.to(cast.governor).count() == 1
 

@@ -11,8 +11,8 @@ from ledger import actions
 from ledger.corrections.actions import correct, last_correction, shares_now
 from ledger.funds.actions import enter
 from ledger.models import PaymentTerms, Recharge, SharedInvoice
+from ledger.payment_terms.actions import set_terms
 from ledger.payments.actions import confirm, record
-from ledger.recharges.actions import set_terms
 from tests import factories
 
 

@@ -17,10 +17,11 @@ from config.celery import app
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import OwnCode, Payment, PaymentTerms, Recharge
+from ledger.payment_terms.actions import set_terms
 from ledger.payments.actions import confirm as confirm_payment
 from ledger.payments.actions import record
 from ledger.recharges import views
-from ledger.recharges.actions import remind, set_terms
+from ledger.recharges.actions import remind
 from ledger.recharges.document import draw
 from ledger.tasks import remind_of_late_payments
 from tests import factories

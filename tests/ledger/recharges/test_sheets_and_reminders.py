@@ -11,8 +11,8 @@ from django.urls import reverse
 from clusters.models import School
 from ledger import actions
 from ledger.models import FinanceSettings, Payment, PaymentTerms, Recharge
+from ledger.payment_terms.actions import set_terms
 from ledger.payments.actions import confirm, record
-from ledger.recharges.actions import set_terms
 from outbox.models import Email
 from tests import factories
 from tests.ledger.pages import of, page

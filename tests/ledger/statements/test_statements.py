@@ -16,7 +16,7 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.finance.files import file_of
 from ledger.models import PaymentTerms, Recharge, Share, SharedInvoice
-from ledger.recharges.actions import set_terms
+from ledger.payment_terms.actions import set_terms
 from ledger.statements.statement import Statement, Year, years
 from ledger.vat import cost_of
 from tests import factories

@@ -62,7 +62,7 @@ def test_a_booker_who_has_left_is_told_nothing(cast, meeting):
 
     answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
 
-    assert news() == []
+    assert news() == [(cast.officer, "Moss Bank is coming")]  # nobody else runs it
 
 
 def test_nobody_stands_in_for_a_member_of_a_statutory_board(cast, draft):
