@@ -206,16 +206,20 @@ def put_in(group, schools, *, starts_on, by):
 @transaction.atomic
 def take_out(membership, *, ends_on, by):
     """Take a member out of its group: `ends_on` is the first day on which it is no longer in. A day to come can be
-    brought forward; to stay longer, it must join again. A membership that never began is deleted."""
+    brought forward; to stay longer, it must join again. A membership that never began is deleted, and so is that
+    of an academy which was to take its place."""
     group = _locked(membership.group)
     try:
-        membership.refresh_from_db(fields=["starts_on", "ends_on"])
+        membership.refresh_from_db(fields=["starts_on", "ends_on", "ended_with_school"])
     except Membership.DoesNotExist:
         raise ValidationError(f"{membership.school} has already been removed from the group.") from None
     if membership.ends_on and (membership.is_over or membership.ends_on <= ends_on):
         raise ValidationError(f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
+    for each in members.taking_its_place(membership):
+        history.record(f"took {each.school} out of {group} before it joined", by=by, group=group, school=each.school)
+        each.delete()
     membership.ends_on, membership.ended_with_school = ends_on, False  # so no successor takes its place
     if membership.is_to_come and ends_on == membership.starts_on:
         membership.delete()

@@ -10,7 +10,7 @@ from django.db.models import Max, Q
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import Group, Membership, Post, ReorganisationPart, School
+from clusters.models import Group, Membership, Post, ReorganisationPart, School, Succession
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
@@ -174,14 +174,26 @@ def may_give(person, offer):
         return person.pk == offer.replaces.user_id or person.has_perm(Permission.JOB_HAND_OVER, offer.replaces)
     if offer.authority:
         return any(person.has_perm(Permission.AREA_RUN, each) for each in _who_appoints_officers(offer.authority))
-    if offer.school and offer.school.is_partner:
-        has_it = Q(memberships__school=offer.school) | Q(school_invitations__school=offer.school)
-        if Group.objects.where(person, may=Permission.GROUP_INVITE_SCHOOLS).filter(has_it).exists():
-            return True
-    if offer.job in LEADERS:
-        return person.has_perm(Permission.LEADER_INVITE, offer.place)
-    permission = Permission.GROUP_INVITE_PEOPLE if offer.group else Permission.SCHOOL_INVITE_PEOPLE
-    return person.has_perm(permission, offer.place)
+    return may_invite(person, offer.place, offer.job) or _brings_in_first_leader(person, offer)
+
+
+def may_invite(person, place, job):
+    """Whether `person` may invite someone to `job` at `place`, a school or a group. A chair of governors invites
+    governors and the next head teacher."""
+    if job in LEADERS:
+        return person.has_perm(Permission.LEADER_INVITE, place)
+    if isinstance(place, Group):
+        return person.has_perm(Permission.GROUP_INVITE_PEOPLE, place)
+    return person.has_perm(Permission.SCHOOL_INVITE_PEOPLE if job in GOVERNORS else Permission.SCHOOL_EDIT, place)
+
+
+def _brings_in_first_leader(person, offer):
+    """Whether `offer` is to lead a partner where nobody has joined, which `person` may bring into a group."""
+    partner = offer.school
+    if offer.job != Job.HEAD or not partner.is_partner or partner.posts.accepted().exists():
+        return False
+    has_it = Q(memberships__school=partner) | Q(school_invitations__school=partner)
+    return Group.objects.where(person, may=Permission.GROUP_INVITE_SCHOOLS).filter(has_it).exists()
 
 
 def _who_appoints_officers(authority):
@@ -260,13 +272,26 @@ def offices_of_school(membership):
     return offices.select_related("user").order_by("user__name", "pk")
 
 
+def taking_its_place(membership):
+    """The memberships to come of the schools that follow that of `membership`, and no other school of its group."""
+    if not membership.ended_with_school:
+        return []
+    of_group, links = Membership.objects.not_ended().filter(group=membership.group_id), Succession.objects.confirmed()
+    merging = of_group.filter(ended_with_school=True).exclude(pk=membership.pk).values("school")
+    following = links.filter(predecessor=membership.school_id).values("successor")
+    to_come = of_group.filter(school__in=following, starts_on__gt=timezone.localdate(), added_at=None)
+    shared = links.filter(predecessor__in=merging).exclude(successor=None).values("successor")
+    return to_come.exclude(school__in=shared).select_related("school")
+
+
 def what_stays_after(membership):
-    """Sentences about what doesn't end with `membership`, and has to be ended by itself."""
+    """Sentences about what doesn't end with `membership`, and has to be ended by itself; and about what does."""
     school, group = membership.school, membership.group
     offices = [
         f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_of_school(membership)
     ]
-    return [*offices, *(f"{school} stays in {part}" for part in parts_of(group).joined_by([school]))]
+    following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
+    return [*following, *offices, *(f"{school} stays in {part}" for part in parts_of(group).joined_by([school]))]
 
 
 def people_near(group):

@@ -60,6 +60,10 @@ class DatedQuerySet(models.QuerySet):
     def current(self):
         return self.on(timezone.localdate())
 
+    def not_called_off(self):
+        """Without rows that ended before they held for a day."""
+        return self.exclude(ends_on=F("starts_on"))
+
     def not_ended(self):
         """Rows that hold today or will hold later."""
         return self.filter(Q(ends_on__isnull=True) | Q(ends_on__gt=timezone.localdate()))

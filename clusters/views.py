@@ -21,6 +21,7 @@ from clusters.models import Group, HistoryLine, LocalAuthority, Membership, Post
 from clusters.permissions.guard import requires
 from clusters.permissions.table import GOVERNORS, Job, Permission, Profile
 from common import dates
+from common.money import short_pounds
 from common.pages import form_page
 from common.pagination import newest_first
 
@@ -209,6 +210,9 @@ def school_invitation(request, invitation):
     group, school = invitation.group, invitation.school
     seats = [Post.at(school, job=seat).job_in_text for seat in group.seats]
 
+    limit = short_pounds(school.silence_limit_pence)
+    silence = f"If you don’t answer, that counts as agreement, up to {limit} in 12 months. You can change this limit"
+
     def accept(_):
         actions.accept(invitation, by=request.user)
         if len(group.seats) == 1 and not members.seated_posts(group, schools=[school])[school]:
@@ -225,7 +229,8 @@ def school_invitation(request, invitation):
         happens=[
             f"Who comes to its meetings: your {', '.join(seats)}" if seats else "Nobody attends its meetings yet",
             "The other members see who that is",
-            "You may be asked to share costs. You agree to each one first",
+            "You may be asked to share costs, and get an email about each one first",
+            *([silence] if school.silence_limit_pence else []),
             f"{school} can leave on any day",
             f"You can answer until {dates.day(invitation.last_day)}",
         ],

@@ -18,13 +18,15 @@ def waiting_for(user):
     """The first ToDos of `user`. No query for people whose groups award no money, a few for the others."""
     if not roles_of(user).awarding:
         return []
-    return soonest([*_panels(user), *_own(user), *_to_answer(user), *_to_pay(user), *_to_record(user)])
+    disagreements = _to_answer(user, FundingRequest.objects.filter(budget__group__in=_run_by(user)))
+    return soonest([*_panels(user), *_own(user), *disagreements, *_to_pay(user), *_to_record(user)])
 
 
-def waiting_in(authority):
-    """The ToDos of its governance officers. In a small group, nobody else can answer a school that disagrees."""
-    requests = FundingRequest.objects.of_authority(authority).to_answer().select_related("school", "disagreement")
-    return [_disagreement(asks) for asks in requests.order_by("disagreement__answer_by")[:AT_MOST]]
+def waiting_in(authority, officer):
+    """The ToDos of a governance officer in groups that they don't run. In a small one, nobody else can answer a school
+    that disagrees."""
+    requests = FundingRequest.objects.of_authority(authority).exclude(budget__group__in=_run_by(officer))
+    return _to_answer(officer, requests)
 
 
 def _panels(user):
@@ -57,19 +59,17 @@ def _own(user):
             yield ToDo(f"The panel has a question about “{asks}”", str(asks.school), "Answer", asks.get_absolute_url())
 
 
-def _to_answer(user):
-    """Schools that disagree with a decision of a group that the person runs."""
-    groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_HEAR])
-    requests = FundingRequest.objects.filter(budget__group__in=groups).to_answer().for_guard()
-    return [_disagreement(asks) for asks in requests if not why_not_answered_by(user, asks)]
+def _run_by(user):
+    return roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_HEAR])
 
 
-def _disagreement(asks):
-    text, url = (
-        f"{asks.school.short_name} disagrees with a decision",
-        reverse("funding:answer_disagreement", args=[asks.pk]),
-    )
-    return ToDo(text, "About its request for money", "Answer", url, asks.disagreement.answer_by, asks.school)
+def _to_answer(user, requests):
+    """The schools of `requests` that disagree with a decision, if `user` can answer them."""
+    for asks in requests.to_answer().for_guard().order_by("disagreement__answer_by")[:AT_MOST]:
+        if not why_not_answered_by(user, asks):
+            text, due = f"{asks.school.short_name} disagrees with a decision", asks.disagreement.answer_by
+            url = reverse("funding:answer_disagreement", args=[asks.pk])
+            yield ToDo(text, str(asks.budget), "Answer", url, due, asks.school)
 
 
 def _to_pay(user):

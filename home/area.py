@@ -15,6 +15,7 @@ from clusters.permissions.table import WHO_MAY, Job, Permission
 from common import dates
 from common.todo import ToDo
 from common.wording import count
+from funding.models import FundingRequest
 from meetings.governors import places
 from meetings.models import Meeting, Term
 
@@ -30,9 +31,9 @@ TERMS_AHEAD = timedelta(weeks=13)
 class Area:
     """Two queries, however many schools and groups there are."""
 
-    def __init__(self, authority):
+    def __init__(self, authority, officer):
         schools = list(School.objects.of_authority(authority).progress())
-        self.authority, self.schools = authority, len(schools)
+        self.authority, self.officer, self.schools = authority, officer, len(schools)
         self.with_head = sum(has_head for has_head, _, _ in schools)
         self.without_head = self.schools - self.with_head
         self.invited = sum(is_invited for has_head, is_invited, _ in schools if not has_head)
@@ -71,8 +72,8 @@ class Area:
         if self.authority.has_successors:
             url, why = reverse("clusters:successions", args=[code]), "Until then the new school isn’t in its groups"
             yield ToDo("Check academy conversions and mergers", why, "Check", url)
-        if self.awards_money:
-            yield from funding.home.waiting_in(self.authority)
+        if self.authority.has_disagreements:
+            yield from funding.home.waiting_in(self.authority, self.officer)
         soon = timezone.now() + SOON
         without_clerk = [group for group in self.governor_groups if not (group.has_help or group.is_asked)]
         urgent = [group for group in without_clerk if group.meets_at and group.meets_at < soon]
@@ -107,7 +108,8 @@ def areas_of(user):
     successors = Succession.objects.undecided().that_move_memberships().filter(predecessor__authority=OuterRef("pk"))
     found = LocalAuthority.objects.filter(pk__in=authorities)
     found = found.annotate(has_terms=Exists(terms), has_successors=Exists(successors))
-    return [Area(authority) for authority in found]
+    found = found.annotate(has_disagreements=Exists(FundingRequest.objects.of_authority(OuterRef("pk")).to_answer()))
+    return [Area(authority, user) for authority in found]
 
 
 def health_of(authority, *, at_most=None):

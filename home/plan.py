@@ -71,23 +71,33 @@ def _story(priority, needs, sessions, user):
         yield f"{need.in_plans} of {everyone} have it in their own plan", priority.reason
     over = [session for session in sessions if session.came]
     if over:
-        people = count(sum(session.came for session in over), "person", "people")
-        yield f"{people} came to {count(len(over), 'event')}", _cost(over, needs.group, user)
+        places = count(sum(session.came for session in over), "place")
+        yield f"{places} attended at {count(len(over), 'event')}", _cost(over, needs.group, user)
         if changed := Feedback.objects.what_changed().filter(place__session__in=over)[:2]:
             yield "Three months later they say", " ".join(f"“{each.changed}”" for each in changed)
-    if impact := impact_of(priority):
-        yield impact, "Our work is one of several things that affect this"
+    before, after = _figures_of(priority)
+    if before and after:
+        yield f"{priority.measure}: from {before} to {after}", "Our work is one of several things that affect this"
+    elif before:
+        yield f"{priority.measure}: we start from {before}", "This year’s figure isn’t in yet"
 
 
 def impact_of(priority):
-    """ "Attendance: from 91.1% (2025/26) to 92.4% (2026/27)", up to its year; empty without two figures."""
-    measure = priority.measure
-    ours = measure.comparators.all()[:1] if measure else []
-    known = [each for line in ours for each in line.figures.all() if each.has_value and each.year <= priority.year]
-    if len(known) < 2:
-        return ""
-    first, last = (f"{measure.format(figure.value)} ({figure.school_year})" for figure in (known[0], known[-1]))
-    return f"{measure}: from {first} to {last}"
+    """ "Attendance: from 91.1% (2025/26) to 92.4% (2026/27)": the last figure before its year, and that of its year.
+    Empty until there are both."""
+    before, after = _figures_of(priority)
+    return f"{priority.measure}: from {before} to {after}" if before and after else ""
+
+
+def _figures_of(priority):
+    """The same two in words; one that isn't known is empty."""
+    measure, before, after = priority.measure, "", ""
+    for line in measure.comparators.all()[:1] if measure else []:
+        for figure in (each for each in line.figures.all() if each.has_value and each.year <= priority.year):
+            note = ", provisional" if figure.is_provisional else ""
+            text = f"{measure.format(figure.value)} ({figure.school_year}{note})"
+            before, after = (text, "") if figure.year < priority.year else (before, text)
+    return before, after
 
 
 def _cost(sessions, group, user):

@@ -3,7 +3,8 @@
 from collections import defaultdict
 from math import hypot
 
-from django.db.models import Avg, Count, Max, Min, Sum
+from django.db.models import Count, F, Max, Min, Q, Sum
+from django.db.models.functions import NullIf
 
 from clusters.models import Group, Membership
 from common import dates
@@ -29,10 +30,11 @@ def rows_of(authority):
     """[(group, the other cells of HEADER)] of `authority`: those that haven't met this year last. Four queries."""
     groups = list(Group.objects.active().of_authority(authority).filter(kind__in=KINDS).order_by("name", "pk"))
     schools = Membership.objects.current().of_schools().filter(group__in=groups).order_by().values("group")
+    is_known = Q(school__fsm_percent__isnull=False)
     facts = schools.annotate(
         number=Count("pk"),
         pupils=Sum("school__pupils"),
-        meals=Avg("school__fsm_percent"),
+        meals=Sum(F("school__fsm_percent") * F("school__pupils")) / NullIf(Sum("school__pupils", filter=is_known), 0),
         phases=Count("school__phase", distinct=True),
         width=Max("school__easting") - Min("school__easting"),
         height=Max("school__northing") - Min("school__northing"),

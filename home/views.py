@@ -34,6 +34,7 @@ from meetings.models import Decision, Followup, Meeting
 from meetings.terms.forms import ClosedDaysForm
 from partnerships.years import year_of
 from resources.models import Booking, CoverRequest, SharedPerson
+from training.costs.views import warnings_of_cancelling
 
 COUNCIL = {"Governance officers": Role.OFFICER, "Advisers": Role.ADVISER}
 MINUTE = 60
@@ -266,14 +267,17 @@ def close_group(request, group):
         title=f"Close {group}",
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
-            *[f"{course} is cancelled" for course in group.courses.not_begun()],
+            *[
+                ". ".join([f"{each} is cancelled", *warnings_of_cancelling(each)]).rstrip(".")
+                for each in group.courses.not_begun()
+            ],
             *[f"{each.school}’s request for cover is cancelled: {each}" for each in cover],
             *[f"{part} stays open" for part in members.parts_of(group)],
             "Courses that have begun, shared staff and unpaid recharges carry on",
             "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",
             "Nobody can book its meetings, add schools or invite people to run it",
             "It’s removed from the map and the lists of groups",
-            "Only those who run it and the governance officers still see its meetings and people",
+            "Only those who run it and the governance officers still see its meetings. Advisers still see its people",
             "Nothing is deleted and you can open it again, but what is cancelled stays cancelled",
             "Everyone affected by a cancellation gets an email. The other members see this in their daily summary",
         ],

@@ -12,6 +12,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates, exports
 from common.guards import signed_in
+from common.money import pounds
 from common.pages import form_page
 from common.pagination import newest_first
 from common.wording import listed
@@ -26,6 +27,7 @@ from ledger.preview import Preview
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import asking
 from ledger.shares.models import with_silence
+from ledger.vat import cost_of
 from meetings.models import Decision
 
 HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice date", "Issued on"]
@@ -231,7 +233,9 @@ def file(request, file):
 def ask(request, invoice):
     """Ask the schools to agree their shares."""
     shares = invoice.shares.all()
-    told, not_signed_up = _who_is_told(asking.to_ask(shares, by=request.user))
+    others = asking.to_ask(shares, by=request.user)
+    told, not_signed_up = _who_is_told(others)
+    own = [share for share in shares if share not in others and share.needs_agreement]
     return form_page(
         request,
         AskForm(request.POST or None, initial={"answer_by": asking.earliest_answer_day(invoice)}),
@@ -239,6 +243,7 @@ def ask(request, invoice):
         title=f"Ask the schools to agree {invoice}",
         happens=[
             "Each school agrees its own share, or asks a question about it",
+            *(f"By asking, you agree the share of {share.school}: {pounds(cost_of(share))}" for share in own),
             "If a school doesn’t answer, that can count as agreement, up to the total that it has set for 12 months",
             *not_signed_up,
             "Until the recharges are issued you can change or withdraw it",

@@ -87,7 +87,9 @@ def rows_of(meeting, posts=None):
     posts = posts or members.seated_posts(meeting.group, day)
     answers = _by_school(meeting.answers.select_related("given_by"), posts)
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
-    followed = _successors_of(attendance.keys() - posts.keys())
+    followed = _successors_of(
+        [each for each, row in attendance.items() if row.state == Attendance.State.PRESENT and each not in posts]
+    )
     rows = []
     for school in dict.fromkeys([*(each for each in posts if each.pk not in followed), *attendance]):
         answer = answers.get(school)
@@ -98,7 +100,7 @@ def rows_of(meeting, posts=None):
 
 
 def _successors_of(schools):
-    """The ids of the academies that `schools` became. A conversion that is backdated leaves one row, not two."""
+    """The ids of the academies that `schools` became. After a backdated conversion, one that came isn't also absent."""
     confirmed = Succession.objects.confirmed()
     return set(confirmed.filter(predecessor__in=schools).values_list("successor", flat=True)) if schools else set()
 

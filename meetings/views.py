@@ -100,6 +100,7 @@ def invite(request, meeting):
         return {
             "title": f"Invite {listed([str(group) for group in chosen])}?",
             "lead": "",
+            "rows": [("Agenda", agenda)] if (agenda := "\n".join(map(str, meeting.agenda.accepted()))) else [],
             "told": members.who_is_told(*chosen),
             "button": "Invite them",
         }
@@ -113,6 +114,7 @@ def invite(request, meeting):
         check=check,
         happens=[
             "Each group gets a meeting of its own at the same time and place, with its own answers and minutes",
+            "They get a copy of the agenda, without its papers, and of any link to join",
             "If you move or cancel one, the others stay as they are",
         ],
         refusal=meeting.why_closed or ("" if groups else "There are no other groups you can invite."),

@@ -129,9 +129,9 @@ def new_working_party(request, partnership):
         WorkingPartyForm(request.POST or None, instance=party, schools=group_members.member_schools(partnership)),
         lambda form: networks.start(form.instance, form.cleaned_data["schools"], by=request.user),
         title="Start a working party or network",
-        lead="You become its organiser. Nobody gets an email until you book its first meeting.",
+        lead="You become its organiser. Other schools join once they accept: their head teachers get an email.",
         button="Start it",
-        done=lambda party: f"{party} has been set up, and you’re its organiser. Book its first meeting next.",
+        done=lambda party: f"{party} has been set up, and you’re its organiser.",
         back=partnership,
     )
 

@@ -147,3 +147,11 @@ def test_officers_run_a_meeting_of_governors_once_its_booker_has_left(cast):
     leave(user=cast.officer)
 
     assert list(who_runs(Meeting.objects.get(pk=meeting.pk))) == [successor]
+
+
+def test_an_officer_who_also_runs_the_group_has_a_disagreement_once_unless_they_decided(cast, money):
+    factories.post(cast.officer, cast.cluster)
+    for by in cast.organiser, cast.officer:
+        results.disagree(money.award(money.request(), outcome="no", by=by), text="It’s unfair", by=cast.sbm)
+
+    assert to_do(cast.officer).count("Moss Bank disagrees with a decision") == 1

@@ -27,7 +27,11 @@ def grants(request, group):
         title="Who else can see this",
         lead=f"The meetings and accounts of {group} are for its members only. You can let others read them.",
         about="clusters/grants/_grants.html",
-        happens=["Whoever you choose gets an email, and can read it straight away", "You can stop it here at any time"],
+        happens=[
+            "A person gets an email, and a group sees this in its daily summary",
+            "They can read it straight away",
+            "You can stop it here at any time",
+        ],
         button="Let them read",
         refusal=group.why_closed,
         done=lambda grant: f"{grant.reader} can now read {grant.subject}. We’re letting them know.",

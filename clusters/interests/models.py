@@ -62,7 +62,7 @@ def register_of(school):
     queries. Head teachers and clerks are there once they have declared something."""
     posts = school.posts.filter(accepted_at__isnull=False, starts_on__lte=timezone.localdate(), job__in=DECLARE)
     posts = posts.filter(Q(ends_on=None) | Q(ends_on__gt=timezone.localdate() - A_YEAR)).select_related("user")
-    posts = posts.order_by(F("ends_on").asc(nulls_last=True), "pk")
+    posts = posts.not_called_off().order_by(F("ends_on").asc(nulls_last=True), "pk")
     # Of someone's posts the last one counts, but a governor stays one beside any other job.
     latest = {post.user_id: post for post in sorted(posts, key=lambda post: post.job in BOARD and not post.is_over)}
     declared = {person: [] for person in latest}

@@ -37,9 +37,12 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="",
         raise ValidationError(f"{place} is closed, so nobody can be given a role there.")
     post = Post.at(place, job=job, starts_on=starts_on or timezone.localdate(), ends_on=ends_on, category=category)
     if other := _heads_in_the_way(post, by=by).first():
-        raise ValidationError(
-            {"starts_on": f"{other.user} is {post.job_in_text} on this day. Choose a later one, or ask an officer"}
-        )
+        problem = f"is {post.job_in_text} on this day. Choose a later one, or ask an officer"
+        if other.starts_on > post.starts_on:
+            problem = (
+                f"becomes {post.job_in_text} on {dates.day(other.starts_on)}. Ask an officer about the time before"
+            )
+        raise ValidationError({"starts_on": f"{other.user} {problem}"})
     post.user, post.name = accounts.person_at(email, name), name.strip()
     return _offer(post, by=by)
 
@@ -123,7 +126,8 @@ def accept(post, *, by):
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
         _refuse_unless_passes(former, post.user)
-        post.starts_on, post.ends_on, former.ends_on = timezone.localdate(), former.ends_on, timezone.localdate()
+        post.ends_on = former.ends_on if former.successors.accepted().exists() else None  # someone else follows then
+        post.starts_on = former.ends_on = timezone.localdate()
         former.save(update_fields=["ends_on"])
     post.accepted_at = timezone.now()
     post.save()
@@ -219,13 +223,15 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
 @transaction.atomic
 def leave(post, *, successors, ends_on=None, note=None, by):
     """End `post` at a school, as `end` does, and what its person does in groups because of it: from the same day, or
-    from when they leave their last school in the group.
+    from when they leave their last school in the group. Whoever leaves before a conversion doesn't move across.
 
     `successors` is {post in a group: who is asked to take it over}; `note` is for the next person at the school. Nobody
     loses a day over an answer: until someone accepts, the group's other organisers and the governance officers look
     after it."""
+    list(Group.objects.locked().filter(pk__in=post.user.posts.not_ended().values("group")).order_by("pk"))
+    for each in Post.objects.that_follow(post).filter(starts_on__gt=ends_on or timezone.localdate()):
+        end(each, by=by)
     offices = list(members.offices_that_end_with(post))
-    list(Group.objects.locked().filter(pk__in=[office.group_id for office in offices]).order_by("pk"))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
     if is_saved:  # only the note or the successors change
         emails.ended(post, by=by)
@@ -259,7 +265,7 @@ def _stop(post, ends_on, *, keeps_successor=False, by):
     post.full_clean()
     post.save(update_fields=["starts_on", "ends_on", "term_told_on"])
     what = "left" if by == post.user else f"removed {post.user}"
-    _record(f"{what} as {post.title} from {dates.day(ends_on)}", post, by=by)
+    _record(f"{what} as {post.title} from {dates.day(post.ends_on)}", post, by=by)
     for each in _offers_that_end_with(post):
         withdraw(each, by=by)
     for each in post.successors.offered():

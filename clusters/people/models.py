@@ -155,6 +155,13 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those of the person who signs in with `email`."""
         return self.filter(user__email__iexact=email).select_related("user")
 
+    def that_follow(self, post):
+        """The same job of the same person at the schools that are confirmed to follow that of `post`."""
+        follows = Q(
+            school__predecessions__predecessor=post.school_id, school__predecessions__confirmed_at__isnull=False
+        )
+        return self.not_ended().filter(follows, user=post.user_id, job=post.job, starts_on__gt=timezone.localdate())
+
     def beside(self, post):
         """Other people's with the same job at the same place as `post`, the longest held first."""
         same = self.filter(job=post.job, school=post.school_id, group=post.group_id, authority=post.authority_id)

@@ -25,11 +25,9 @@ from clusters.people.models import Category
 from clusters.permissions.guard import requires
 from clusters.permissions.table import (
     AUTHORITY_JOBS,
-    GOVERNORS,
     GROUP_JOBS,
     LEADERS,
     SOLE,
-    Job,
     Permission,
     job_name,
 )
@@ -44,14 +42,13 @@ OPENED = "invitation"
 @requires(Permission.SCHOOL_INVITE_PEOPLE, on=School)
 def invite_to_school(request, school):
     """Invite someone to a post at the school. Its chair of governors invites governors and the next head teacher."""
-    leads_it = request.user.has_perm(Permission.SCHOOL_EDIT, school)
-    return _invite(request, school, school.jobs if leads_it else [Job.HEAD, *GOVERNORS])
+    return _invite(request, school, _jobs_to_give(request, school, school.jobs))
 
 
 @requires(Permission.GROUP_INVITE_PEOPLE, on=Group)
 def invite_to_group(request, group):
     """Invite someone to a post in the group."""
-    return _invite(request, group, GROUP_JOBS)
+    return _invite(request, group, _jobs_to_give(request, group, GROUP_JOBS))
 
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)
@@ -78,11 +75,13 @@ def jobs(request, authority):
     )
 
 
+def _jobs_to_give(request, place, jobs):
+    if request.POST.get("job") in LEADERS and not request.user.has_perm(Permission.LEADER_INVITE, place):
+        raise PermissionDenied
+    return [job for job in jobs if members.may_invite(request.user, place, job)]
+
+
 def _invite(request, place, jobs, **page):
-    if not request.user.has_perm(Permission.LEADER_INVITE, place):
-        jobs = [job for job in jobs if job not in LEADERS]
-        if request.POST.get("job") in LEADERS:
-            raise PermissionDenied
     starts_on = max(dates.day_in(request.GET.get("starts_on")) or timezone.localdate(), timezone.localdate())
     return form_page(
         request,

@@ -213,10 +213,13 @@ def end_memberships(closed, *, report, by):
         ends_on = max(school.closes_on + ONE_DAY, membership.starts_on)
         planned = membership.would_end_on if membership.ended_with_school else membership.ends_on
         if membership.ends_on != ends_on and not (planned and planned < ends_on):
-            membership.school = school
+            membership.school, was_known = school, membership.ended_with_school
             _end(membership, ends_on, by=by)
             if not school.successions.not_dismissed().exists():
                 emails.school_closed(membership, by=by)
+            elif not was_known and (links := school.successions.confirmed().exclude(successor=None).for_listing()):
+                # It joined this group after its conversion was confirmed.
+                emails.school_left(membership, successors=[link.successor for link in links], by=by)
 
 
 @transaction.atomic

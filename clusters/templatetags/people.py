@@ -26,3 +26,9 @@ def who_runs_it(context, group, schools=()):
         "organisers": list(dict.fromkeys(str(jobs.get(post.user_id, post.job_name)) for post in organisers)),
         "is_short_of_organisers": len(organisers) < members.ENOUGH_ORGANISERS,
     }
+
+
+@register.filter
+def may_give(user, offer):
+    """Whether `user` can invite the person of `offer` again."""
+    return members.may_give(user, offer)

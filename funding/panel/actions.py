@@ -65,7 +65,7 @@ def decline(member, *, by):
     outbox.withdraw(about=member)
     member.delete()
     emails.left_panel(budget, by=by)
-    if member.awards_reserve:
+    if member.awards_reserve and member.accepted_at:
         emails.stood_aside(budget.requests.undecided().for_guard())
 
 
@@ -88,11 +88,12 @@ def vote(request, *, person, is_for=None, score=None, seen=None, by):
 def declare(request, *, person, interest, by):
     """Say why `person`, of the panel, takes no part in deciding about `request`."""
     request = _locked_undecided(request)
-    _seat_of(person, request, by=by)
+    seat = _seat_of(person, request, by=by)
     refuse_identifiers(interest)
     said = {"is_for": None, "score": None, "interest": interest}
     _keep_vote(request, person, said, by=by)
-    emails.stood_aside([FundingRequest.objects.locked(request)])  # with this vote
+    if seat.member.awards_reserve and not seat.interest:
+        emails.stood_aside([FundingRequest.objects.locked(request)])  # with this vote
 
 
 def _keep_vote(request, person, said, *, by):
@@ -114,6 +115,7 @@ def _seat_of(person, request, *, by, refuses_interest=False):
         raise ValidationError("You’re not on the panel." if person == by else "That person is not on the panel.")
     if refuses_interest and seat.interest:
         raise ValidationError(f"{person} takes no part in this: {seat.interest}")
+    return seat
 
 
 @transaction.atomic

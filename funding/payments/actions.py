@@ -12,6 +12,7 @@ from clusters.permissions.roles import roles_of
 from common.money import pounds
 from funding.emails import to_be_sent
 from funding.models import Budget, FundingRequest, Instalment
+from funding.panel.seats import OWN_SCHOOL
 from funding.payments import emails
 from funding.payments.sharing import parts
 from funding.terms import terms_from
@@ -93,7 +94,7 @@ def move(request, *, school, by):
     pence = left.aggregate(left=Sum("pence", default=0))["left"]
     if not pence:
         raise ValidationError("It’s all been paid.")
-    if request.votes.filter(person=by).exclude(interest="").exists():
+    if request.votes.filter(person=by).exclude(interest__in=["", OWN_SCHOOL]).exists():
         raise ValidationError("You have an interest in this request, so someone else must record this.")
     before = school_paid_for(request)
     if school:

@@ -5,12 +5,14 @@ from dataclasses import dataclass
 
 from django.db.models import Count, Q, Sum
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters import members
+from clusters.models import Succession
 from common.money import short_pounds
 from funding.models import Budget, FundingRequest, Instalment, Purse
 from funding.requests.models import Need
-from funding.results.worked import FEW, never_asked
+from funding.results.worked import FEW
 
 SIZES = {"Under 150 pupils": 150, "150 to 300": 301, "Over 300": 10**6}
 
@@ -59,7 +61,9 @@ class Totals:
         """[(title, [(label, pence, text)])]: what schools get for each pupil on roll, by size and by phase.
         A school whose roll isn't known is left out, and so is its money."""
         rows = Instalment.objects.filter(request__budget__in=self.budgets).order_by().values_list("school")
-        got = dict(rows.annotate(Sum("pence")))
+        got = Counter(dict(rows.annotate(Sum("pence"))))
+        for former, academy in self._academies.items():
+            got[academy] += got.pop(former, 0)
         schools = [each for each in self.schools if each.pupils]
         sizes = [(next(size for size, end in SIZES.items() if each.pupils < end), each) for each in schools]
         phases = [(each.phase or "Other", each) for each in schools]
@@ -69,7 +73,16 @@ class Totals:
         ]
 
     def never_asked(self):
-        return never_asked(self.schools, self.budgets)
+        """The schools that have sent no request, under this name or before they converted."""
+        asked = FundingRequest.objects.sent().filter(budget__in=self.budgets).values_list("school", "partners")
+        known = {self._academies.get(school, school) for pair in asked for school in pair}
+        return [school for school in self.schools if school.pk not in known]
+
+    @cached_property
+    def _academies(self):
+        """{id of a former school: id of the one of `schools` that it became}."""
+        links = Succession.objects.confirmed().filter(successor__in=self.schools).exclude(predecessor__in=self.schools)
+        return dict(links.values_list("predecessor", "successor"))
 
 
 def _per_pupil(kinds, got, order):

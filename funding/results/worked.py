@@ -80,10 +80,3 @@ def _counted(reviews, group):
 def readable(reviews, group):
     """Those of `reviews` that people of `group` may read: their own, and of others what is about no few pupils."""
     return [each for each in reviews if (group and each.request.budget.group_id == group.pk) or not is_small([each])]
-
-
-def never_asked(schools, budgets):
-    """Those of `schools` that have sent no request for any of `budgets`."""
-    asked = FundingRequest.objects.sent().filter(budget__in=budgets)
-    known = set(asked.values_list("school", flat=True)) | set(asked.values_list("partners", flat=True))
-    return [school for school in schools if school.pk not in known]

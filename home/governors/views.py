@@ -14,7 +14,7 @@ from training.qualifications.taken import taken_by
 
 HEADER = [
     *("Group", "School", "URN", "Post", "Type", "Person", "Joined", "Term runs out on"),
-    *("Meetings attended this year", "Last meeting attended", "Training", "Needs attention"),
+    *("Meetings the school attended this year", "The school last attended", "Training", "Needs attention"),
 ]
 
 

@@ -1,5 +1,7 @@
 """End a job at a school or in a group, or withdraw the invitation to it."""
 
+from datetime import timedelta
+
 from django.core.exceptions import PermissionDenied
 from django.urls import reverse
 from django.utils.html import format_html, format_html_join
@@ -11,7 +13,7 @@ from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import Job, Permission
+from clusters.permissions.table import BOARD, Job, Permission
 from common import dates
 from common.pages import form_page
 from common.wording import count
@@ -122,6 +124,9 @@ def _ending(post, *, by):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.school_id and _is_shared_through(post):
         last.append("The timetable shared with other schools ends too. They would have to agree a new one")
+    for each in Post.objects.that_follow(post).select_related("school") if post.school_id else ():
+        day = dates.day(each.starts_on - timedelta(days=1))
+        last.append(f"If the last day is before {day}, the same role at {each.school} won’t begin")
     if post.user == by:
         happens = [
             "You’ll lose the access that came with this role, and leave any groups you’re in because of it",
@@ -141,9 +146,10 @@ def _ending(post, *, by):
 
 
 def _is_shared_through(post):
-    """Whether other schools share the person of `post`, which is their only job at its school."""
+    """Whether other schools share the person of `post`, who has no other job at its school that goes on."""
     shared = SharedPerson.objects.of_person(post.user_id).employed_by(post.school).not_ended()
-    return shared.exists() and sum(each.user_id == post.user_id for each in post.school.posts.not_ended()) == 1
+    others = (each for each in post.user.posts.staying() if each.school_id == post.school_id and each != post)
+    return shared.exists() and all(each.job in BOARD for each in others)
 
 
 def _withdrawing(post):

@@ -61,10 +61,12 @@ class LineQuerySet(ScopedQuerySet):
         sums = {name: Coalesce(Sum(f"{name}_pence"), 0) for name in ("net", "vat")}
         return tuple(self.aggregate(**sums).values())
 
-    def up_and_down(self):
-        """(all that is above nothing, all that is below it) without VAT, in pence and without a sign."""
-        up, down = (Sum("net_pence", filter=side, default=0) for side in (Q(net_pence__gt=0), Q(net_pence__lt=0)))
-        return tuple(self.aggregate(up=up, down=-down).values())
+    def new_and_changed(self, year):
+        """In pence, without VAT: (the sum of the others, the sum of those that correct or credit what was issued before
+        `year` ended)."""
+        changes = Q(invoice__corrects__posting_on__lt=year.ends_on) | Q(invoice__cancels__posting_on__lt=year.ends_on)
+        sums = self.aggregate(all=Sum("net_pence", default=0), changed=Sum("net_pence", filter=changes, default=0))
+        return sums["all"] - sums["changed"], sums["changed"]
 
     def by_member(self):
         """With the school, by name; partners last."""

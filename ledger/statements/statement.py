@@ -100,7 +100,9 @@ class Statement:
     def to_get_back(self):
         """(what it paid or lent for the `accruals` of all schools, what later credits take off), its own share
         included; in pence, without VAT."""
-        return PaidLine.objects.of_school(self.school).delivered_in(self.year).not_issued_in(self.year).up_and_down()
+        lines = PaidLine.objects.of_school(self.school).delivered_in(self.year).not_issued_in(self.year)
+        sums = lines.new_and_changed(self.year)
+        return sum(pence for pence in sums if pence > 0), -sum(pence for pence in sums if pence < 0)
 
     @property
     def accruals(self):

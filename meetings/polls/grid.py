@@ -127,8 +127,9 @@ class Grid:
 
     @cached_property
     def best(self):
-        """The Column that suits most schools, of the dates that lie ahead; the earliest of several."""
-        ahead = [column for column in self.columns if not column.date.has_gone]
+        """The Column that suits most schools, of the dates that lie ahead; the earliest of several. Once a date
+        is chosen, it stays the same."""
+        ahead = [column for column in self.columns if self.poll.meeting_id or not column.date.has_gone]
         return max(ahead, key=lambda column: column.suits, default=None)
 
     @property

@@ -63,6 +63,8 @@ def answer(audit, school, *, themes, comment="", seen=0, by):
         raise editing.Overtaken(given)
     given.comment, given.given_by, given.given_at, given.version = comment, by, timezone.now(), seen + 1
     given.save()
+    former = school.predecessions.confirmed().values("predecessor")
+    audit.answers.filter(school__in=former).delete()  # an academy answers in place of the school that it was
     given.rankings.all().delete()
     Ranking.objects.bulk_create(
         Ranking(answer=given, theme=theme, place=place) for place, theme in enumerate(themes, start=1)

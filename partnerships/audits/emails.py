@@ -5,6 +5,9 @@ from clusters.permissions.people import people_with
 from clusters.permissions.table import Permission, Role
 from common import dates
 from outbox import actions as outbox
+from partnerships.audits.models import ENOUGH_ANSWERS
+
+TOO_FEW = "Fewer than three schools answered, so only the organisers see the result"
 
 
 def who_is_asked(group):
@@ -34,7 +37,9 @@ def result(audit, *, by):
     """Tell every member what is needed most, and stop the emails that still ask."""
     outbox.withdraw(about=audit)
     first = "; ".join(f"{place}. {theme}" for place, theme in enumerate(audit.themes.ranked()[:3], start=1))
-    line = f"What is needed most: {first}" if audit.answers.exists() else "The audit has closed. No school answered"
+    line, answers = f"What is needed most: {first}", audit.answers.count()
+    if answers < ENOUGH_ANSWERS:
+        line = f"The audit has closed. {TOO_FEW if answers else 'No school answered'}"
     outbox.tell(line, to=who_is_asked(audit.group), about=audit, by=by)
 
 

@@ -15,6 +15,8 @@ from partnerships.years import OfSchoolYear
 
 CHOICES = 5
 """How many themes a school may choose. A first choice counts five points, a fifth one."""
+ENOUGH_ANSWERS = 3
+"""With fewer, the result would show what a school answered. Only those who see the answers anyway get it."""
 PERSON = settings.AUTH_USER_MODEL
 
 
@@ -39,8 +41,12 @@ class NeedsAuditQuerySet(ScopedQuerySet):
         return self.alias(given=given).filter(given__lt=len(schools))
 
     def closed(self):
-        """Audits that take no more answers, so that everyone in the group may see the result."""
+        """Audits that take no more answers, whether or not anyone has closed them."""
         return self.exclude(closed_at=None, closes_on__gte=timezone.localdate())
+
+    def with_result(self):
+        """Closed ones whose result everyone in the group may see."""
+        return self.closed().alias(given=Count("answers")).filter(given__gte=ENOUGH_ANSWERS)
 
     def run_out(self):
         """Audits of open groups past their last day that nobody has closed yet."""
@@ -105,11 +111,12 @@ class NeedsAudit(OfSchoolYear):
 
 class ThemeQuerySet(models.QuerySet):
     def ranked(self):
-        """Most needed first: by `points`, then by first choices (`firsts`). `schools` is how many chose it."""
+        """Those that a school chose, most needed first: by `points`, then by first choices (`firsts`). `schools` is how
+        many chose it."""
         points = Sum(CHOICES + 1 - F("rankings__place"), default=0)
         firsts = Count("rankings", filter=Q(rankings__place=1))
         ranked = self.annotate(points=points, firsts=firsts, schools=Count("rankings"))
-        return ranked.order_by("-points", "-firsts", "position", "pk")
+        return ranked.filter(schools__gt=0).order_by("-points", "-firsts", "position", "pk")
 
 
 class Theme(models.Model):

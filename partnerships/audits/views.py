@@ -15,7 +15,7 @@ from common.wording import count
 from partnerships import years
 from partnerships.audits import actions, emails
 from partnerships.audits.forms import AnswerForm, AuditForm, LastDayForm
-from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit
+from partnerships.audits.models import CHOICES, ENOUGH_ANSWERS, AuditAnswer, NeedsAudit
 
 
 @requires(Permission.PARTNERSHIP_VIEW, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
@@ -30,12 +30,14 @@ def audit(request, audit):
     follow another."""
     answers = {answer.school: answer for answer in audit.answers.for_listing()}
     asked = set(members.member_schools(audit.group, audit.counted_on))
-    themes = [] if audit.is_open else list(audit.themes.ranked())
+    is_hidden = len(answers) < ENOUGH_ANSWERS and not request.user.has_perm(Permission.AUDIT_SEE_ANSWERS, audit)
+    themes = [] if audit.is_open or is_hidden else list(audit.themes.ranked())
     context = {
         "audit": audit,
         "mine": [(school, answers.get(school)) for school in members.schools_spoken_for(request.user, audit.group)],
         "answers": answers.values(),
         "answered": f"{len(asked & answers.keys())} of {in_number(asked)}",
+        "is_hidden": is_hidden,
         "themes": themes,
         "points": [(theme, theme.points, theme.points) for theme in themes],
     }
@@ -98,7 +100,7 @@ def answer_audit(request, audit):
         lead=f"Choose up to {CHOICES} themes that {school} needs in {audit.school_year}, the most needed first.",
         happens=[
             f"You or a colleague can change it until {dates.day(audit.closes_on)}",
-            "The organisers see your answer. Others see only the combined result",
+            "The organisers see your answer. Others see only the combined result, if three or more schools answer",
         ],
         refusal="" if audit.is_open else actions.CLOSED,
         button="Save the answer",
@@ -138,11 +140,11 @@ def close_audit(request, audit):
         lead=f"{count(answers, 'answer has', 'answers have')} come in so far.",
         happens=[
             "Nobody else can answer. You can’t undo this",
-            "The members are told the result",
+            "The members are told the result" if answers >= ENOUGH_ANSWERS else emails.TOO_FEW,
         ],
         shows=shows,
         button="Close it and tell the members",
         stops=True,
-        done="The audit of need is closed, and we’re sending members the result.",
+        done="The audit of need is closed, and we’re telling the members.",
         back=audit,
     )

@@ -81,6 +81,7 @@ def _check(partnership, form):
     told = dict(members.budget_holders_by_school([school for school, pence in bill.amounts.items() if pence]))
     happens = [
         "The people above are asked to agree their own share, and can see what the others pay",
+        "If you lead one of these schools, collecting the fee agrees its share",
         "The money counts in the partnership’s fund once the recharges are issued",
         "To undo it, cancel the invoice",
     ]

@@ -48,8 +48,8 @@ class Picture:
             line: {year: figure.value for year, figure in of_line.items() if figure.has_value}
             for line, of_line in figures.items()
         }
-        has_value = any(values.values())
-        self.chart = Chart(measure, values, range(known[0], known[-1] + 1)) if has_value else None
+        has_value, latest = any(values.values()), _latest(measure, figures)
+        self.chart = Chart(measure, values, range(known[0], known[-1] + 1), latest) if has_value else None
 
     @property
     def terms(self):
@@ -89,18 +89,18 @@ class Tick:
 
 
 class Chart:
-    """`values` ({line: {year: value}}) of a measure over the years `span`."""
+    """`values` ({line: {year: value}}) of a measure over the years `span`; `latest` says the last ones."""
 
     width, height, left, right, top, bottom = WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM
     ground = BOTTOM - TOP
     """How high it is between its edges."""
 
-    def __init__(self, measure, values, span):
+    def __init__(self, measure, values, span, latest):
         every = [value for of_line in values.values() for value in of_line.values()]
         self.scale = _scale(min(every), max(every), measure.decimals)
         self.step = (RIGHT - LEFT) / len(span)
         self.x = {year: round(LEFT + self.step * (number + 0.5), 1) for number, year in enumerate(span)}
-        self.title, self.latest = measure.title, _latest(measure, values)
+        self.title, self.latest = measure.title, latest
         self.description = f"A line chart of {years.label(span[0])} to {years.label(span[-1])}. Latest: {self.latest}. "
         self.description += "The table holds every figure."
         self.lines = [self._line(number, line, values[line]) for number, line in enumerate(values)]
@@ -144,11 +144,10 @@ def _scale(low, high, decimals):
     return [step * number for number in range(first, last + 1)]
 
 
-def _latest(measure, values):
+def _latest(measure, figures):
     """ "2023/24: Northmoor 0.05, England −0.03": the latest value of each line."""
     latest = {}
-    for line, of_line in values.items():
-        if of_line:
-            year = max(of_line)
-            latest.setdefault(year, []).append(f"{line} {measure.format(of_line[year])}")
+    for line, of_line in figures.items():
+        if year := max((year for year, figure in of_line.items() if figure.has_value), default=None):
+            latest.setdefault(year, []).append(f"{line} {_text(measure, of_line[year])}")
     return "; ".join(f"{years.label(year)}: {', '.join(those)}" for year, those in latest.items())

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from django.db.models import Count, Q
 
 from clusters import members
+from clusters.models import Succession
 from partnerships.models import NeedsAudit, PlanItem
 
 FIRST = 3
@@ -30,16 +31,18 @@ class Needs:
     def __init__(self, group, year):
         self.group = group
         self.schools = list(members.member_schools(group))
-        audit = NeedsAudit.objects.closed().filter(group=group, year=year).first()
+        audit = NeedsAudit.objects.with_result().filter(group=group, year=year).first()
         self.priorities = list(group.priorities.of_year(year).in_order().select_related("measure"))
         self._found = {}
 
         for priority in self.priorities:
             self.called(priority.title).priority = priority
         if audit:
-            first = Count("rankings", filter=Q(rankings__place__lte=FIRST, rankings__answer__school__in=self.schools))
+            former = Succession.objects.confirmed().filter(successor__in=self.schools).values("predecessor")
+            inside = Q(rankings__answer__school__in=self.schools) | Q(rankings__answer__school__in=former)
+            first = Count("rankings", filter=Q(inside, rankings__place__lte=FIRST))
             for text, number in audit.themes.annotate(number=first).values_list("text", "number"):
-                self.called(text).among_first = number
+                self.called(text).among_first = min(number, len(self.schools))  # schools may have merged
         items = PlanItem.objects.filter(school__in=self.schools, year=year)
         for text, number in items.values_list("text").annotate(Count("school")).order_by("text"):
             self.called(text).in_plans += number

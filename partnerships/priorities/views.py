@@ -8,6 +8,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import form_page, press
+from common.wording import count
 from partnerships import years
 from partnerships.priorities import actions
 from partnerships.priorities.forms import PriorityForm
@@ -58,6 +59,8 @@ def move_priority(request, priority):
 
 @requires(Permission.PARTNERSHIP_LEAD, on=Priority)
 def remove_priority(request, priority):
+    linked = priority.courses.count()
+    lost = f"{count(linked, 'course or event', 'courses and events')} will no longer count towards it, even if you do"
     return form_page(
         request,
         None,
@@ -66,6 +69,7 @@ def remove_priority(request, priority):
         happens=[
             f"It is no longer a priority for {priority.school_year}",
             "Nobody gets an email. To undo it, set it again",
+            *([lost] if linked else []),
         ],
         button="Remove it",
         stops=True,

@@ -135,6 +135,7 @@ def withdraw_story(request, story):
         title=f"Withdraw “{story}”?",
         happens=[
             "Only the person who shared it and the leaders of its school and the group can still read it",
+            *(["Its picture is deleted"] if hasattr(story, "picture") else []),
             "You can’t put it back, but you can share it again",
             "Nobody gets an email",
         ],

@@ -10,6 +10,8 @@ from partnerships.years import OfSchoolYear, year_of
 SMALL = 5
 """Fewer than that could show who is meant, so only the group's own people see it. Others get totals rounded to it, so
 that the difference of two doesn't show what one school entered."""
+ENOUGH_SCHOOLS = 3
+"""Others get no total of fewer schools."""
 
 
 class TallyQuerySet(models.QuerySet):

@@ -13,7 +13,7 @@ from common.pages import form_page
 from partnerships import years
 from partnerships.tallies import actions
 from partnerships.tallies.forms import USUAL, NumbersForm, TalliesForm
-from partnerships.tallies.models import SMALL, TermNumber
+from partnerships.tallies.models import ENOUGH_SCHOOLS, SMALL, TermNumber
 
 
 @requires(Permission.PARTNERSHIP_VIEW, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
@@ -35,17 +35,20 @@ def numbers(request, group):
 
 def _table(tally, by_school):
     """[(school, its number in each term)] and what all have in each term. None where nobody has said."""
-    rows, totals = defaultdict(lambda: dict.fromkeys(TermNumber.Term.values)), dict.fromkeys(TermNumber.Term.values)
+    rows, given = defaultdict(lambda: dict.fromkeys(TermNumber.Term.values)), {term: [] for term in TermNumber.Term}
     for each in tally.numbers.all():
         rows[each.school][each.term] = each.number
-        totals[each.term] = (totals[each.term] or 0) + each.number
+        given[each.term].append(each.number)
     if not by_school:
-        return [], [_for_others(number) for number in totals.values()]
-    return [(school, terms.values()) for school, terms in rows.items()], totals.values()
+        return [], [_for_others(numbers) if numbers else None for numbers in given.values()]
+    totals = [sum(numbers) if numbers else None for numbers in given.values()]
+    return [(school, terms.values()) for school, terms in rows.items()], totals
 
 
-def _for_others(number):
-    if not number:
+def _for_others(numbers):
+    if len(numbers) < ENOUGH_SCHOOLS:
+        return "too few schools"
+    if not (number := sum(numbers)):
         return number
     return f"fewer than {SMALL}" if number < SMALL else f"about {round(number / SMALL) * SMALL}"
 
@@ -62,7 +65,7 @@ def enter_numbers(request, group):
         NumbersForm(request.POST or None, tallies=tallies, known=known),
         lambda form: actions.enter(group, school, form.numbers, year=year, by=request.user),
         title=f"Numbers of {school.short_name} for {years.label(year)}",
-        lead=f"Everyone in {group} sees them. Others see only the total of all schools, rounded.",
+        lead=f"Everyone in {group} sees them. Others see only a rounded total, once three schools have entered theirs.",
         refusal="" if tallies else "Your group doesn’t count anything yet. Its organiser chooses what.",
         back=f"{reverse('partnerships:numbers', args=[group.slug])}?year={year}",
         back_name="Numbers",

@@ -36,11 +36,15 @@ def check(booking):
     booking.group = _group_of(booking)
     if not (booking.group or booking.is_own):
         raise ValidationError(f"{booking.resource} is not shared with {booking.school}. Choose another school.")
-    if booking.needs_approval and not emails.lenders(booking):
-        raise ValidationError(f"Nobody at {booking.resource.owner} can approve this now. Please phone the school.")
+    _refuse_if_nobody_approves(booking)
     booking.copy_terms()
     times.refuse_unless_open(booking)
     booking.full_clean()
+
+
+def _refuse_if_nobody_approves(booking):
+    if booking.needs_approval and not emails.lenders(booking):
+        raise ValidationError(f"Nobody at {booking.resource.owner} can approve this now. Please phone the school.")
 
 
 def _group_of(booking):
@@ -68,6 +72,7 @@ def move(booking, *, seen, by):
         is_longer = booking.ends_at - booking.starts_at > before.ends_at - before.starts_at
         if is_longer and booking.has_old_price and not booking.held_for:  # a meeting doesn't lose its room over it
             raise ValidationError("The price has risen since you booked. To have it for longer, cancel and book again.")
+        _refuse_if_nobody_approves(booking)
         if booking.needs_approval:
             booking.state, booking.decided_by, booking.decided_at = State.ASKED, None, None
     booking.free_again_at = booking.ends_at + (before.free_again_at - before.ends_at)

@@ -159,8 +159,9 @@ def owed(member, last_day):
     has gone or isn't before the contract's last, and for a school that is leaving already."""
     if member.ends_on:
         raise ValidationError(f"{member.school} is already leaving on {dates.day(member.last_day)}.")
-    if member.is_to_come:
-        return 0
+    if member.is_to_come:  # one that was to come back owes those days again
+        before = member.contract.members.filter(school=member.school, ends_on__lte=member.starts_on).order_by("ends_on")
+        return left.owed_after(member.starts_on - DAY) if (left := before.last()) else 0
     if not timezone.localdate() <= last_day < member.contract.last_day:
         until = dates.day(member.contract.last_day)
         raise ValidationError(

@@ -54,8 +54,11 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(group=group)
 
     def with_totals(self):
-        """With `member_count`, `alone_total` and `together_total` of the schools that are in each today or later."""
+        """With `member_count`, `alone_total` and `together_total` of the schools that are in each today or later.
+        One that leaves and comes back counts once, at its later price."""
+        same = ContractMember.objects.filter(contract=OuterRef("pk"), school=OuterRef("members__school"))
         inside = Q(members__ends_on__isnull=True) | Q(members__ends_on__gt=timezone.localdate())
+        inside &= ~Exists(same.filter(starts_on__gt=OuterRef("members__starts_on")))
         return self.annotate(
             member_count=Count("members", filter=inside),
             alone_total=Coalesce(Sum("members__alone_pence", filter=inside), 0),
@@ -282,16 +285,17 @@ class ContractMember(Dated, models.Model):
 
     def owed_after(self, last_day, *, comes_back_on=None):
         """Pence that the school still owes if it leaves after `last_day`, because the group has signed until the end:
-        its price for the days that are left and not invoiced yet, of 365. Needs the contract."""
-        first = max(last_day + DAY, self.invoiced_until or last_day)
+        its price for the days that are left and not invoiced yet, of 365. Nothing if it closes then. Needs the contract
+        and the school."""
+        if last_day == self.school.closes_on:
+            return 0
+        first = max(last_day + DAY, self.invoiced_until or last_day, self.contract.starts_on)
         return self.price_of(max(((comes_back_on or self.contract.ends_on) - first).days, 0), 365)
 
     @property
     def owed_for_leaving(self):
-        """Pence of `owed_after` for a school that has left or is leaving, other than by closing. Needs the contract
-        and `for_listing()`."""
-        has_left = self.ends_on and self.last_day != self.school.closes_on
-        return self.owed_after(self.last_day, comes_back_on=self.comes_back_on) if has_left else 0
+        """Pence of `owed_after` for a school that has left or is leaving. Needs the contract and `for_listing()`."""
+        return self.owed_after(self.last_day, comes_back_on=self.comes_back_on) if self.ends_on else 0
 
     def price_of(self, days, of):
         """Its price for `days` of a year that has `of` days, in pence."""

@@ -38,7 +38,8 @@ def contract(request, contract):
     """One contract: its days, its schools and what each saves."""
     schools = _members_seen_by(request.user, contract)
     inside = [member for member in schools if not member.is_over]
-    alone, together = (sum(getattr(member, name) for member in inside) for name in ("alone_pence", "together_pence"))
+    counted = [member for member in inside if not member.comes_back_on]
+    alone, together = (sum(getattr(member, name) for member in counted) for name in ("alone_pence", "together_pence"))
     invoices = SharedInvoice.objects.about(label_of(contract)).latest_first()
     context = {
         "contract": contract,

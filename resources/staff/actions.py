@@ -2,7 +2,7 @@
 
 import copy
 from collections import Counter
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -12,6 +12,7 @@ from clusters import history
 from clusters.members import refuse_outsiders
 from clusters.models import Group, Post
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
+from clusters.permissions.table import BOARD
 from common import constraints, dates
 from common.school_days import weekdays
 from outbox import actions as outbox
@@ -203,10 +204,12 @@ def stop(shared, *, last_day, by):
 
 @transaction.atomic
 def stop_with_job(person, school, *, ends_on, by):
-    """Stop sharing `person`, who doesn't work at `school` any more from the day `ends_on` on."""
-    if not Post.objects.on(ends_on).filter(user=person, school=school).exists():
-        for shared in SharedPerson.objects.of_person(person).filter(employer=school, ends_on__gt=ends_on):
-            stop(shared, last_day=max(ends_on - DAY, timezone.localdate()), by=by)
+    """Stop sharing `person` with their last job at `school`, where one ends on `ends_on`. Governing is no job."""
+    for post in Post.objects.filter(user=person, school=school).exclude(job__in=BOARD).order_by("starts_on"):
+        if post.starts_on <= ends_on:
+            ends_on = max(ends_on, post.ends_on or date.max)
+    for shared in SharedPerson.objects.of_person(person).filter(employer=school, ends_on__gt=ends_on):
+        stop(shared, last_day=max(ends_on - DAY, timezone.localdate()), by=by)
 
 
 @transaction.atomic

@@ -10,7 +10,7 @@ from partnerships import years
 from partnerships.models import Measure, NeedsAudit, Priority
 from partnerships.plans.needs import Needs
 from tests.pages import press, queries, text
-from training.models import Course
+from training.models import Course, Feedback
 
 
 @pytest.fixture
@@ -35,7 +35,9 @@ def test_no_school_follows_another_while_an_audit_of_need_is_open(cast, sign_in,
     audit = NeedsAudit.objects.create(
         group=cast.cluster, year=years.year_of(), closes_on="2099-01-01", opened_by=cast.organiser
     )
-    audit.themes.create(text="Phonics", position=1)
+    theme = audit.themes.create(text="Phonics", position=1)
+    for school in (cast.moss_bank, cast.brook_lane, cast.ferndale):
+        audit.answers.create(school=school, given_by=cast.organiser).rankings.create(theme=theme, place=1)
     head, pages = sign_in(cast.member), [page, reverse("partnerships:ask_for_help", args=[cast.cluster.slug])]
     assert ["Phonics" in text(head.get(each)) for each in pages] == [False, False]
 
@@ -72,16 +74,29 @@ def test_one_line_leads_from_need_to_impact(cast, sign_in, page, priority):
     )
     session = course.sessions.create(starts_at=now - timedelta(hours=3), ends_at=now, room="Hall", capacity=9)
     who = {"school": cast.moss_bank, "person": cast.member, "asked_by": cast.member}
-    course.places.create(session=session, attendance="attended", marked_at=now, reserved_at=now, **who)
+    came = {"session": session, "attendance": "attended", "marked_at": now, "reserved_at": now}
+    Feedback.objects.create(place=course.places.create(**came, **who), changed="We phone on the first day")
+    assert "We phone" not in text(sign_in(cast.member).get(page))  # everyone would know who said it
+    for name in "Ann", "Ben":
+        course.places.create(**came, school=cast.brook_lane, typed_name=name)
 
     shown = text(sign_in(cast.member).get(page))
 
     for said in (
-        "1 person came to 1 event",
+        "3 places attended at 1 event",
+        "We phone on the first day",
         "Attendance: from 91.1%",
         "Our work is one of several things that affect this",
     ):
         assert said in shown
+
+
+def test_figures_from_before_a_priority_are_not_its_result(cast, sign_in, page, priority):
+    ours = priority.measure.comparators.get()
+    ours.figures.filter(year=priority.year).update(year=priority.year - 2)
+    ours.figures.update(status="provisional")
+
+    assert "Attendance: we start from 91.1% (2025/26, provisional)" in text(sign_in(cast.member).get(page))
 
 
 @pytest.mark.parametrize("rows", [1, 5])

@@ -119,3 +119,15 @@ def test_a_corrected_share_still_says_that_it_includes_vat(seven, read):
     seven.issued(correct(invoice, parts=seven.parts, totals=(175_000, 35_000), reason="More", by=seven.organiser))
 
     assert "£300.00 with VAT" in read(invoice.get_absolute_url())
+
+
+def test_what_is_issued_and_corrected_after_the_year_is_income_as_corrected(seven, sign_in):
+    with time_machine.travel("2027-04-12T09:00Z"):
+        invoice = seven.issued(**COST, invoiced_on=date(2027, 3, 20))
+        seven.issued(correct(invoice, parts=seven.parts, totals=(70_000, 14_000), reason="Less", by=seven.organiser))
+        statement = reverse("ledger:statement", args=[seven.schools[0].pk], query={"year": "2026-04"})
+
+        said = words(sign_in(seven.heads[0]).get(statement))
+
+    assert "paid or provided £700.00" in said
+    assert "lower what" not in said

@@ -147,11 +147,10 @@ def test_a_school_that_is_put_in_while_the_minutes_are_a_draft_is_still_asked(ca
     assert emails_to(head)[-1].subject.startswith("What you missed")
 
 
-@pytest.mark.parametrize("is_here", [True, False])
-def test_a_school_whose_conversion_is_backdated_counts_once(cast, now, is_here):
+def test_a_school_that_came_counts_once_after_a_backdated_conversion(cast, now):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
     now.move_to("2026-11-24T17:00Z")
-    attendance.record(meeting, cast.moss_bank, is_here=is_here, by=cast.organiser)
+    attendance.record(meeting, cast.moss_bank, is_here=True, by=cast.organiser)
     academy = factories.school("Moss Bank Academy", opened_on=date(2026, 11, 1))
     link = Succession.objects.create(predecessor=cast.moss_bank, successor=academy, successor_urn=academy.urn)
 

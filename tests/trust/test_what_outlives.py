@@ -213,3 +213,25 @@ def test_a_former_officer_appoints_no_officer_by_a_plan_of_another_council(cast,
 
     with pytest.raises(ValidationError, match="can no longer give this role"):
         accept(offered)
+
+
+def test_a_former_officer_who_chairs_the_governors_appoints_no_business_manager(cast, leaver, invite):
+    factories.post(leaver.user, cast.moss_bank, Job.CHAIR_OF_GOVERNORS)
+    offered = invite(Job.SBM, by=leaver.user)
+
+    people.end(leaver, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(offered)
+
+
+@pytest.mark.parametrize("job", [Job.HEAD, Job.SBM])
+def test_a_former_officer_who_organises_a_group_appoints_nobody_at_a_college_with_a_leader(cast, leaver, job):
+    factories.post(leaver.user, cast.cluster)
+    college = cast.principal.posts.get().school
+    offered = people.offer(college, job=job, email=factories.person().email, name="A Friend", by=leaver.user)
+
+    people.end(leaver, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(offered)

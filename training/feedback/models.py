@@ -1,8 +1,13 @@
 """What people say of a course or an event: the day after, and three months later."""
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import Count, Exists, OuterRef, Q
 from django.utils import timezone
+
+from training.places.models import Place
+
+ENOUGH_TO_QUOTE = 3
+"""Where fewer came to a course, their head teachers would know who wrote what."""
 
 
 class FeedbackQuerySet(models.QuerySet):
@@ -11,8 +16,10 @@ class FeedbackQuerySet(models.QuerySet):
         return self.filter(place__course=course).order_by("-pk")
 
     def what_changed(self):
-        """What people say three months later, the newest first."""
-        return self.exclude(changed="").order_by("-pk")
+        """What people say three months later, the newest first, of courses with enough people that it can be quoted."""
+        came = Place.objects.attended().filter(course=OuterRef("place__course")).order_by().values("course")
+        enough = came.annotate(number=Count("pk")).filter(number__gte=ENOUGH_TO_QUOTE)
+        return self.exclude(changed="").filter(Exists(enough)).order_by("-pk")
 
 
 class Feedback(models.Model):

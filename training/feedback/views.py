@@ -21,9 +21,10 @@ def feedback(request, token):
     if place.session.change_asked_at:
         form = WhatChangedForm
         lead = (
-            f"Your words may appear in the yearly report of {place.course.group}, without your name. "
-            "Its head teachers, business managers and the council’s officers can read that."
+            f"Your words may appear in the plan and the yearly report of {place.course.group}, without your name. "
+            "Everyone in the group and the council’s officers can read these, and pass them on."
         )
+    lead += " If only a few people came, readers may guess who wrote it."
     return form_page(
         request,
         form(request.POST or None, instance=getattr(place, "feedback", None)),

@@ -190,6 +190,7 @@ def cancel(place, *, by):
     late.update(still_pays=True)
     is_taken = bool(fill_from_waiting_list(course, given_back=before, by=by))
     if pays_again := late.paid().for_guard().first():
+        _record(f"charged {pays_again.school} again for a place on “{course}”", course, pays_again.school, by=None)
         emails.pays_again(pays_again)
     place.refresh_from_db(fields=["still_pays"])
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)

@@ -113,7 +113,9 @@ def results(request, session):
     refusal = course.why_closed or ("" if attended else "Record who came first.")
     if not course.award:
         refusal = "This course doesn’t lead to a qualification. Change the course if it does."
-    happens = ["Only the person, their school’s leaders and the course’s organisers can see a result"]
+    happens = [
+        "Only the person, their school’s leaders, the course’s organisers and governance officers can see a result"
+    ]
     if course.pass_mark:
         happens.insert(0, f"Anyone who scores at least {course.pass_mark}% gets a qualification: {course.award}")
     if len(attended) < len(all_places):

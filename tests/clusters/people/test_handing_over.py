@@ -45,7 +45,7 @@ def test_accepting_moves_the_post_and_its_rights_today(cast, organising, offered
     taken = actions.accept(offered, by=cast.member)
 
     organising.refresh_from_db()
-    assert (organising.ends_on, taken.starts_on, taken.ends_on) == (timezone.localdate(), timezone.localdate(), last)
+    assert (organising.ends_on, taken.starts_on, taken.ends_on) == (timezone.localdate(), timezone.localdate(), None)
     member, former = (type(user).objects.get(pk=user.pk) for user in (cast.member, cast.organiser))
     assert member.has_perm(Permission.GROUP_EDIT, cast.cluster)
     assert not former.has_perm(Permission.GROUP_EDIT, cast.cluster)

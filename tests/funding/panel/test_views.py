@@ -51,8 +51,8 @@ def test_only_the_panel_sees_who_voted_how(money, cast, sign_in):
     request = money.request()
     money.sits(cast.organiser, cast.brook_lane)
 
-    assert "Only the panel sees" not in text(sign_in(cast.member).get(request.get_absolute_url()))
-    assert "Only the panel sees" in text(sign_in(cast.organiser).get(request.get_absolute_url()))
+    assert "see who voted how" not in text(sign_in(cast.member).get(request.get_absolute_url()))
+    assert "see who voted how" in text(sign_in(cast.organiser).get(request.get_absolute_url()))
 
 
 def test_someone_accepts_to_be_on_the_panel(money, cast, sign_in):
@@ -106,7 +106,7 @@ def test_a_member_of_the_panel_whose_school_asks_does_not_see_who_voted_how(mone
     money.sits(cast.member)
     money.sits(cast.organiser, cast.brook_lane)
 
-    assert "Only the panel sees" not in text(sign_in(cast.member).get(request.get_absolute_url()))
+    assert "see who voted how" not in text(sign_in(cast.member).get(request.get_absolute_url()))
 
 
 def test_part_of_an_amount_is_checked_before_the_school_is_told(money, cast, sign_in):

@@ -84,11 +84,11 @@ def test_the_result_ranks_by_points_then_first_choices(answered):
         ("Managing safely", 9, 1, 2),
         ("Attendance", 5, 1, 1),
         ("Reading", 4, 0, 1),
-        ("Speech and language", 0, 0, 0),
     ]
 
 
-def test_closing_tells_the_schools_the_result_once(cast, answered, news_to):
+def test_closing_tells_the_schools_the_result_once(cast, answered, answer, news_to):
+    answer(cast.college, "Managing safely", by=cast.principal)
     for _ in range(2):
         actions.close(answered, by=cast.lead)
 

@@ -55,11 +55,12 @@ def test_nobody_answers_for_a_school_that_is_not_theirs(cast, sign_in, answer_pa
     assert sign_in(cast.lead).get(answer_page(cast.moss_bank)).status_code == 403
 
 
-def test_the_result_is_shown_once_the_audit_is_closed(cast, sign_in, lead, page, answered):
+def test_the_result_is_shown_once_the_audit_is_closed(cast, sign_in, lead, page, answered, answer):
+    answer(cast.college, "Reading", by=cast.principal)
     member, address = sign_in(cast.member), page("audit", answered)
 
     open_page = text(member.get(address))
-    assert "2 of 2 schools answered" in open_page
+    assert "3 of 3 members answered" in open_page
     assert "What is needed most" not in open_page
     send(lead, page("close_audit", answered))
 

@@ -25,22 +25,28 @@ def test_the_groups_own_people_see_each_school(cast, counted, sign_in):
     page = text(sign_in(cast.member).get(at("numbers", cast.cluster)))
 
     assert '<th scope="row">Moss Bank</th><td class="num">3</td>' in page
-    assert '<th scope="row">All schools</th><td class="num"><b>7</b></td>' in page
+    assert '<th scope="row">Total so far</th><td class="num"><b>7</b></td>' in page
+
+
+def a_third_school_has_none(cast, tally):
+    tally.numbers.create(school=cast.ferndale, year=year_of(), term="autumn", number=0)
 
 
 def test_others_see_no_school_and_no_small_number(cast, counted, sign_in):
     officer = sign_in(cast.officer)
+    assert "<b>too few schools</b>" in text(officer.get(at("numbers", cast.cluster)))
+    a_third_school_has_none(cast, counted)
     page = text(officer.get(at("numbers", cast.cluster)))
     assert "Moss Bank" not in page
     assert "<b>about 5</b>" in page
 
-    counted.numbers.filter(school=cast.brook_lane).delete()
+    counted.numbers.filter(school=cast.brook_lane).update(number=0)
 
     assert "fewer than 5" in text(officer.get(at("numbers", cast.cluster)))
 
 
 def test_a_term_of_which_nobody_has_said_anything_has_no_number(cast, counted, sign_in):
-    total = text(sign_in(cast.officer).get(at("numbers", cast.cluster))).partition("All schools")[2]
+    total = text(sign_in(cast.officer).get(at("numbers", cast.cluster))).partition("Total so far")[2]
 
     assert total.count("<b>–</b>") == 2
 
@@ -77,6 +83,7 @@ def test_only_numbers_are_kept(cast, counted, sign_in, number):
 
 def test_others_learn_no_schools_number_by_subtraction(cast, counted, sign_in):
     officer, page = sign_in(cast.officer), at("numbers", cast.cluster)
+    a_third_school_has_none(cast, counted)
     counted.numbers.filter(school=cast.brook_lane).update(number=9)
     assert "<b>about 10</b>" in text(officer.get(page))
 

@@ -238,7 +238,7 @@ def test_a_school_that_has_closed_pays_until_then_and_no_more(cast, contract, me
 
     assert shares_of(first)[cast.moss_bank] == (10_027, 2_005)  # 61 of 365 days of £600
     assert list(shares_of(second)) == [cast.ferndale]
-    assert contract.members.get(school=cast.moss_bank).owed_for_leaving == 0
+    assert contract.members.for_listing().get(school=cast.moss_bank).owed_for_leaving == 0
 
 
 def test_an_invoice_that_a_partner_cannot_agree_stays_a_draft_and_its_managers_are_told(
