@@ -180,11 +180,12 @@ def _may_agree(school, staffed, *, by):
     """Whether `by` may put `school` in a group. A partner isn't the council's: only its leader agrees for it, who may
     have to be found first. While it isn't among those `staffed` by anyone, it takes part by its name alone."""
     if school.is_partner:
-        return school.pk not in staffed or _leads(school, by)
+        return school.pk not in staffed or leads(school, by)
     return by.has_perm(Permission.SCHOOL_JOIN_GROUP, school)
 
 
-def _leads(school, user):
+def leads(school, user):
+    """Whether `user` is the head teacher of `school`, whose own word lets its silence count as agreement."""
     return Role.HEAD in roles_of(user).school.get(school.pk, ())
 
 
@@ -266,7 +267,7 @@ def decline(invitation, *, by):
 
 def why_not_answered(invitation, *, by):
     """Why `by`, who may see `invitation`, can't accept or decline it; empty if they can."""
-    if invitation.school.is_partner and not _leads(invitation.school, by):
+    if invitation.school.is_partner and not leads(invitation.school, by):
         return f"{invitation.school} isn’t run by the council. Only its own leader can answer."
     return invitation.problem
 
@@ -282,7 +283,7 @@ def withdraw(invitation, *, by):
 def _add(group, school, *, starts_on, by):
     """Make `school` a member of `group` on the word of `by`, who may agree for it."""
     membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
-    membership.accepted_at = timezone.now() if _leads(school, by) else None
+    membership.accepted_at = timezone.now() if leads(school, by) else None
     constraints.save(membership)
     SchoolInvitation.objects.unanswered().filter(group=group, school=school).update(withdrawn_at=timezone.now())
     text = f"put {school} in {group} from {dates.day(starts_on)}"

@@ -230,7 +230,7 @@ def school_invitation(request, invitation):
             f"Who comes to its meetings: your {', '.join(seats)}" if seats else "Nobody attends its meetings yet",
             "The other members see who that is",
             "You may be asked to share costs, and get an email about each one first",
-            *([silence] if school.silence_limit_pence else []),
+            *([silence] if school.silence_limit_pence and actions.leads(school, request.user) else []),
             f"{school} can leave on any day",
             f"You can answer until {dates.day(invitation.last_day)}",
         ],

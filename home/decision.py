@@ -5,7 +5,7 @@ import meetings.home
 import resources.home
 import training.home
 from clusters.permissions.roles import roles_of
-from meetings.attendance.register import was_there
+from meetings.attendance.register import asked_afterwards, was_there
 from meetings.minutes.models import Correction
 
 
@@ -13,10 +13,11 @@ def page_of(decision, user):
     """All that the template needs."""
     meeting, came = decision.meeting, was_there(decision.meeting)
     replies = {reply.school_id: reply for reply in decision.replies.select_related("given_by")}
-    away = [(school, replies.get(school.pk)) for school, is_there in came.items() if not is_there]
-    away += [(school, replies[school.pk]) for school, is_there in came.items() if is_there and school.pk in replies]
+    asked = asked_afterwards(came)
+    away = [(school, replies.get(school.pk)) for school in asked]
+    away += [(school, replies[school.pk]) for school in came if school not in asked and school.pk in replies]
     own = roles_of(user).seats.get(meeting.group_id, ())
-    may_reply = [school for school, _ in away if school.pk in own and not came[school] and not decision.why_closed]
+    may_reply = [school for school in asked if school.pk in own and not decision.why_closed]
     return {
         "decision": decision,
         "meeting": meeting,

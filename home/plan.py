@@ -71,15 +71,15 @@ def _story(priority, needs, sessions, user):
         yield f"{need.in_plans} of {everyone} have it in their own plan", priority.reason
     over = [session for session in sessions if session.came]
     if over:
-        places = count(sum(session.came for session in over), "place")
-        yield f"{places} attended at {count(len(over), 'event')}", _cost(over, needs.group, user)
+        people = count(Place.objects.attended().filter(session__in=over).number_of_people(), "person", "people")
+        yield f"{people} came to {count(len(over), 'event')}", _cost(over, needs.group, user)
         if changed := Feedback.objects.what_changed().filter(place__session__in=over)[:2]:
             yield "Three months later they say", " ".join(f"“{each.changed}”" for each in changed)
     before, after = _figures_of(priority)
     if before and after:
         yield f"{priority.measure}: from {before} to {after}", "Our work is one of several things that affect this"
-    elif before:
-        yield f"{priority.measure}: we start from {before}", "This year’s figure isn’t in yet"
+    elif before or after:
+        yield f"{priority.measure}: we start from {before or after}", "There’s no later figure yet"
 
 
 def impact_of(priority):

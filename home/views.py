@@ -34,7 +34,6 @@ from meetings.models import Decision, Followup, Meeting
 from meetings.terms.forms import ClosedDaysForm
 from partnerships.years import year_of
 from resources.models import Booking, CoverRequest, SharedPerson
-from training.costs.views import warnings_of_cancelling
 
 COUNCIL = {"Governance officers": Role.OFFICER, "Advisers": Role.ADVISER}
 MINUTE = 60
@@ -260,6 +259,7 @@ def answer_post(request, post):
 def close_group(request, group):
     """Close a group, which cancels its meetings and training."""
     ahead, cover = Meeting.objects.of_group(group).open(), CoverRequest.objects.of_group(group).open().for_listing()
+    courses = group.courses.not_begun()
     return form_page(
         request,
         ClosingForm(request.POST or None),
@@ -267,10 +267,12 @@ def close_group(request, group):
         title=f"Close {group}",
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
-            *[
-                ". ".join([f"{each} is cancelled", *warnings_of_cancelling(each)]).rstrip(".")
-                for each in group.courses.not_begun()
-            ],
+            *[f"{course} is cancelled" for course in courses],
+            *(
+                ["If a course’s cost has been shared, schools owe it until it’s withdrawn or credited"]
+                if courses
+                else []
+            ),
             *[f"{each.school}’s request for cover is cancelled: {each}" for each in cover],
             *[f"{part} stays open" for part in members.parts_of(group)],
             "Courses that have begun, shared staff and unpaid recharges carry on",

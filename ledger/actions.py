@@ -11,14 +11,13 @@ from django.utils import timezone
 from clusters import history
 from clusters.models import Group
 from clusters.permissions.people import people_with
-from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing, wording
 from ledger import emails
 from ledger.allocation import allocate
 from ledger.funds.actions import move, promise
 from ledger.models import Agreement, Fund, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
-from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for
+from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for, works_at
 from ledger.recharges.actions import issue as issue_recharges
 from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
@@ -209,7 +208,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     with_silence(shares)
     _refuse(why_not_issued(invoice, shares))
     _refuse(asking.who_cannot_agree(shares, recharges, but=[share.school for share in shares if share.answer]))
-    _refuse(_why_not_alone(shares, recharges, by=by))
+    _refuse(_why_not_alone(invoice, shares, recharges, by=by))
     outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url())
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
     by = None if is_automatic else by
@@ -248,12 +247,13 @@ def why_not_issued(invoice, shares):
     return f"Wait until {wording.listed(str(share.school) for share in missing)} agreed."
 
 
-def _why_not_alone(shares, recharges, *, by):
+def _why_not_alone(invoice, shares, recharges, *, by):
     """Why someone else than `by` must issue this: a fund would pay a school where they work, or forgive it a fee, and
-    no other school is asked. Empty if they can."""
-    own = roles_of(by).jobs
-    gets = [each.payee for each in recharges if isinstance(each.payer, Fund) and each.payee.pk in own]
-    if not gets or any(share.needs_agreement and share.school_id not in own for share in shares):
+    no other school is asked about that. Empty if they can."""
+    gets = [each.payee for each in recharges if isinstance(each.payer, Fund) and works_at(each.payee, by)]
+    others = (share for share in shares if share.needs_agreement and not works_at(share.school, by))
+    is_loss = invoice.corrects_id and invoice.net_pence < 0  # the others are asked only about their own change
+    if not gets or (any(others) and not is_loss):
         return ""
     return f"{gets[0]} gets money from a fund. Someone else who manages the group’s money must issue this."
 
@@ -325,7 +325,7 @@ def why_not_cancelled(invoice, recharges, *, by):
     if others or not (recharges or manages_money(invoice.group_id, by)):
         return "Ask an organiser or the business manager of the group to cancel it."
     let_off = [recharge.payer for recharge in recharges if isinstance(recharge.payee, Fund)]
-    if let_off and all(school.pk in roles_of(by).jobs for school in let_off):
+    if let_off and all(works_at(school, by) for school in let_off):
         return f"You work at {let_off[0]}, which pays this. Ask an organiser at another school, or invite one."
     return ""
 

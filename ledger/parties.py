@@ -28,6 +28,14 @@ def speaks_for(party, user):
     return is_member(party) and party.pk in roles_of(user).places_with("school", {Role.HEAD, Role.SBM})
 
 
+def works_at(party, user):
+    """Whether `user` has a job at `party` or, once it has closed, at the academy that it became."""
+    if not is_member(party):
+        return False
+    jobs = roles_of(user).jobs
+    return party.pk in jobs or (party.is_closed and party.successions.confirmed().filter(successor__in=jobs).exists())
+
+
 def is_deserted(party):
     """Whether `party` is a school that has closed, and whose leaders have left."""
     return is_member(party) and party.is_closed and School.objects.deserted().filter(pk=party.pk).exists()
@@ -40,6 +48,4 @@ def manages_money(group_id, user):
 
 def manages_for_others(recharge, user):
     """Whether `user` manages the group's money and doesn't work at the school that pays."""
-    payer = recharge.payer
-    is_at_payer = is_member(payer) and payer.pk in roles_of(user).jobs
-    return manages_money(recharge.invoice.group_id, user) and not is_at_payer
+    return manages_money(recharge.invoice.group_id, user) and not works_at(recharge.payer, user)

@@ -121,11 +121,12 @@ def change(course, *, seen, by):
 
 
 def _free_if_worse(course, before):
-    """Let schools keep the last free day of `before`, and cancel free for some days if the price has risen. Returns the
-    last of those days; None if nothing is worse, or if it's too late to cancel."""
+    """Let schools keep the last free day of `before`, and cancel free for some days if a place may cost more.
+    Returns the last of those days; None if nothing is worse, or if it's too late to cancel."""
     today, free_until = timezone.localdate(), max(course.free_until, before.free_until)
     is_shared = (invoice := invoice_of(course)) and (invoice.is_asked or invoice.is_issued)
-    if course.net_pence > before.net_pence and not is_shared:
+    needs_fewer = course.minimum < before.minimum and not course.confirmed_at and _is_short(before)
+    if (course.net_pence > before.net_pence or needs_fewer) and not is_shared:
         free_until = max(free_until, today + TIME_TO_CANCEL)
     if free_until == course.free_until or free_until < today or not places.takes_people(course):
         return None
@@ -133,9 +134,15 @@ def _free_if_worse(course, before):
     return free_until
 
 
+def _is_short(course):
+    """Whether a place costs more than schools were told it would at most."""
+    return bool(course.net_pence) and course.places.paid().count() < course.minimum
+
+
 @transaction.atomic
 def confirm(course, *, by):
     """Decide that `course` goes ahead. Schools are told what their places are; the people named, when and where.
+    With fewer people than its minimum, schools can cancel free for some days.
 
     Raises ValidationError if it was confirmed before, has no session or nobody has a place.
     """
@@ -152,7 +159,11 @@ def confirm(course, *, by):
     course.save()
     places.put_into_only_session(course)
     _record(f"confirmed “{course}”", course, by=by)
-    emails.confirmed(course, by=by)
+    free_until = None
+    if _is_short(course) and places.takes_people(course) and not invoice_of(course):
+        free_until = max(course.free_until, timezone.localdate() + TIME_TO_CANCEL)
+        course.places.held().keep_free_until(timezone.localdate() + TIME_TO_CANCEL)
+    emails.confirmed(course, free_until=free_until, by=by)
     return course
 
 

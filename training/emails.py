@@ -9,7 +9,7 @@ from common import calendars
 from common.facts import facts
 from outbox import actions as outbox
 from training.helpers.emails import who_books
-from training.places.emails import cancelled_since_shared, event_of, events_of, invite, uninvite
+from training.places.emails import cancelled_since_shared, event_of, events_of, invite, uninvite, who_asked
 
 
 def opened(course, groups=None, *, by):
@@ -33,8 +33,9 @@ def changed(course, news, *, by):
     outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
-def confirmed(course, *, by):
-    """Each school is told its places and names who comes. The people named are told when and where."""
+def confirmed(course, *, free_until=None, by):
+    """Each school is told its places and names who comes. The people named are told when and where. `free_until`: it
+    is short of people, and schools can cancel until then."""
     places = [*course.places.held().for_listing(), *course.queue().for_listing()]
     for school in dict.fromkeys(place.school for place in places):
         theirs = [place for place in places if place.school == school]
@@ -46,6 +47,7 @@ def confirmed(course, *, by):
             include_by=True,
             attachments=_notes(course, theirs),
             school=school,
+            free_until=free_until,
             places=[place for place in theirs if place.is_held],
             waits=sum(place.is_waiting for place in theirs),
         )
@@ -56,7 +58,7 @@ def confirmed(course, *, by):
 def cancelled(course, *, by):
     """The schools with places or waiting, those who run the course, and the people who were to come."""
     places = course.places.not_cancelled().for_listing()
-    to = [*_who_books_for(places), *course.organisers()]
+    to = [*_who_books_for(places), *_not_invited(course, places), *course.organisers()]
     _send("cancelled", course, to, by=by, attachments=_notes(course, places, why=course.cancel_reason))
     cancelled_since_shared(course, by=by)
     if course.confirmed_at:
@@ -78,7 +80,7 @@ def session_added(session, *, by):
 def session_changed(session, changes, *, dropped=(), free_until=None, by):
     """The schools with places in the session, and the people who come. `dropped` are days that it had before."""
     course, places = session.course, session.places.for_listing()
-    to, files = _who_books_for(places), _notes(course, places, dropped=dropped)
+    to, files = [*_who_books_for(places), *_not_invited(course, places)], _notes(course, places, dropped=dropped)
     said = {"session": session, "changes": changes.values(), "free_until": free_until}
     _send("session_changed", course, to, by=by, attachments=files, **said)
     if course.confirmed_at:
@@ -90,12 +92,19 @@ def session_cancelled(session, places, *, free_until, by):
     """The schools that had `places` in the session choose another. Whoever was to come is told not to. `free_until`
     is None once the cost has been shared."""
     course, why = session.course, session.cancel_reason
-    to, files = who_books({place.school for place in places}), _notes(course, places, why=why)
+    to = [*who_books({place.school for place in places}), *_not_invited(course, places)]
+    files = _notes(course, places, why=why)
     said = {"session": session, "free_until": free_until, "has_others": course.sessions.open().exists()}
     _send("session_cancelled", course, to, by=by, attachments=files, **said)
     if course.confirmed_at:
         for place in places:
             uninvite(place, why=why, by=by)
+
+
+def _not_invited(course, places):
+    """Those who booked one of `places` for themselves, or wait for it, and have no calendar entry that tells them."""
+    own = [place for place in places if place.is_waiting or place.person_id == place.asked_by_id]
+    return who_asked(place for place in own if place.is_waiting or not course.confirmed_at)
 
 
 def _send(template, course, to, *, by, **context):

@@ -223,7 +223,8 @@ def confirm(request, course):
     if course.missing:
         price = course.pence_per_place and f" A place costs {pounds(course.pence_per_place)} if nobody else comes."
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
-        warnings = [f"{short}{price or ''}"]
+        free = course.net_pence and " Unless the cost has been shared, schools get three days to cancel for free."
+        warnings = [f"{short}{price or ''}{free or ''}"]
     return form_page(
         request,
         None,

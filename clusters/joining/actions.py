@@ -49,7 +49,7 @@ def remind(post):
 def remind_all(authority, *, by):
     """Invite everyone again who was invited to lead a school of `authority` and hasn't joined; return how many.
     Whoever got an email about it in the last day isn't bothered."""
-    posts = list(Post.objects.unanswered_heads_of(authority).exclude(user=by))
+    posts = list(Post.objects.unanswered_heads_of(authority, but=by))
     for post in posts:
         people.resend(post, by=by)
     return len(posts)

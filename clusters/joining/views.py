@@ -75,7 +75,7 @@ def _check(form):
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def remind_all(request, authority):
     """Invite every head teacher again who hasn't joined."""
-    posts = list(Post.objects.unanswered_heads_of(authority))
+    posts = list(Post.objects.unanswered_heads_of(authority, but=request.user))
     return form_page(
         request,
         None,

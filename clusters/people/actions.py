@@ -126,7 +126,9 @@ def accept(post, *, by):
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
         _refuse_unless_passes(former, post.user)
-        post.ends_on = former.ends_on if former.successors.accepted().exists() else None  # someone else follows then
+        post.ends_on = (
+            former.ends_on if former.successors.accepted().not_ended().exists() else None
+        )  # someone else follows then
         post.starts_on = former.ends_on = timezone.localdate()
         former.save(update_fields=["ends_on"])
     post.accepted_at = timezone.now()
@@ -134,7 +136,7 @@ def accept(post, *, by):
     outbox.withdraw(about=post)
     if former:
         _record(f"took over as {post.title} from {former.user}", post, by=by)
-        emails.handed_over(post, f"{post.user} is now {post.title}, in place of {former.user}", by=by)
+        emails.handed_over(post, f"{post.user} {post.news}, in place of {former.user}", by=by)
     else:
         _record(f"accepted the role of {post.title}", post, by=by)
     if post.job in {Job.ORGANISER, Job.CLUSTER_SBM}:
@@ -216,8 +218,9 @@ def end(post, *, ends_on=None, leaves_nobody=False, by):
             f"{post.user} is the last organiser of {post.group}. Hand over, or appoint another organiser first. "
             "Only a governance officer can leave the group without one."
         )
+    is_called_off = post.is_to_come and ends_on == post.starts_on
     _stop(post, ends_on, by=by)
-    emails.ended(post, by=by)
+    emails.ended(post, is_called_off=is_called_off, by=by)
 
 
 @transaction.atomic
@@ -229,7 +232,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
     loses a day over an answer: until someone accepts, the group's other organisers and the governance officers look
     after it."""
     list(Group.objects.locked().filter(pk__in=post.user.posts.not_ended().values("group")).order_by("pk"))
-    for each in Post.objects.that_follow(post).filter(starts_on__gt=ends_on or timezone.localdate()):
+    tomorrow = timezone.localdate() + timedelta(days=1)  # whoever leaves today has worked today
+    for each in Post.objects.that_follow(post).filter(starts_on__gt=max(ends_on or tomorrow, tomorrow)):
         end(each, by=by)
     offices = list(members.offices_that_end_with(post))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on

@@ -27,6 +27,7 @@ def invitation(post, *, token, by, is_reminder=False):
         reply_to="" if has_left else None,
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         is_reminder=is_reminder,
+        has_left=has_left,
         post=post,
         role=members.job_title_of(by),
         portal_name=settings.PORTAL_NAME,
@@ -57,7 +58,12 @@ def manager_joined(post, *, by):
     to = {*members.organisers(post.group), *chain.from_iterable(heads)}
     if post.replaces:
         to -= {post.replaces.user, post.offered_by}  # they hear of the handover
-    outbox.tell(f"{post.user} is now {post.title}, and sees what its schools pay", to=to, about=post.group, by=by)
+    outbox.tell(
+        f"{post.user} {post.news}, and {'will see' if post.is_to_come else 'sees'} what its schools pay",
+        to=to,
+        about=post.group,
+        by=by,
+    )
 
 
 def declined(post, *, by):
@@ -72,10 +78,13 @@ def leader_joined(post, to, *, by):
     outbox.send("clusters/people/emails/leader_joined", to=to, about=post, by=by, reply_to="", post=post)
 
 
-def ended(post, *, by):
-    """The person whose post someone else ended learns how that can be undone."""
-    role = members.job_title_of(by)
-    outbox.send("clusters/people/emails/ended", to=[post.user], about=post, by=by, post=post, role=role)
+def ended(post, *, is_called_off=False, by):
+    """The person whose post someone else ended, or called off before it began, learns how that can be undone."""
+    heading = f"{'You’re no longer' if post.is_over else 'Your last day as'} {post.title}"
+    if is_called_off:
+        heading = f"You won’t be {post.title}"
+    said = {"post": post, "heading": heading, "is_called_off": is_called_off, "role": members.job_title_of(by)}
+    outbox.send("clusters/people/emails/ended", to=[post.user], about=post, by=by, **said)
 
 
 def successor_suggested(post, name, email, *, by):

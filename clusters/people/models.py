@@ -1,6 +1,6 @@
 """Posts: what people do at schools, in groups and at authorities."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
@@ -105,11 +105,12 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         first = Q(offered_at__lte=now - A_WEEK) & (Q(reminded_at=None) | Q(reminded_at__lt=F("offered_at")))
         return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT, group__closed_at=None)
 
-    def unanswered_heads_of(self, authority):
-        """Those who were invited to lead a school of `authority` and got no email about it in the last day."""
+    def unanswered_heads_of(self, authority, *, but=None):
+        """Those who were invited to lead a school of `authority` and got no email about it in the last day, `but` one
+        person."""
         lately = timezone.now() - timedelta(days=1)
         schools = {"school__authority": authority, "school__kind": "school"}
-        posts = self.unanswered().filter(job=Job.HEAD, offered_at__lt=lately, **schools)
+        posts = self.unanswered().filter(job=Job.HEAD, offered_at__lt=lately, **schools).exclude(user=but)
         return posts.exclude(reminded_at__gte=lately).select_related("school", "user").order_by("school__name", "pk")
 
     def unanswered_in_groups_of(self, authority, since):
@@ -156,11 +157,11 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(user__email__iexact=email).select_related("user")
 
     def that_follow(self, post):
-        """The same job of the same person at the schools that are confirmed to follow that of `post`."""
-        follows = Q(
-            school__predecessions__predecessor=post.school_id, school__predecessions__confirmed_at__isnull=False
-        )
-        return self.not_ended().filter(follows, user=post.user_id, job=post.job, starts_on__gt=timezone.localdate())
+        """The same job of the same person at the schools that are confirmed to follow that of `post`, from when it has
+        closed. What a school that is open already has given them for sooner is no part of the move."""
+        links = post.school.successions.confirmed().values("successor")
+        last_day = max(timezone.localdate(), post.school.closes_on or date.min)
+        return self.not_ended().filter(school__in=links, user=post.user_id, job=post.job, starts_on__gt=last_day)
 
     def beside(self, post):
         """Other people's with the same job at the same place as `post`, the longest held first."""
@@ -371,6 +372,11 @@ class Post(Dated, models.Model):
         if self.has_expired:
             return f"This invitation expired on {dates.day(self.last_day_to_accept)}. Ask for a new one."
         return ""
+
+    @property
+    def news(self):
+        """ "is now head teacher at Moss Bank", or "will be … from Wednesday 1 September 2027"."""
+        return f"will be {self.title} from {dates.day(self.starts_on)}" if self.is_to_come else f"is now {self.title}"
 
     @property
     def has_handover(self):

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from clusters import history
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import Role
+from clusters.permissions.table import Permission, Role
 from common import constraints, ordering
 from common.money import pounds
 from common.wording import count
@@ -42,7 +42,9 @@ def choose(budget, posts, *, reserve=(), by):
         member.school, member.awards_reserve = post.school, person in reserve
         if person == by.pk and not member.accepted_at:
             member.accepted_at = timezone.now()
-        is_new = member.pk is None
+        is_new = member.pk is None or bool(why_not_joined(member))
+        if is_new:
+            member.invited_by = by
         constraints.save(member)
         if is_new and not member.accepted_at:
             emails.invited_to_panel(member, by=by)
@@ -50,9 +52,18 @@ def choose(budget, posts, *, reserve=(), by):
     history.record(f"chose a panel of {number} for {budget}", by=by, group=budget.group, about=budget)
 
 
+def why_not_joined(member):
+    """Why the invitation of `member` must be sent again; empty if it needn't."""
+    if member.accepted_at or member.invited_by.has_perm(Permission.FUNDING_RUN, member.budget):
+        return ""
+    return f"{member.invited_by} no longer chooses this panel. Ask the chair or an organiser to choose you again."
+
+
 @transaction.atomic
 def accept(member):
-    """Join the panel."""
+    """Join the panel. Raises ValidationError if `why_not_joined` says so."""
+    if refusal := why_not_joined(member):
+        raise ValidationError(refusal)
     member.accepted_at = member.accepted_at or timezone.now()
     member.save(update_fields=["accepted_at"])
     return member.budget
@@ -103,7 +114,8 @@ def _keep_vote(request, person, said, *, by):
         return
     Vote.objects.update_or_create(request=request, person=person, defaults=said | {"recorded_by": by})
     if own:
-        outbox.tell(f"{by} changed your vote. If that’s wrong, please tell them", to=[person], about=request)
+        line = f"{by} changed your vote on a request of {request.school.short_name}. If that’s wrong, please tell them"
+        outbox.tell(line, to=[person], about=request.budget, url=request.get_absolute_url())
 
 
 def _seat_of(person, request, *, by, refuses_interest=False):

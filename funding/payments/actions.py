@@ -18,6 +18,7 @@ from funding.payments.sharing import parts
 from funding.terms import terms_from
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
+from ledger.parties import works_at
 from outbox.models import label_of
 
 
@@ -49,7 +50,7 @@ def school_paid_for(request):
 
 def why_not_paid_by(user, due):
     """Why `user` can't pay the instalments that are `due`; empty if they can."""
-    if own := [each.school for each in due if each.school_id in roles_of(user).jobs]:
+    if own := [each.school for each in due if works_at(each.school, user)]:
         return (
             f"You work at {own[0]}, which gets some of this money. Someone else who manages the group’s money, or the "
             "council’s officer, must pay it."

@@ -148,8 +148,10 @@ def _ending(post, *, by):
 def _is_shared_through(post):
     """Whether other schools share the person of `post`, who has no other job at its school that goes on."""
     shared = SharedPerson.objects.of_person(post.user_id).employed_by(post.school).not_ended()
-    others = (each for each in post.user.posts.staying() if each.school_id == post.school_id and each != post)
-    return shared.exists() and all(each.job in BOARD for each in others)
+    staying = post.user.posts.not_ended().accepted().staying()
+    return shared.exists() and all(
+        each == post or each.school_id != post.school_id or each.job in BOARD for each in staying
+    )
 
 
 def _withdrawing(post):

@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from meetings.attendance.register import schools_away
+from meetings.attendance.register import was_there
 from meetings.decisions import actions as decisions
 from meetings.decisions import emails as decision_emails
 from meetings.minutes.drafts import lock_minutes
@@ -24,7 +24,7 @@ def record(meeting, school, *, is_here, name="", by):
         raise ValidationError(f"{school} wasn’t in this group on that day.")
     state, person, name = row.came_if(is_here, name)
     given = {"state": state, "person": person, "name": name, "recorded_by": by, "recorded_at": timezone.now()}
-    is_corrected = meeting.minutes.sent_at and is_here == (school in schools_away(meeting))
+    is_corrected = meeting.minutes.sent_at and is_here == (was_there(meeting).get(school) is False)
     meeting.attendances.update_or_create(school=school, defaults=given)
     if is_corrected and is_here:
         decision_emails.was_there(meeting, school, by=by)

@@ -1,6 +1,9 @@
 """Which schools were at a meeting, and which weren't."""
 
+from django.utils import timezone
+
 from clusters import members
+from clusters.models import Succession
 from common import dates
 from meetings.answers.models import Answer
 from meetings.attendance.models import Attendance
@@ -17,5 +20,15 @@ def was_there(meeting):
 
 
 def schools_away(meeting):
-    """The schools that weren't there, by name."""
-    return [school for school, came in was_there(meeting).items() if not came]
+    """The schools that weren't there, and are asked about its decisions."""
+    return asked_afterwards(was_there(meeting))
+
+
+def asked_afterwards(came):
+    """The same from what `was_there` returns. For a school that has become an academy since, the academy is asked."""
+    away = [school for school, is_there in came.items() if not is_there]
+    if closed := [school for school in away if school.closes_on and school.closes_on < timezone.localdate()]:
+        links = Succession.objects.confirmed().filter(predecessor__in=closed).exclude(successor=None)
+        academies = {link.predecessor_id: link.successor for link in links.select_related("successor")}
+        away = dict.fromkeys(academies.get(school.pk, school) for school in away)
+    return [school for school in away if not came.get(school)]

@@ -128,8 +128,9 @@ class Grid:
     @cached_property
     def best(self):
         """The Column that suits most schools, of the dates that lie ahead; the earliest of several. Once a date
-        is chosen, it stays the same."""
-        ahead = [column for column in self.columns if self.poll.meeting_id or not column.date.has_gone]
+        is chosen, of those that lay ahead then."""
+        since = self.poll.meeting.booked_at if self.poll.meeting_id else timezone.now()
+        ahead = [column for column in self.columns if column.date.starts_at > since]
         return max(ahead, key=lambda column: column.suits, default=None)
 
     @property

@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import history
+from clusters import history, members
 from clusters.models import Group
 from common import constraints, dates, editing
 from partnerships.audits import emails
@@ -64,7 +64,8 @@ def answer(audit, school, *, themes, comment="", seen=0, by):
     given.comment, given.given_by, given.given_at, given.version = comment, by, timezone.now(), seen + 1
     given.save()
     former = school.predecessions.confirmed().values("predecessor")
-    audit.answers.filter(school__in=former).delete()  # an academy answers in place of the school that it was
+    # An academy answers in place of the school that it was.
+    audit.answers.filter(school__in=former).exclude(school__in=members.member_schools(audit.group)).delete()
     given.rankings.all().delete()
     Ranking.objects.bulk_create(
         Ranking(answer=given, theme=theme, place=place) for place, theme in enumerate(themes, start=1)

@@ -53,6 +53,12 @@ class TermNumberQuerySet(models.QuerySet):
     def of_school(self, school, year):
         return self.filter(school=school, year=year)
 
+    def of_predecessors(self, school, year, tallies):
+        """Those in `tallies` of the schools that `school` follows."""
+        return self.filter(
+            school__in=school.predecessions.confirmed().values("predecessor"), year=year, tally__in=tallies
+        )
+
 
 class TermNumber(OfSchoolYear):
     """How many there were at one school in one term. Without a row the school hasn't said."""

@@ -60,12 +60,17 @@ def enter_numbers(request, group):
     school = members.one_of(members.schools_led_by(request.user, group), request.GET.get("school"))
     year, tallies = years.shown(request.GET.get("year")), group.tallies.current()
     known = {(each.tally_id, each.term): each.number for each in TermNumber.objects.of_school(school, year)}
+    earlier = TermNumber.objects.of_predecessors(school, year, tallies).select_related("school")
     return form_page(
         request,
         NumbersForm(request.POST or None, tallies=tallies, known=known),
         lambda form: actions.enter(group, school, form.numbers, year=year, by=request.user),
         title=f"Numbers of {school.short_name} for {years.label(year)}",
         lead=f"Everyone in {group} sees them. Others see only a rounded total, once three schools have entered theirs.",
+        warnings=[
+            f"{former} has entered numbers for this year, which still count. Don’t enter them again."
+            for former in dict.fromkeys(each.school for each in earlier)
+        ],
         refusal="" if tallies else "Your group doesn’t count anything yet. Its organiser chooses what.",
         back=f"{reverse('partnerships:numbers', args=[group.slug])}?year={year}",
         back_name="Numbers",

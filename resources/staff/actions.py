@@ -205,7 +205,8 @@ def stop(shared, *, last_day, by):
 @transaction.atomic
 def stop_with_job(person, school, *, ends_on, by):
     """Stop sharing `person` with their last job at `school`, where one ends on `ends_on`. Governing is no job."""
-    for post in Post.objects.filter(user=person, school=school).exclude(job__in=BOARD).order_by("starts_on"):
+    jobs = Post.objects.filter(user=person, school=school, accepted_at__isnull=False).exclude(job__in=BOARD)
+    for post in jobs.order_by("starts_on"):
         if post.starts_on <= ends_on:
             ends_on = max(ends_on, post.ends_on or date.max)
     for shared in SharedPerson.objects.of_person(person).filter(employer=school, ends_on__gt=ends_on):

@@ -1,5 +1,7 @@
 """Who is told about shared staff. Only the schools concerned and the person learn who it is."""
 
+from django.utils import timezone
+
 from clusters import members
 from outbox import actions as outbox
 from outbox.models import Email
@@ -56,6 +58,7 @@ def away(absence, *, by, is_back=False):
                 missed.setdefault(sharing.school, []).append(visit)
     for school, those in missed.items():
         to, context = members.budget_holders([school]), {"school": school, "visits": those, "is_back": is_back}
+        context["to_come"] = [visit for visit in those if visit.day >= timezone.localdate()]
         _send("away", absence, to=to, by=by, shared=shared, absence=absence, **context)
 
 

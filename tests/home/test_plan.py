@@ -83,7 +83,7 @@ def test_one_line_leads_from_need_to_impact(cast, sign_in, page, priority):
     shown = text(sign_in(cast.member).get(page))
 
     for said in (
-        "3 places attended at 1 event",
+        "3 people came to 1 event",
         "We phone on the first day",
         "Attendance: from 91.1%",
         "Our work is one of several things that affect this",

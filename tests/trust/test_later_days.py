@@ -14,6 +14,8 @@ from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.successions import actions as successions
 from home.leaving import actions as leaving
+from partnerships.audits import actions as audits
+from partnerships.models import NeedsAudit
 from resources.contracts import actions as contracts
 from resources.models import Contract, ContractMember
 from tests import factories
@@ -58,7 +60,7 @@ def test_someone_who_leaves_before_a_conversion_does_not_move_across(cast, will_
     academy = will_convert(cast.brook_lane, post)
     page = words(sign_in(cast.officer).get(reverse("end_post", args=[post.pk])))
 
-    leave(post, day, by=cast.officer)
+    leave(Post.objects.get(pk=post.pk), day, by=cast.officer)
 
     assert "If the last day is before Wednesday 31 March 2027, the same role at New Academy won’t begin" in page
     assert {each.place for each in cast.organiser.posts.on(APRIL)} == ({academy, cast.cluster} if moves else set())
@@ -86,6 +88,49 @@ def test_sharing_someone_stops_with_their_last_job(cast, therapist, add, agree, 
 
     therapist.refresh_from_db()
     assert therapist.last_day == last_day
+
+
+def test_an_invitation_that_nobody_accepted_keeps_nobody_shared(cast, therapist, add, agree):
+    add(cast.moss_bank)
+    agree()
+    first = therapist.person.posts.get()
+    factories.post(therapist.person, cast.brook_lane, Job.DEPUTY, accepted_at=None)
+
+    leave(first, date(2027, 1, 16), by=cast.organiser)
+
+    therapist.refresh_from_db()
+    assert therapist.last_day == date(2027, 1, 15)
+
+
+def test_leaving_on_the_last_day_of_the_old_school_keeps_the_role_at_the_academy(cast, will_convert, now):
+    post = cast.sbm.posts.get()
+    academy = will_convert(cast.moss_bank, post)
+    now.move_to("2027-03-31T15:00Z")
+
+    leave(Post.objects.get(pk=post.pk), date(2027, 3, 31), by=cast.officer)
+
+    assert cast.sbm.posts.on(APRIL).get().school == academy
+
+
+def test_a_job_that_the_other_school_of_a_merger_gave_stays(cast, will_convert):
+    post = cast.deputy.posts.get()
+    will_convert(cast.moss_bank, academy=cast.brook_lane)
+    factories.post(cast.deputy, cast.brook_lane, Job.DEPUTY, starts_on=JANUARY)
+
+    leave(Post.objects.get(pk=post.pk), date(2026, 12, 19), by=cast.member)
+
+    assert cast.deputy.posts.on(JANUARY).get().school == cast.brook_lane
+
+
+def test_schools_that_will_merge_each_keep_their_answer_to_an_audit(cast, will_convert):
+    audit = NeedsAudit.objects.create(group=cast.cluster, year=2026, closes_on=JANUARY, opened_by=cast.organiser)
+    theme = audit.themes.create(text="Reading", position=1)
+    will_convert(cast.moss_bank, academy=cast.brook_lane)
+
+    for school in cast.moss_bank, cast.brook_lane:
+        audits.answer(audit, school, themes=[theme], by=cast.organiser)
+
+    assert audit.answers.count() == 2
 
 
 def test_the_next_organiser_does_not_leave_with_the_last_one(cast):

@@ -9,7 +9,7 @@ import copy
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import F
+from django.db.models import F, Q
 from django.utils import timezone
 
 from accounts.models import User
@@ -212,7 +212,7 @@ def remove_leaver(place):
     if before := Place.objects.of_leavers().for_guard().filter(pk=place.pk).first():
         Place.objects.filter(pk=place.pk).update(person=None, job="", version=F("version") + 1)
         before.version += 1
-        text = f"took {before.person}, who has left, off a place on “{before.course}”"
+        text = f"took {before.person}, who won’t be at the school, off a place on “{before.course}”"
         history.record(text, by=None, school=before.school, about=before.course)
         emails.person_left(before)
 
@@ -304,7 +304,9 @@ def _refuse_unless_reservable(course, school, number):
 def _refuse_too_many(course, school, number):
     """Raise ValidationError where `school` would have more than each is promised. Once the course is confirmed, they
     can have whatever is left, or wait for it."""
-    allowed = course.places_per_school - course.places.not_cancelled().of_school(school).count()
+    former = school.predecessions.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
+    has = course.places.not_cancelled().filter(Q(school=school) | Q(school__in=former.values("predecessor")))
+    allowed = max(course.places_per_school - has.count(), 0)
     if number > allowed and not course.confirmed_at:
         more = f"{allowed} more" if allowed else "no more"
         raise ValidationError(f"{school} can reserve {more}: each school can have {course.places_per_school}.")

@@ -3,6 +3,7 @@
 from django.db.models import Sum
 
 from clusters import members
+from clusters.permissions.roles import roles_of
 from common import calendars, dates
 from common.facts import facts
 from ledger.shares.emails import managers_of
@@ -17,18 +18,27 @@ def reserved(course, school, what, *, by):
 
 
 def moved_up(course, places):
-    """Schools that waited and have a place now. Answers go to an organiser, not to the school that made room."""
+    """Schools that waited and have a place now, and people who waited for their own. Answers go to an organiser, not to
+    the school that made room."""
     for school in dict.fromkeys(place.school for place in places):
+        theirs, books = [place for place in places if place.school == school], who_books([school])
+        own = [person for person in who_asked(theirs) if person not in books]
         outbox.send(
             "training/places/emails/moved_up",
-            to=who_books([school]),
+            to=[*books, *own],
             about=course,
+            each=lambda person, own=own: {"is_own": person in own},
             reply_to=next((person.email for person in course.organisers()), ""),
             course=course,
             school=school,
-            places=[place for place in places if place.school == school],
+            places=theirs,
             in_all=course.places.held().of_school(school).count(),
         )
+
+
+def who_asked(places):
+    """Those who asked for `places`, as long as they have a job at the school. A governor asks for their own."""
+    return [each.asked_by for each in places if each.asked_by and each.school_id in roles_of(each.asked_by).jobs]
 
 
 def cancelled(before, what, *, still_pays, is_taken, by):
@@ -67,10 +77,11 @@ def cancelled_since_shared(course, *, by):
 
 def person_left(before):
     """Whoever books for the school, in their summary. The person is told not to come."""
-    line = f"{before.person} has left {before.school}. Say who takes their place"
+    is_there = before.person.posts.current().filter(school=before.school).exists()
+    line = f"{before.person} {'is leaving' if is_there else 'has left'} {before.school}. Say who takes their place"
     outbox.tell(line, to=who_books([before.school]), about=before.course, by=None)
     if before.course.confirmed_at:
-        uninvite(before, why=f"you have left {before.school}", by=None)
+        uninvite(before, why=f"you {'are leaving' if is_there else 'have left'} {before.school}", by=None)
 
 
 def named(before, place, *, by):

@@ -6,7 +6,8 @@ from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeOperators
 from django.db import models
-from django.db.models import Count, Exists, F, Max, OuterRef, Q
+from django.db.models import Count, Exists, F, Max, OuterRef, Q, Value
+from django.db.models.functions import Coalesce, TruncDate
 from django.utils import timezone
 
 from clusters.models import Post, School
@@ -54,14 +55,17 @@ class PlaceQuerySet(ScopedQuerySet):
         return places.exclude(session__starts_at__lte=timezone.now())
 
     def of_leavers(self):
-        """Those on courses to come whose person has left the school, unless their session has begun. The people of a
-        school that has closed or become an academy keep theirs: they have usually moved on together."""
+        """Those on courses to come whose person has left the school, or will have by their session, unless that has
+        begun. The people of a school that has closed or become an academy keep theirs: they have usually moved on
+        together."""
         posts = Post.objects.not_ended().filter(user=OuterRef("person"), school=OuterRef("school"))
+        posts = posts.staying() | posts.filter(ends_on__gt=OuterRef("day"))
+        day = Coalesce(TruncDate("session__starts_at", tzinfo=dates.LONDON), Value(timezone.localdate()))
         goes_on = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=OuterRef("school"))
         named = self.held().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
         now = timezone.now()
         ahead = named.filter(course__sessions__starts_at__gt=now).exclude(session__starts_at__lte=now)
-        return self.filter(~Exists(posts), Exists(goes_on), pk__in=ahead.values("pk"))
+        return self.alias(day=day).filter(~Exists(posts), Exists(goes_on), pk__in=ahead.values("pk"))
 
     def of_person(self, user):
         return self.filter(person=user)
@@ -106,6 +110,10 @@ class PlaceQuerySet(ScopedQuerySet):
         """How many places the school with the most has or waits for."""
         numbers = self.not_cancelled().order_by().values("school").annotate(number=Count("pk"))
         return numbers.aggregate(most=Max("number"))["most"] or 0
+
+    def number_of_people(self):
+        """How many people have them. Those without an account can't be told apart, and count each time."""
+        return self.aggregate(number=Count("person", distinct=True) + Count("pk", filter=Q(person=None)))["number"]
 
     def unmarked(self):
         """Those of which it isn't recorded whether someone came."""

@@ -3,6 +3,8 @@
 Whatever gives or takes a place locks the course first, so that what is counted is what there is.
 """
 
+from itertools import islice
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -136,7 +138,11 @@ def fill(event, *, but=None):
     """Give what is free to those who wait, the first first, and tell them, `but` whoever is told anyway. In the
     caller's transaction, with the course locked."""
     left = event.course.maximum - event.session.places.count()
-    moved_up = dict.fromkeys(event.tickets.waiting()[: max(left, 0)])
+    # It may have been public when they joined the list.
+    may_come = (
+        each for each in event.tickets.waiting() if event.is_public or (each.user and event.school_of(each.user))
+    )
+    moved_up = dict.fromkeys(islice(may_come, max(left, 0)))
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()

@@ -54,7 +54,7 @@ def test_the_school_says_who_goes_instead_of_someone_who_has_left(cast, course, 
     news = told()
     assert [len(news[person.email]) for person in (cast.member, cast.sbm)] == [1, 1]
     assert fresh(place).is_held
-    assert "who has left" in cast.moss_bank.history.latest("pk").text
+    assert "who won’t be at the school" in cast.moss_bank.history.latest("pk").text
     assert [each.text for each in waiting_for(User.objects.get(pk=cast.sbm.pk))] == [f"{course}: who’s going?"]
 
 
