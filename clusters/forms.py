@@ -63,6 +63,10 @@ class GroupForm(SharedForm, forms.ModelForm):
         if "matched_cluster" in self.fields:
             self.fields["matched_cluster"].queryset = others.clusters()
             self.fields["matched_cluster"].empty_label = "No cluster"
+            if group.pk:
+                self.fields[
+                    "matched_cluster"
+                ].help_text = "Changing it moves no school. Add and remove schools on the group’s page"
         if not for_officer:
             for name in self.OFFICERS_ONLY:
                 self.fields.pop(name, None)

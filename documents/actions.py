@@ -47,6 +47,7 @@ def change(document, *, by):
     changes = [f"changed the document “{before}”"]
     if before.title != document.title:
         changes.append(f"now “{document}”")
+        outbox.retitle(about=document)
     if before.reach != document.reach:
         changes.append(f"for {document.get_reach_display().lower()}")
         if document.reach == Document.Reach.MEMBERS:

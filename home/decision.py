@@ -14,8 +14,9 @@ def page_of(decision, user):
     meeting, came = decision.meeting, was_there(decision.meeting)
     replies = {reply.school_id: reply for reply in decision.replies.select_related("given_by")}
     asked = asked_afterwards(came)
-    away = [(school, replies.get(school.pk)) for school in asked]
-    away += [(school, replies[school.pk]) for school in came if school not in asked and school.pk in replies]
+    shown = [school for school in came if not came[school]] if decision.why_closed else asked
+    others = [school for school in dict.fromkeys([*came, *asked]) if school.pk in replies and school not in shown]
+    away = [(school, replies.get(school.pk)) for school in [*shown, *others]]
     own = roles_of(user).seats.get(meeting.group_id, ())
     may_reply = [school for school in asked if school.pk in own and not decision.why_closed]
     return {

@@ -252,15 +252,15 @@ def _why_not_alone(invoice, shares, recharges, *, by):
     no other school is asked about that. Empty if they can."""
     gets = [each.payee for each in recharges if isinstance(each.payer, Fund) and works_at(each.payee, by)]
     others = (share for share in shares if share.needs_agreement and not works_at(share.school, by))
-    is_loss = invoice.corrects_id and invoice.net_pence < 0  # the others are asked only about their own change
-    if not gets or (any(others) and not is_loss):
+    if not gets or (any(others) and not invoice.corrects_id):  # of a correction, they agree only their own change
         return ""
     return f"{gets[0]} gets money from a fund. Someone else who manages the group’s money must issue this."
 
 
 @transaction.atomic
-def cancel(invoice, *, reason, by):
-    """Cancel and credit `invoice`: issue its exact mirror today, and tell the schools the `reason`. Returns the mirror.
+def cancel(invoice, *, reason, posting_on=None, by):
+    """Cancel and credit `invoice`: issue its exact mirror on the day `posting_on` (today), and tell the schools the
+    `reason`. Returns the mirror.
 
     What nobody has paid yet is cancelled; what was paid is paid back. Raises ValidationError without a reason, and if
     `why_not_cancelled` says so.
@@ -279,7 +279,7 @@ def cancel(invoice, *, reason, by):
     Share.objects.bulk_create(_mirrored(share, mirror, "school", "weight") for share in shares)
     PaidLine.objects.bulk_create(_mirrored(line, mirror, "school") for line in paid)
     credits = [_mirrored(recharge, mirror, "route", *PARTIES) for recharge in recharges]
-    _make_final(mirror, credits, by=by)
+    _make_final(mirror, credits, by=by, posting_on=posting_on)
     _record(f"cancelled “{invoice}”: {mirror.reason}", invoice, by=by)
     emails.cancelled(invoice, mirror, shares, credits, by=by)
     return mirror

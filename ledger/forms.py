@@ -343,6 +343,11 @@ class AskForm(forms.Form):
         help_text="Schools have at least 10 school days",
     )
 
+    def clean_answer_by(self):
+        if self.cleaned_data["answer_by"] > timezone.localdate() + HALF_A_YEAR:
+            raise forms.ValidationError("Check the year. Choose a day within the next 6 months")
+        return self.cleaned_data["answer_by"]
+
 
 class IssueForm(forms.Form):
     posting_on = DateField(
@@ -374,3 +379,20 @@ class CancelForm(forms.Form):
         help_text="Every school that shares it will see this",
         missing="Enter a reason for cancelling",
     )
+    posting_on = DateField(
+        required=False,
+        label="Posting date of the credit",
+        help_text="Leave it empty for today. If this was posted to the wrong year, enter the date it was posted",
+    )
+
+    def __init__(self, *args, invoice, may_backdate, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.invoice = invoice
+        if not may_backdate:
+            del self.fields["posting_on"]
+
+    def clean_posting_on(self):
+        day, first = self.cleaned_data["posting_on"], self.invoice.posting_on
+        if day and first and day < first:
+            raise forms.ValidationError(f"This was posted on {dates.day(first)}. Choose that day or later")
+        return day

@@ -1,6 +1,6 @@
 """Who owes and is owed: schools, partners and funds, and who speaks for them."""
 
-from clusters.models import School
+from clusters.models import School, Succession
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Role
 from ledger.funds.models import Fund
@@ -30,10 +30,15 @@ def speaks_for(party, user):
 
 def works_at(party, user):
     """Whether `user` has a job at `party` or, once it has closed, at the academy that it became."""
-    if not is_member(party):
-        return False
-    jobs = roles_of(user).jobs
-    return party.pk in jobs or (party.is_closed and party.successions.confirmed().filter(successor__in=jobs).exists())
+    return is_member(party) and (party.pk in roles_of(user).jobs or (party.is_closed and party.pk in _former(user)))
+
+
+def _former(user):
+    """The ids of the schools that those of `user` follow. Fetched once a request: a list asks for each row."""
+    if not hasattr(user, "former_schools"):
+        links = Succession.objects.confirmed().filter(successor__in=roles_of(user).jobs)
+        user.former_schools = set(links.values_list("predecessor", flat=True))
+    return user.former_schools
 
 
 def is_deserted(party):

@@ -320,7 +320,9 @@ def cancel(request, invoice):
     told, _ = _who_is_told(invoice.shares.all(), recharges)
     return form_page(
         request,
-        CancelForm(request.POST or None),
+        CancelForm(
+            request.POST or None, invoice=invoice, may_backdate=request.user.has_perm(Permission.INVOICE_ISSUE, invoice)
+        ),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
         told=told,
         refusal=actions.why_not_cancelled(invoice, recharges, by=request.user),

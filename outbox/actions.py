@@ -101,18 +101,24 @@ def _words(email):
     return email.subject, email.body, email.attachments
 
 
-def tell(line, *, to, about, url="", by=None):
+def tell(line, *, to, about, url="", title="", by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
     For news on which nobody must act today. `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
+    It stands under the name of `about`, or under `title`.
     """
     readers = {user for user in to if user.is_active and user != by}
     readers -= set(who_want_no_summary(readers))
-    title, url = str(about)[:250], url or about.get_absolute_url()
+    title, url = (title or str(about))[:250], url or about.get_absolute_url()
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=title, url=url, line=line[:500])
         for user in sorted(readers, key=lambda user: user.pk)
     )
+
+
+def retitle(*, about):
+    """Let the lines that haven't gone out stand under the name that the row `about` has now."""
+    News.objects.filter(about=label_of(about)).update(title=str(about)[:250])
 
 
 def take_back(line, *, about):
@@ -133,6 +139,12 @@ def withdraw(*, about, news_url=""):
     Text.objects.about(about).withdraw()
     news = News.objects.filter(about=label_of(about))
     (news.filter(url=news_url) if news_url else news).delete()
+
+
+def forget(*, about):
+    """Withdraw what hasn't gone out about a row that is deleted, and keep of its emails only who got one, and when."""
+    withdraw(about=about)
+    Email.objects.about(about).update(subject="About something that has been deleted", body="")
 
 
 def replace(text, new, *, pattern_of, about):

@@ -92,19 +92,21 @@ def session_cancelled(session, places, *, free_until, by):
     """The schools that had `places` in the session choose another. Whoever was to come is told not to. `free_until`
     is None once the cost has been shared."""
     course, why = session.course, session.cancel_reason
-    to = [*who_books({place.school for place in places}), *_not_invited(course, places)]
-    files = _notes(course, places, why=why)
+    books, files = who_books({place.school for place in places}), _notes(course, places, why=why)
     said = {"session": session, "free_until": free_until, "has_others": course.sessions.open().exists()}
-    _send("session_cancelled", course, to, by=by, attachments=files, **said)
+    to = [*books, *_not_invited(course, places)]
+    _send("session_cancelled", course, to, by=by, attachments=files, each=lambda user: {"books": user in books}, **said)
     if course.confirmed_at:
         for place in places:
             uninvite(place, why=why, by=by)
 
 
 def _not_invited(course, places):
-    """Those who booked one of `places` for themselves, or wait for it, and have no calendar entry that tells them."""
-    own = [place for place in places if place.is_waiting or place.person_id == place.asked_by_id]
-    return who_asked(place for place in own if place.is_waiting or not course.confirmed_at)
+    """Those who asked for one of `places` and haven't named someone else, if no calendar entry tells them."""
+    own = [
+        each for each in places if not each.is_named or (each.person_id == each.asked_by_id and not course.confirmed_at)
+    ]
+    return who_asked(own)
 
 
 def _send(template, course, to, *, by, **context):

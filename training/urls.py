@@ -31,6 +31,7 @@ urlpatterns = [
     path("training/sessions/<int:pk>/cancel/", views.cancel_session, name="cancel_session"),
     path("training/sessions/<int:pk>/room/", views.hold_session_room, name="hold_session_room"),
     path("training/sessions/<int:pk>/attendance/", places.attendance, name="attendance"),
+    path("training/sessions/<int:pk>/stand-in/", places.stand_in, name="stand_in"),
     path("training/sessions/<int:pk>/everyone/", places.everyone, name="everyone"),
     path("training/sessions/<int:pk>/results/", qualifications.results, name="results"),
     path("training/sessions/<int:pk>/name/", qualifications.correct_name, name="correct_name"),

@@ -185,6 +185,7 @@ def invite(request, course):
         happens=[
             f"Their schools reserve places like those of {course.group}, from the same {course.maximum}",
             f"{course.group} still runs the course",
+            "You can’t take the invitation back",
         ],
         refusal=course.why_closed or ("" if groups else "There are no other groups you can invite."),
         done="They’ve been invited.",
@@ -223,7 +224,7 @@ def confirm(request, course):
     if course.missing:
         price = course.pence_per_place and f" A place costs {pounds(course.pence_per_place)} if nobody else comes."
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
-        free = course.net_pence and " Unless the cost has been shared, schools get three days to cancel for free."
+        free = actions.gives_time_to_cancel(course) and " Schools get three days to cancel for free."
         warnings = [f"{short}{price or ''}{free or ''}"]
     return form_page(
         request,

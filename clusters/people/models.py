@@ -1,6 +1,6 @@
 """Posts: what people do at schools, in groups and at authorities."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
@@ -157,11 +157,15 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(user__email__iexact=email).select_related("user")
 
     def that_follow(self, post):
-        """The same job of the same person at the schools that are confirmed to follow that of `post`, from when it has
-        closed. What a school that is open already has given them for sooner is no part of the move."""
-        links = post.school.successions.confirmed().values("successor")
-        last_day = max(timezone.localdate(), post.school.closes_on or date.min)
-        return self.not_ended().filter(school__in=links, user=post.user_id, job=post.job, starts_on__gt=last_day)
+        """The same job of the same person, still to begin, at the schools that are confirmed to follow that of `post`.
+        What a school that is open already has given them from before the old one closes is no part of the move."""
+        today, links = timezone.localdate(), post.school.successions.confirmed().values("successor")
+        moves = Q(school__opened_on__gt=today) | Q(starts_on__gt=post.school.closes_on or today)
+        return self.not_ended().filter(moves, school__in=links, user=post.user_id, job=post.job, starts_on__gt=today)
+
+    def still_there_on(self, day):
+        """Those that haven't ended and won't have by `day`. A term of office may be renewed until it's over."""
+        return self.not_ended().filter(Q(ends_on=None) | Q(job__in=GOVERNORS) | Q(ends_on__gt=day))
 
     def beside(self, post):
         """Other people's with the same job at the same place as `post`, the longest held first."""

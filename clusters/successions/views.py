@@ -46,6 +46,7 @@ def succession(request, succession):
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
             if len(plan.successors) < 2
             else f"If you dismiss it, only {succession.successor or succession.successor_urn} is left out",
+            "You can’t undo either",
         ],
         refusal=refusal,
         button="Confirm",

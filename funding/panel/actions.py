@@ -114,8 +114,8 @@ def _keep_vote(request, person, said, *, by):
         return
     Vote.objects.update_or_create(request=request, person=person, defaults=said | {"recorded_by": by})
     if own:
-        line = f"{by} changed your vote on a request of {request.school.short_name}. If that’s wrong, please tell them"
-        outbox.tell(line, to=[person], about=request.budget, url=request.get_absolute_url())
+        line = f"{by} changed your vote. If that’s wrong, please tell them"
+        outbox.tell(line, to=[person], about=request, title=request.title_for_news)
 
 
 def _seat_of(person, request, *, by, refuses_interest=False):

@@ -26,6 +26,8 @@ from funding.requests.names import question_about
 
 SENT = FundingRequest.objects.sent().for_guard()
 
+DECIDED = "This has already been decided. If that was a mistake, ask the school to disagree within 10 school days."
+
 
 @requires(Permission.FUNDING_VIEW, on=SENT)
 def request(request, asks):
@@ -93,7 +95,7 @@ def decide(request, asks):
         act,
         title=str(asks),
         lead=f"{asks.asks}.",
-        refusal="This has already been decided." if asks.decided_at else why_not_decided_by(request.user, asks),
+        refusal=DECIDED if asks.decided_at else why_not_decided_by(request.user, asks),
         happens=["You can’t change a yes or a no afterwards. The school can disagree once"],
         check=check,
         button="Save the decision",
@@ -202,6 +204,7 @@ def answer_panel(request, member):
             "You read what schools ask for, and vote",
             "You take no part in decisions on your own school’s requests",
         ],
+        warnings=[problem] if (problem := actions.why_not_joined(member)) else [],
         button="Accept",
         instead=("Decline", lambda _: actions.decline(member, by=request.user), "You’re not on the panel."),
         done="You’re on the panel.",

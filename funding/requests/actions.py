@@ -148,7 +148,7 @@ def withdraw(request, *, by):
     if request.sent_at:
         history.record("withdrew a request", by=by, school=request.school, about=request)
         history.record(f"withdrew a request of {request.school}", by=by, group=request.budget.group, about=request)
-    outbox.withdraw(about=request)
+    outbox.forget(about=request)
     request.delete()
 
 
@@ -172,9 +172,10 @@ def send_back(request, *, question, by):
         raise ValidationError(request.why_closed)
     if request.sent_at is None:
         return request  # a second press
+    was_urgent = request.is_urgent
     request.panel_asks, request.sent_at, request.round = question, None, None
     constraints.save(request)
     request.votes.filter(interest="").delete()
     history.record(f"sent a request back to {request.school}", by=by, group=request.budget.group, about=request)
-    emails.sent_back(request, by=by)
+    emails.sent_back(request, was_urgent=was_urgent, by=by)
     return request

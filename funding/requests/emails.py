@@ -29,10 +29,10 @@ def vote_again(request, people, *, by):
     """Whoever voted on the earlier version and is still on the panel. `people` are their ids."""
     to = people_of(request.budget.panel.still_there().filter(person__in=people))
     line = f"{request.school.short_name} changed its request. Please vote again"
-    outbox.tell(line, to=to, about=request.budget, url=request.get_absolute_url(), by=by)
+    outbox.tell(line, to=to, about=request, title=request.title_for_news, by=by)
 
 
-def sent_back(request, *, by):
+def sent_back(request, *, was_urgent, by):
     """Its school, with the panel for which it can be sent again."""
-    said = {"request": request, "round": request.budget.rounds.open().first()}
+    said = {"request": request, "was_urgent": was_urgent, "round": request.budget.rounds.open().first()}
     outbox.send("funding/requests/emails/sent_back", to=who_asks(request), about=request, by=by, **said)

@@ -90,7 +90,7 @@ class FundingRequestQuerySet(ScopedQuerySet):
     def about_pupils_before(self, moment):
         """Those of budgets that ended before `moment` which still say what pupils need."""
         old = self.filter(budget__last_day__lt=moment)
-        return old.exclude(difficulty="", tried="", plan="", worked_if="", case_reference="")
+        return old.exclude(difficulty="", tried="", plan="", worked_if="", case_reference="", years="", answers=[])
 
     def to_review(self):
         """Those of which the school should say by now what came of them, and hasn't."""
@@ -246,6 +246,11 @@ class FundingRequest(models.Model):
         """ "Speech and language, reception and year 1, 9 pupils"."""
         pupils = count(self.pupils, "pupil") if self.pupils else ""
         return ", ".join(filter(None, [self.get_need_display(), self.years, pupils]))
+
+    @property
+    def title_for_news(self):
+        """Daily summaries never repeat what a school wrote: a child's name couldn't be removed from them."""
+        return f"A request of {self.school.short_name}"
 
     @property
     def is_urgent(self):

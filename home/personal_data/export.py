@@ -5,6 +5,7 @@ from django.db import models
 
 from accounts.models import Invitation, User
 from clusters.models import GroupRequest, RequestMessage
+from meetings.models import Followup
 from outbox.rendering import without_secrets
 from resources.models import Absence, WeeklyTime
 from training.models import Certificate, Choice, Feedback
@@ -41,6 +42,8 @@ def data_of(user):
         if relation.field.name not in ABOUT_THEM and relation.field not in OWN:
             but = but | {each.name for each in meta.concrete_fields if isinstance(each, WRITTEN) and not each.choices}
         rows = relation.related_model.objects.filter(**{relation.field.name: user}).order_by("pk")
+        if relation.related_model is Followup:  # until the minutes go out, only those who write them know
+            rows = rows.announced()
         rows = rows.select_related(*_named(meta)).prefetch_related(*_schools_of_named(meta))
         if values := [_values(row, but=but) for row in rows]:
             found[f"{meta.verbose_name}: {relation.field.verbose_name}"] = values

@@ -10,7 +10,7 @@ from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates
 from common.money import pounds
 from ledger.models import Payment, Recharge, SharedInvoice
-from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for
+from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for, works_at
 from ledger.payments import emails
 
 
@@ -147,8 +147,7 @@ def why_not_undone_by(user, payment):
     if payment.confirmed_at and has_leaders and not speaks_for(payer, user):
         return f"This payment is confirmed. Ask the business manager of {payer} to undo it."
     manages = manages_money(payment.recharge.invoice.group_id, user)
-    works_at_payee = is_member(payee) and payee.pk in roles_of(user).jobs
-    if payment.confirmed_at and not has_leaders and (not manages or works_at_payee):
+    if payment.confirmed_at and not has_leaders and (not manages or works_at(payee, user)):
         other = f", and doesn’t work at {payee}," if is_member(payee) else ""
         return f"This payment is confirmed. Someone who manages the group’s money{other} must undo it."
     if SharedInvoice.objects.filter(cancels=payment.recharge.invoice, issued_at__gte=payment.recorded_at).exists():

@@ -8,13 +8,12 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.models import Post, School
-from clusters.permissions.roles import roles_of
 from common import wording
 from common.money import pounds
 from ledger import emails
 from ledger.funds.models import Fund
 from ledger.models import Agreement
-from ledger.parties import speaks_for
+from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.models import ASKING, with_silence
 from meetings.terms import closures
@@ -73,7 +72,7 @@ def to_ask_again(shares, recharges, before, recharges_before, *, by):
     was, now = _by_parties(recharges_before), _by_parties(recharges)
     more = {payer for (payer, payee), pence in now.items() if pence > was.get((payer, payee), -1)}
     less = [(payer, payee) for (payer, payee), pence in was.items() if now.get((payer, payee), 0) < pence]
-    is_let_off = any(isinstance(payee, Fund) and payer.pk in roles_of(by).jobs for payer, payee in less)
+    is_let_off = any(isinstance(payee, Fund) and works_at(payer, by) for payer, payee in less)
     is_for_all = is_let_off or any(isinstance(payer, Fund) for payer in more)
     more |= {share.school for share in shares if share.gross_pence > cost.get(share.school, 0)}
     return [share for share in shares if share.needs_agreement and (is_for_all or share.school in more)]

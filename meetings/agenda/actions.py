@@ -134,6 +134,8 @@ def change(item, *, place=None, paper=None, seen, by):
         _number([*others[: place - 1], item, *others[place - 1 :]])
     to_new = f" to “{item}”" if item.text != before.text else ""
     _record(f"changed “{before}”{to_new} on the agenda of “{meeting}”", meeting, by=by)
+    if to_new and outbox.take_back(_suggestion(before), about=meeting):
+        outbox.tell(_suggestion(item), to=who_runs(meeting), about=meeting, by=item.brought_by)
     if to_new and item.is_accepted:
         gave_views = who_may_see(meeting, [view.given_by for view in item.views.select_related("given_by")])
         line = f"{by} changed “{before}”{to_new} on the agenda"
@@ -167,11 +169,11 @@ def why_kept_of(item):
 
 @transaction.atomic
 def remove_paper(paper, *, by):
-    """Delete `paper`. Raises ValidationError once the meeting has begun."""
-    meeting = _locked(paper.item.meeting)
+    """Delete `paper`, also after the meeting: a wrong one is often noticed there. Its name may be what was wrong."""
+    meeting = Meeting.objects.locked(paper.item.meeting)
     _forget_files([paper])
     Paper.objects.filter(pk=paper.pk).delete()
-    _record(f"removed the paper “{paper}” from “{paper.item}”", meeting, by=by)
+    _record(f"removed a paper from “{paper.item}”", meeting, by=by)
 
 
 def read_paper(paper):

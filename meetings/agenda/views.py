@@ -120,7 +120,6 @@ def remove_paper(request, paper):
         lambda _: actions.remove_paper(paper, by=request.user),
         title=f"Remove “{paper}”?",
         happens=["The file is deleted", "Nobody gets an email"],
-        refusal=meeting.why_closed,
         button="Remove it",
         stops=True,
         done="The paper has been removed.",

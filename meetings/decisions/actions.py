@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from clusters import history
 from meetings.agenda import actions as agenda
-from meetings.attendance.register import schools_away
+from meetings.attendance.register import asked_afterwards, schools_away
 from meetings.decisions import emails
 from meetings.decisions.models import Decision, Reply
 from meetings.minutes.drafts import lock_draft, lock_minutes
@@ -87,7 +87,9 @@ def open_for_replies(meeting, *, by):
 def ask_late(meeting, school, *, by):
     """Give `school`, which wasn't at `meeting` after all, the usual time to reply. The caller has the lock."""
     meeting.decisions.update(object_by=_last_day_to_reply(meeting))
-    emails.what_you_missed(meeting, list(meeting.decisions.all()), [school], is_late=True, by=by)
+    emails.what_you_missed(
+        meeting, list(meeting.decisions.all()), asked_afterwards({school: False}), is_late=True, by=by
+    )
 
 
 def _last_day_to_reply(meeting):
@@ -117,6 +119,8 @@ def reply(decision, school, *, choice, reason="", by):
     given.choice, given.reason, given.given_by, given.given_at = choice, reason, by, timezone.now()
     given.full_clean()
     given.save()
+    former = school.predecessions.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
+    decision.replies.filter(school__in=former.values("predecessor")).delete()  # its academy speaks for it now
     verb = "objected to" if given.is_objection else "agreed with"
     history.record(f"{verb} “{decision}” for {school.short_name}", by=by, group=meeting.group, about=meeting)
     if given.is_objection:

@@ -49,6 +49,7 @@ def change(story, *, seen, by):
     if is_published and by != story.shared_by:
         raise ValidationError({"reach": f"Only {story.shared_by}, who shared it with members, can make it public"})
     constraints.save(story)
+    outbox.retitle(about=story)
     _record("published" if is_published else "changed", story, by=by)
     if any(getattr(story, name) != getattr(before, name) for name in ("kind", "title", "text", "school_id", "reach")):
         _tell_author(f"{by} changed your story", story, by=by)
@@ -115,4 +116,4 @@ def _tell_author(line, story, *, by):
 
 
 def _record(verb, story, *, by):
-    history.record(f"{verb} the story “{story}”", by=by, group=story.group, school=story.school, about=story)
+    history.record(f"{verb} the story “{story}”", by=by, group=story.group, about=story)

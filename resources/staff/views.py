@@ -225,7 +225,11 @@ def leave_shared_person(request, sharing):
         lambda _: actions.leave(sharing, by=request.user),
         title=f"Stop sharing {shared.name}",
         rows=[("Last day", _last_day_of_notice(shared))],
-        happens=["You pay for the times until then", f"{shared.employer} will see this in its daily summary"],
+        happens=[
+            "You pay for the times until then",
+            f"{shared.employer} will see this in its daily summary",
+            "You can’t undo this",
+        ],
         button="Stop sharing",
         stops=True,
         refusal="" if sharing.agreed_at and not sharing.ends_on else f"{sharing} is already leaving, or hasn’t agreed.",

@@ -63,13 +63,13 @@ class Seven:
             shares.agree(share, by=self.organiser)
         return invoice
 
-    def issued(self, invoice=None, **fields):
+    def issued(self, invoice=None, *, by=None, **fields):
         """The same, issued. That the schools agreed is written in one go, and nobody is told of it."""
         invoice = actions.ask(invoice or self.drafted(**fields), by=self.organiser)
         unanswered = invoice.shares.needing_agreement().unanswered()
         said = {"agreed_at": timezone.now(), "given_by": self.organiser}
         Agreement.objects.bulk_create(Agreement(share=share, **said) for share in unanswered)
-        return actions.issue(invoice, by=self.organiser)
+        return actions.issue(invoice, by=by or self.organiser)
 
     def pay(self, recharge, reference="J1", confirmed_by=None):
         """Record that `recharge` was paid, and have someone else confirm it."""

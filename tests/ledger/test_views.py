@@ -339,13 +339,13 @@ def test_asking_says_who_gets_an_email_before_it_is_sent(seven, sign_in):
     seven.heads[3].posts.update(ends_on="2026-01-01")
 
     opened = words(client.get(page("ask", invoice)))
-    answer = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2035"}
+    answer = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2027"}
     asked = client.post(page("ask", invoice), answer, follow=True)
 
     assert "6 people get an email" in opened
     assert "Business manager, School 102" in opened
     assert "School 104 hasn’t signed up yet. Please contact them" in opened
-    assert "0 of 6, by 1 February 2035" in words(asked)
+    assert "0 of 6, by 1 February 2027" in words(asked)
     assert Email.objects.count() == 6
 
 

@@ -15,6 +15,7 @@ PAGES = table(
                             anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 training:add_session        in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:attendance         in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
+training:stand_in           in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:cancel             in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
 training:cancel_place       in   -   -    -   yes -   yes  -    -   -     -    -    -     -    -     -   -
 training:cancel_session     in   -   -    -   no  no  no   no   yes no    no   yes  no    -    -     -   yes
@@ -131,6 +132,7 @@ def stage(cast):
         "training:cancel_session": session.pk,
         "training:hold_session_room": session.pk,
         "training:attendance": session.pk,
+        "training:stand_in": session.pk,
         **{f"training:{page}": place.pk for page in ("cancel_place", "swap_days", "give_place")},
         "training:swap": swap.pk,
         "training:book_for": cast.cluster.memberships.get(school=cast.moss_bank).pk,

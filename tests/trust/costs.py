@@ -9,7 +9,7 @@ from django.urls import reverse
 from ledger.models import Payment, Recharge, SharedInvoice
 from tests.pages import pages_in, today_in, words
 
-LATER = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2035"}
+LATER = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2027"}
 
 
 page = pages_in("ledger")

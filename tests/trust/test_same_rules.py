@@ -145,16 +145,16 @@ def test_a_school_hears_at_once_that_someone_will_have_left_by_their_session(cas
     assert (place.is_named, any("is leaving" in line for line in news_to(cast.sbm))) == (goes, not goes)
 
 
-def test_no_stranger_moves_up_once_an_event_is_no_longer_public(cast, sign_in):
+def test_no_stranger_moves_up_once_an_event_is_no_longer_public(cast, sign_in, told):
     event = publish(cast.cluster, by=cast.organiser, is_public="on", programme="", maximum="1")
     first = tickets.book(event, [], by=cast.member)
-    waiting = tickets.confirm(tickets.ask(event, [], name="A Stranger", email="stranger@private.example"))
+    tickets.confirm(tickets.ask(event, [], name="A Stranger", email="stranger@private.example"))
     submit(sign_in(cast.organiser), "training:change_event", event.pk, is_public="")
 
     tickets.cancel(first)
 
-    waiting.refresh_from_db()
-    assert not waiting.place
+    assert not event.tickets.exists()
+    assert told()["stranger@private.example"][-1].startswith("You’re no longer on the waiting list")
 
 
 def test_a_governor_hears_what_becomes_of_their_own_place(cast, opened, on, told):
@@ -178,3 +178,34 @@ def test_a_head_teacher_who_begins_next_year_is_not_said_to_be_there(cast, told)
     people.accept(people.offer(cast.moss_bank, job="head", **invited, by=cast.officer), by=next_head)
 
     assert told()[cast.member.email][0].startswith("Nora Next will be head teacher")
+
+
+def test_no_late_cancellation_is_left_with_the_cost_of_a_course_that_is_confirmed_short(cast, opened, on, now):
+    course = opened(on(), minimum=5, maximum=12)
+    (late,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    places.reserve(course, cast.brook_lane, by=cast.organiser)
+    now.move_to("2026-12-14T09:00Z")
+    assert places.cancel(late, by=cast.sbm).still_pays
+
+    courses.confirm(course, by=cast.organiser)
+
+    assert [place.school for place in course.places.paid()] == [cast.brook_lane]
+
+
+def test_a_governor_whose_term_may_be_renewed_keeps_their_place(cast, opened, on):
+    place = places.take(opened(on(), group=cast.governors, by=cast.officer), by=cast.governor)
+    cast.governor.posts.update(ends_on=date(2027, 1, 1), term_told_on=date(2027, 1, 1))
+
+    tasks.clear_places()
+
+    place.refresh_from_db()
+    assert place.person == cast.governor
+
+
+def test_nobody_is_named_who_will_have_left(cast, opened, on):
+    (place,) = places.reserve(opened(on()), cast.moss_bank, by=cast.sbm)
+    people.end(cast.deputy.posts.get(), ends_on=date(2027, 1, 1), by=cast.member)
+    place.person = cast.deputy
+
+    with pytest.raises(ValidationError, match="will have left by then"):
+        places.name(place, by=cast.sbm)

@@ -109,7 +109,7 @@ def test_nobody_drafts_a_recharge(here, sign_in, two_step, who):
 def test_an_organiser_records_no_payment(here, sign_in, two_step, invoice):
     """Of their own school or another. Every school has agreed its share, and the recharges are issued."""
     organiser = sign_in(here.organiser)
-    later = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2035"}
+    later = {"answer_by_day": "1", "answer_by_month": "2", "answer_by_year": "2027"}
     organiser.post(reverse("ledger:ask", kwargs={"pk": invoice.pk}), later)
     for head in here.heads:
         for share in invoice.shares.filter(school__posts__user=head):

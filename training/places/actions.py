@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters import history
-from clusters.models import Post
+from clusters.models import Post, School
 from common import constraints, dates, editing
 from common.wording import count
 from training.models import Course, Session
@@ -261,6 +261,23 @@ def record_attendance(session, marks, *, by):
 
 
 @transaction.atomic
+def record_stand_in(place, *, name, by):
+    """Keep that the person called `name` attended instead of whoever was named for `place`, and gets what the course
+    awards instead of them. Raises what `record_attendance` does."""
+    course = Course.objects.locked(place.course)
+    place, name = course.places.for_listing().get(pk=place.pk), " ".join(name.split())
+    before = place.name_alone
+    if before == name:
+        return  # a second press
+    record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
+    course.places.filter(pk=place.pk).update(person=None, typed_name="", job="")
+    record_attendance(place.session, {place: (Place.Attendance.ATTENDED, name)}, by=by)
+    text = f"recorded that {name} came to “{course}” instead of {before}"
+    history.record(text, by=by, school=place.school, about=course)
+    emails.stood_in(place, text, by=by)
+
+
+@transaction.atomic
 def record_everyone(session, *, by):
     """Record that everyone named for `session` attended of whom nothing is recorded yet, but not `by`. Return how many
     they are. Raises ValidationError before the session begins."""
@@ -313,8 +330,8 @@ def _refuse_too_many(course, school, number):
 
 
 def _refuse_strangers(place):
-    """Refuse someone who has no post at the school. The row of whoever has is locked, so that two courses that name
-    them at the same moment ask one after the other."""
+    """Refuse someone who has no post at the school, or won't have by the session. The row of the person is locked, so
+    that two courses that name them at the same moment ask one after the other."""
     if place.person is None:
         return
     User.objects.select_for_update(no_key=True).get(pk=place.person_id)
@@ -322,6 +339,13 @@ def _refuse_strangers(place):
         raise ValidationError(
             {"person": f"{place.person} doesn’t have a role at {place.school}. Choose someone who does."}
         )
+    if (
+        place.session
+        and School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=place.school_id).exists()
+    ):
+        day = timezone.localdate(place.session.starts_at)
+        if not Post.objects.still_there_on(day).filter(school=place.school, user=place.person).exists():
+            raise ValidationError({"person": f"{place.person} will have left by then. Choose someone else."})
 
 
 def refuse_clashes(session, people):

@@ -189,3 +189,15 @@ class AttendanceForm(forms.Form):
             if mark and (name or mark != was):
                 marks[place] = mark, name
         return marks
+
+
+class StandInForm(forms.Form):
+    """For which of `places` someone else came, and who."""
+
+    place = forms.ModelChoiceField(None, label="Who was booked?")
+    name = forms.CharField(label="Who came instead?", max_length=Place._meta.get_field("typed_name").max_length)
+
+    def __init__(self, *args, places, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["place"].queryset = places
+        self.fields["place"].label_from_instance = lambda place: f"{place.school}: {place.who}"

@@ -58,8 +58,7 @@ class PlaceQuerySet(ScopedQuerySet):
         """Those on courses to come whose person has left the school, or will have by their session, unless that has
         begun. The people of a school that has closed or become an academy keep theirs: they have usually moved on
         together."""
-        posts = Post.objects.not_ended().filter(user=OuterRef("person"), school=OuterRef("school"))
-        posts = posts.staying() | posts.filter(ends_on__gt=OuterRef("day"))
+        posts = Post.objects.still_there_on(OuterRef("day")).filter(user=OuterRef("person"), school=OuterRef("school"))
         day = Coalesce(TruncDate("session__starts_at", tzinfo=dates.LONDON), Value(timezone.localdate()))
         goes_on = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=OuterRef("school"))
         named = self.held().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
@@ -114,6 +113,9 @@ class PlaceQuerySet(ScopedQuerySet):
     def number_of_people(self):
         """How many people have them. Those without an account can't be told apart, and count each time."""
         return self.aggregate(number=Count("person", distinct=True) + Count("pk", filter=Q(person=None)))["number"]
+
+    def named(self):
+        return self.filter(IS_NAMED)
 
     def unmarked(self):
         """Those of which it isn't recorded whether someone came."""

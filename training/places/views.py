@@ -11,7 +11,7 @@ from common.wording import count
 from training.costs.actions import invoice_of
 from training.models import Course, Session
 from training.places import actions
-from training.places.forms import AttendanceForm, NamesForm, ReserveForm
+from training.places.forms import AttendanceForm, NamesForm, ReserveForm, StandInForm
 from training.places.models import Place
 from training.places.schools import own_schools, school_that_sends, schools_of
 
@@ -217,6 +217,24 @@ def attendance(request, session):
         back=course,
         session=session,
         unmarked=[place for place in places if not place.attendance],
+    )
+
+
+@requires(Permission.COURSE_RUN, on=Session)
+def stand_in(request, session):
+    """Record that someone else came than was named for a place."""
+    places = session.places.named().for_listing()
+    awards = ["Any qualification goes to them, and not to the person who was booked"] if session.course.award else []
+    return form_page(
+        request,
+        StandInForm(request.POST or None, places=places),
+        lambda form: actions.record_stand_in(**form.cleaned_data, by=request.user),
+        title="Someone else came",
+        lead=f"{session.course}, {session}",
+        happens=["They are recorded as having attended", *awards, "The school sees this in its daily summary"],
+        refusal=_why_no_attendance(session, places),
+        back=reverse("training:attendance", args=[session.pk]),
+        back_name="Who came?",
     )
 
 

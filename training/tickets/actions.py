@@ -3,8 +3,6 @@
 Whatever gives or takes a place locks the course first, so that what is counted is what there is.
 """
 
-from itertools import islice
-
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -134,15 +132,20 @@ def let_in(ticket, *, instead_of, by):
     emails.place_passed_on(absent)
 
 
+def turn_away(event):
+    """Take those off the waiting list of `event`, which is no longer public, for whom it isn't; and tell them. In the
+    caller's transaction, with the course locked."""
+    others = [each for each in event.tickets.waiting().for_page() if not (each.user and event.school_of(each.user))]
+    emails.turned_away(event, others)
+    for ticket in others:
+        ticket.delete()
+
+
 def fill(event, *, but=None):
     """Give what is free to those who wait, the first first, and tell them, `but` whoever is told anyway. In the
     caller's transaction, with the course locked."""
     left = event.course.maximum - event.session.places.count()
-    # It may have been public when they joined the list.
-    may_come = (
-        each for each in event.tickets.waiting() if event.is_public or (each.user and event.school_of(each.user))
-    )
-    moved_up = dict.fromkeys(islice(may_come, max(left, 0)))
+    moved_up = dict.fromkeys(event.tickets.waiting()[: max(left, 0)])
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()

@@ -42,6 +42,11 @@ def cancelled(event, tickets, *, why):
     _send("cancelled", event, tickets, why=why, in_calendar=True, removes=why or "Your place is cancelled")
 
 
+def turned_away(event, tickets):
+    """They waited, and the event is no longer for them."""
+    _send("turned_away", event, tickets)
+
+
 def _send(template, event, tickets, *, lost=None, in_calendar=False, removes="", **context):
     def about(ticket):
         entry = entry_of(event, ticket=ticket, why=removes) if in_calendar and ticket.place_id else None

@@ -81,11 +81,12 @@ def test_corrections_build_on_each_other_and_are_cancelled_the_latest_first(seve
     assert not SharedInvoice.objects.issued().not_cancelled().exists()
 
 
-def test_a_late_member_of_a_fund_pays_into_it_no_more_than_the_fee_was(seven, late, changed):
+def test_a_late_member_of_a_fund_pays_into_it_no_more_than_the_fee_was(seven, late, steward):
     fund = seven.fund()
     fee = seven.issued(into_fund=fund, net_pence=56_000, vat_pence=0)
 
-    change = changed(fee, {**seven.parts, late: 2})
+    correction = correct(fee, parts={**seven.parts, late: 2}, reason="School 108 joined", by=seven.organiser)
+    change = seven.issued(correction, by=steward)  # the organiser's school gets something back
 
     assert fund.balance() == 56_000
     assert pence(change.shares.by_member()) == {**dict.fromkeys(range(101, 108), -1_000), 108: 7_000}

@@ -1,0 +1,106 @@
+"""An ordinary mistake can be put right, and leaves no copy."""
+
+from datetime import date, timedelta
+
+import pytest
+import time_machine
+from django.urls import reverse
+from django.utils import timezone
+
+from clusters.models import HistoryLine, Qualification
+from funding.requests import actions as requests
+from meetings.agenda import actions as agenda
+from meetings.followups import actions as followups
+from meetings.models import AgendaItem, Paper
+from outbox.models import Email
+from partnerships.models import Story
+from partnerships.stories import actions as stories
+from tests import factories
+from tests.documents.files import checked
+from tests.funding.conftest import give_money
+from tests.ledger.conftest import seven
+from tests.pages import day_in, send, submit, text, words
+from tests.present import now
+from tests.training.conftest import course, draft, on, opened, session
+from training import actions as courses
+from training.models import Place
+from training.places import actions as places
+
+__all__ = ["course", "draft", "now", "on", "opened", "session", "seven"]
+
+
+def test_a_wrong_paper_can_be_removed_during_the_meeting(cast, now, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
+    item = agenda.add(AgendaItem(meeting=meeting, text="Buses"), paper=checked("Tadeusz.pdf"), by=cast.organiser)
+    paper = item.papers.get()
+    now.move_to("2026-11-24T17:00Z")
+    organiser = sign_in(cast.organiser)
+    assert reverse("meetings:remove_paper", args=[paper.pk]) in text(organiser.get(meeting.get_absolute_url()))
+
+    submit(organiser, "meetings:remove_paper", paper.pk)
+
+    assert not Paper.objects.exists()
+    assert not HistoryLine.objects.filter(text__contains="Tadeusz")
+
+
+def test_whoever_came_instead_gets_the_qualification(cast, course, session, now, sign_in, news_to):
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    place.person = cast.member
+    places.name(place, by=cast.sbm)
+    courses.confirm(course, by=cast.organiser)
+    now.move_to("2027-01-15T09:00Z")
+    places.record_attendance(session, {place: (Place.Attendance.ATTENDED, "")}, by=cast.organiser)
+
+    send(sign_in(cast.organiser), reverse("training:stand_in", args=[session.pk]), place=place.pk, name="Dee Deputy")
+
+    assert [(each.user, each.name) for each in Qualification.objects.all()] == [(None, "Dee Deputy")]
+    assert course.places.attended().get().typed_name == "Dee Deputy"
+    assert f"instead of {cast.member}" in news_to(cast.sbm)[-1]
+
+
+@pytest.mark.parametrize(("day", "is_taken"), [(date(2027, 3, 22), True), (date(2027, 3, 21), False)])
+def test_what_was_posted_to_the_wrong_year_is_credited_in_that_year(seven, sign_in, day, is_taken):
+    with time_machine.travel("2027-03-22T09:00Z"):
+        invoice = seven.issued()
+    with time_machine.travel("2027-04-22T09:00Z"):
+        submit(sign_in(seven.organiser), "ledger:cancel", invoice.pk, reason="Wrong year", **day_in("posting_on", day))
+
+    invoice.refresh_from_db()
+    assert (invoice.is_cancelled and invoice.credit_note.posting_on == day) == is_taken
+
+
+def test_a_last_day_to_answer_in_the_wrong_year_is_refused(seven, sign_in):
+    next_year = day_in("answer_by", timezone.localdate() + timedelta(days=380))
+
+    assert "Check the year" in words(submit(sign_in(seven.organiser), "ledger:ask", seven.drafted().pk, **next_year))
+
+
+def test_the_emails_of_a_withdrawn_request_keep_nothing_that_the_school_wrote(cast):
+    money = give_money(cast)
+    money.sits(cast.third, cast.ferndale, awards_reserve=True)
+    request = money.request(title="Help for Tadeusz", is_urgent=True)
+    email = Email.objects.to(cast.third).get(body__contains="Tadeusz")
+
+    requests.withdraw(request, by=cast.member)
+
+    email.refresh_from_db()
+    assert "Tadeusz" not in email.subject + email.body
+
+
+def test_a_title_that_was_corrected_is_in_no_summary_and_no_schools_history(cast, news_to):
+    story = Story(group=cast.partnership, title="Tadeusz reads", text="Every day.", school=cast.moss_bank)
+    stories.share(story, by=cast.member)
+    story.title = "One child reads"
+
+    stories.change(story, seen=1, by=cast.member)
+
+    assert news_to(cast.organiser)[0].startswith("One child reads")
+    assert not cast.moss_bank.history.filter(text__contains="Tadeusz")
+
+
+def test_a_persons_own_data_hold_no_action_of_draft_minutes(cast, sign_in):
+    yesterday = timezone.localdate() - timedelta(days=1)
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day=yesterday)
+    followups.record(meeting, text="Ring the council", owner=cast.member, due_on=date(2027, 1, 4), by=cast.organiser)
+
+    assert "Ring the council" not in sign_in(cast.member).get("/your-data.json").content.decode()
