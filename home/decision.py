@@ -14,7 +14,9 @@ def page_of(decision, user):
     meeting, came = decision.meeting, was_there(decision.meeting)
     replies = {reply.school_id: reply for reply in decision.replies.select_related("given_by")}
     asked = asked_afterwards(came)
-    shown = [school for school in came if not came[school]] if decision.why_closed else asked
+    # An academy stands for its school only if it was there to be asked.
+    was_asked = not decision.why_closed or any(school.pk in replies and school not in came for school in asked)
+    shown = asked if was_asked else [school for school in came if not came[school]]
     others = [school for school in dict.fromkeys([*came, *asked]) if school.pk in replies and school not in shown]
     away = [(school, replies.get(school.pk)) for school in [*shown, *others]]
     own = roles_of(user).seats.get(meeting.group_id, ())

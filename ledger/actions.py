@@ -208,7 +208,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     with_silence(shares)
     _refuse(why_not_issued(invoice, shares))
     _refuse(asking.who_cannot_agree(shares, recharges, but=[share.school for share in shares if share.answer]))
-    _refuse(_why_not_alone(invoice, shares, recharges, by=by))
+    _refuse(why_not_alone(invoice, shares, recharges, by=by))
     outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url())
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
     by = None if is_automatic else by
@@ -247,14 +247,15 @@ def why_not_issued(invoice, shares):
     return f"Wait until {wording.listed(str(share.school) for share in missing)} agreed."
 
 
-def _why_not_alone(invoice, shares, recharges, *, by):
+def why_not_alone(invoice, shares, recharges, *, by):
     """Why someone else than `by` must issue this: a fund would pay a school where they work, or forgive it a fee, and
     no other school is asked about that. Empty if they can."""
     gets = [each.payee for each in recharges if isinstance(each.payer, Fund) and works_at(each.payee, by)]
     others = (share for share in shares if share.needs_agreement and not works_at(share.school, by))
     if not gets or (any(others) and not invoice.corrects_id):  # of a correction, they agree only their own change
         return ""
-    return f"{gets[0]} gets money from a fund. Someone else who manages the group’s money must issue this."
+    other = "Someone else who manages the group’s money must issue this. If there’s nobody, invite another organiser."
+    return f"{gets[0]} gets money from a fund. {other}"
 
 
 @transaction.atomic
@@ -280,7 +281,8 @@ def cancel(invoice, *, reason, posting_on=None, by):
     PaidLine.objects.bulk_create(_mirrored(line, mirror, "school") for line in paid)
     credits = [_mirrored(recharge, mirror, "route", *PARTIES) for recharge in recharges]
     _make_final(mirror, credits, by=by, posting_on=posting_on)
-    _record(f"cancelled “{invoice}”: {mirror.reason}", invoice, by=by)
+    posted = f", posted on {dates.day(mirror.posting_on)}" if mirror.posting_on != timezone.localdate() else ""
+    _record(f"cancelled “{invoice}”{posted}: {mirror.reason}", invoice, by=by)
     emails.cancelled(invoice, mirror, shares, credits, by=by)
     return mirror
 

@@ -1,6 +1,7 @@
 """Who is told about shared invoices and recharges. A school reads of its own share and its own payments alone."""
 
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.people import people_with
@@ -91,7 +92,14 @@ def issued(invoice, shares, recharges, *, by):
 
 def cancelled(invoice, mirror, shares, recharges, *, by):
     """The same schools learn why it is cancelled. The `recharges` of its `mirror` say what is paid back."""
-    _send("cancelled", invoice, _by_school(shares, recharges), by=by, mirror=mirror)
+    _send(
+        "cancelled",
+        invoice,
+        _by_school(shares, recharges),
+        by=by,
+        mirror=mirror,
+        is_backdated=mirror.posting_on != timezone.localdate(),
+    )
 
 
 def schools_told(shares, recharges=()):

@@ -127,7 +127,6 @@ def _free_if_worse(course, before):
     needs_fewer = course.minimum < before.minimum and not course.confirmed_at and _is_short(before)
     if (course.net_pence > before.net_pence or needs_fewer) and _can_still_cancel(course):
         free_until = max(free_until, today + TIME_TO_CANCEL)
-        _forgive_late_cancellations(course)
     if free_until == course.free_until or free_until < today or not places.takes_people(course):
         return None
     course.places.held().exclude(session__starts_at__lte=timezone.now()).keep_free_until(free_until)
@@ -138,11 +137,6 @@ def _can_still_cancel(course):
     """Whether a session lies ahead, and no school has been asked to agree a share yet."""
     invoice = invoice_of(course)
     return places.takes_people(course) and not (invoice and (invoice.is_asked or invoice.is_issued))
-
-
-def _forgive_late_cancellations(course):
-    """While the others can cancel free, or a school that cancelled before them could be left with the whole cost."""
-    course.places.update(still_pays=False, instead_of=None)
 
 
 def gives_time_to_cancel(course):
@@ -179,8 +173,7 @@ def confirm(course, *, by):
     if gives_time_to_cancel(course):
         free_until = max(course.free_until, timezone.localdate() + TIME_TO_CANCEL)
         course.places.held().keep_free_until(timezone.localdate() + TIME_TO_CANCEL)
-        _forgive_late_cancellations(course)
-    emails.confirmed(course, free_until=None if invoice_of(course) else free_until, by=by)
+    emails.confirmed(course, free_until=free_until, by=by)
     return course
 
 

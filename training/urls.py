@@ -3,6 +3,7 @@
 from django.urls import path
 
 from training import views
+from training.attendance import views as attendance
 from training.costs import views as costs
 from training.events import views as events
 from training.feedback import views as feedback
@@ -30,9 +31,9 @@ urlpatterns = [
     path("training/sessions/<int:pk>/change/", views.change_session, name="change_session"),
     path("training/sessions/<int:pk>/cancel/", views.cancel_session, name="cancel_session"),
     path("training/sessions/<int:pk>/room/", views.hold_session_room, name="hold_session_room"),
-    path("training/sessions/<int:pk>/attendance/", places.attendance, name="attendance"),
-    path("training/sessions/<int:pk>/stand-in/", places.stand_in, name="stand_in"),
-    path("training/sessions/<int:pk>/everyone/", places.everyone, name="everyone"),
+    path("training/sessions/<int:pk>/attendance/", attendance.attendance, name="attendance"),
+    path("training/sessions/<int:pk>/stand-in/", attendance.stand_in, name="stand_in"),
+    path("training/sessions/<int:pk>/everyone/", attendance.everyone, name="everyone"),
     path("training/sessions/<int:pk>/results/", qualifications.results, name="results"),
     path("training/sessions/<int:pk>/name/", qualifications.correct_name, name="correct_name"),
     path("training/places/<int:pk>/cancel/", places.cancel, name="cancel_place"),

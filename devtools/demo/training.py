@@ -9,8 +9,9 @@ from devtools.demo.lookup import heads, holder, moment, on, organiser, put_in_po
 from devtools.demo.names import someone_at
 from devtools.demo.people import NOT_JOINED, PRIMARY
 from training import actions
+from training.attendance.actions import record_attendance
 from training.models import Course, Place, Session
-from training.places.actions import name, record_attendance, reserve
+from training.places.actions import name, reserve
 from training.qualifications import actions as qualifications
 
 NORTH = PRIMARY["North primary cluster"]

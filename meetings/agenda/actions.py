@@ -169,11 +169,21 @@ def why_kept_of(item):
 
 @transaction.atomic
 def remove_paper(paper, *, by):
-    """Delete `paper`, also after the meeting: a wrong one is often noticed there. Its name may be what was wrong."""
+    """Delete `paper`, also after the meeting: a wrong one is often noticed there. Its name may be what was wrong.
+    Raises ValidationError if `why_paper_stays` says so."""
     meeting = Meeting.objects.locked(paper.item.meeting)
+    if refusal := why_paper_stays(meeting, by=by):
+        raise ValidationError(refusal)
     _forget_files([paper])
     Paper.objects.filter(pk=paper.pk).delete()
     _record(f"removed a paper from “{paper.item}”", meeting, by=by)
+
+
+def why_paper_stays(meeting, *, by):
+    """Why `by` can't remove a paper of `meeting`; empty if they can. Afterwards, only those who run it do."""
+    if meeting.why_closed and not by.has_perm(Permission.MEETING_MOVE, meeting):
+        return f"{meeting.why_closed} Ask its organiser to remove the paper."
+    return ""
 
 
 def read_paper(paper):

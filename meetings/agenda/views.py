@@ -120,6 +120,7 @@ def remove_paper(request, paper):
         lambda _: actions.remove_paper(paper, by=request.user),
         title=f"Remove “{paper}”?",
         happens=["The file is deleted", "Nobody gets an email"],
+        refusal=actions.why_paper_stays(meeting, by=request.user),
         button="Remove it",
         stops=True,
         done="The paper has been removed.",

@@ -120,7 +120,9 @@ def reply(decision, school, *, choice, reason="", by):
     given.full_clean()
     given.save()
     former = school.predecessions.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
-    decision.replies.filter(school__in=former.values("predecessor")).delete()  # its academy speaks for it now
+    replaced = decision.replies.filter(school__in=former.values("predecessor"))  # its academy speaks for it now
+    had_objected = had_objected or any(each.is_objection for each in replaced)
+    replaced.delete()
     verb = "objected to" if given.is_objection else "agreed with"
     history.record(f"{verb} “{decision}” for {school.short_name}", by=by, group=meeting.group, about=meeting)
     if given.is_objection:

@@ -11,6 +11,7 @@ from clusters.permissions.roles import roles_of
 from tests.training.changing import name
 from tests.training.events.typed import publish
 from training import actions, home
+from training.attendance.actions import record_attendance
 from training.home import diary
 from training.places import actions as places
 from training.tickets import actions as tickets
@@ -65,9 +66,9 @@ def test_attendance_is_to_do_until_every_place_is_marked(cast, session, reserve,
     now.move_to(session.starts_at)
     line = ("Managing safely: who came?", "North cluster", reverse("training:attendance", args=[session.pk]))
 
-    places.record_attendance(session, {first: ("absent", "")}, by=cast.organiser)
+    record_attendance(session, {first: ("absent", "")}, by=cast.organiser)
     assert line in to_do(cast.organiser)
-    places.record_attendance(session, {second: ("absent", "")}, by=cast.organiser)
+    record_attendance(session, {second: ("absent", "")}, by=cast.organiser)
     assert line not in to_do(cast.organiser)
 
 

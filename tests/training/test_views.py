@@ -15,6 +15,7 @@ from tests import factories
 from tests.pages import confirm, hidden, pages_in, press, send, text
 from tests.training.changing import change, fresh, name
 from training import actions
+from training.attendance.actions import record_attendance
 from training.models import Course, Session
 from training.places import actions as places
 
@@ -115,7 +116,7 @@ def test_a_school_sees_its_own_places_and_not_who_goes_from_others(cast, course,
     assert "That’s enough people" in mine
 
     now.move_to(session.ends_at)
-    places.record_attendance(session, {own: ("attended", "")}, by=cast.organiser)
+    record_attendance(session, {own: ("attended", "")}, by=cast.organiser)
     mine = text(sign_in(cast.sbm).get(course.get_absolute_url()))
     assert "Attended" in mine
     assert "Cancel place" not in mine

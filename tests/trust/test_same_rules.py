@@ -180,18 +180,6 @@ def test_a_head_teacher_who_begins_next_year_is_not_said_to_be_there(cast, told)
     assert told()[cast.member.email][0].startswith("Nora Next will be head teacher")
 
 
-def test_no_late_cancellation_is_left_with_the_cost_of_a_course_that_is_confirmed_short(cast, opened, on, now):
-    course = opened(on(), minimum=5, maximum=12)
-    (late,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
-    places.reserve(course, cast.brook_lane, by=cast.organiser)
-    now.move_to("2026-12-14T09:00Z")
-    assert places.cancel(late, by=cast.sbm).still_pays
-
-    courses.confirm(course, by=cast.organiser)
-
-    assert [place.school for place in course.places.paid()] == [cast.brook_lane]
-
-
 def test_a_governor_whose_term_may_be_renewed_keeps_their_place(cast, opened, on):
     place = places.take(opened(on(), group=cast.governors, by=cast.officer), by=cast.governor)
     cast.governor.posts.update(ends_on=date(2027, 1, 1), term_told_on=date(2027, 1, 1))

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 import time_machine
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -23,6 +24,7 @@ from tests.pages import day_in, send, submit, text, words
 from tests.present import now
 from tests.training.conftest import course, draft, on, opened, session
 from training import actions as courses
+from training.attendance.actions import record_attendance, record_stand_in
 from training.models import Place
 from training.places import actions as places
 
@@ -43,13 +45,22 @@ def test_a_wrong_paper_can_be_removed_during_the_meeting(cast, now, sign_in):
     assert not HistoryLine.objects.filter(text__contains="Tadeusz")
 
 
+def test_after_the_meeting_only_those_who_run_it_remove_a_paper(cast, now):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
+    item = agenda.add(AgendaItem(meeting=meeting, text="Buses"), paper=checked(), by=cast.member)
+    now.move_to("2026-11-24T17:00Z")
+
+    with pytest.raises(ValidationError, match="Ask its organiser"):
+        agenda.remove_paper(item.papers.get(), by=cast.member)
+
+
 def test_whoever_came_instead_gets_the_qualification(cast, course, session, now, sign_in, news_to):
     (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
     place.person = cast.member
     places.name(place, by=cast.sbm)
     courses.confirm(course, by=cast.organiser)
     now.move_to("2027-01-15T09:00Z")
-    places.record_attendance(session, {place: (Place.Attendance.ATTENDED, "")}, by=cast.organiser)
+    record_attendance(session, {place: (Place.Attendance.ATTENDED, "")}, by=cast.organiser)
 
     send(sign_in(cast.organiser), reverse("training:stand_in", args=[session.pk]), place=place.pk, name="Dee Deputy")
 
@@ -57,9 +68,13 @@ def test_whoever_came_instead_gets_the_qualification(cast, course, session, now,
     assert course.places.attended().get().typed_name == "Dee Deputy"
     assert f"instead of {cast.member}" in news_to(cast.sbm)[-1]
 
+    record_stand_in(place, name=cast.member.name, by=cast.organiser)  # it was the wrong row
+
+    assert Qualification.objects.get().user == cast.member
+
 
 @pytest.mark.parametrize(("day", "is_taken"), [(date(2027, 3, 22), True), (date(2027, 3, 21), False)])
-def test_what_was_posted_to_the_wrong_year_is_credited_in_that_year(seven, sign_in, day, is_taken):
+def test_what_was_posted_to_the_wrong_year_is_credited_in_that_year(seven, sign_in, emails_to, day, is_taken):
     with time_machine.travel("2027-03-22T09:00Z"):
         invoice = seven.issued()
     with time_machine.travel("2027-04-22T09:00Z"):
@@ -67,6 +82,7 @@ def test_what_was_posted_to_the_wrong_year_is_credited_in_that_year(seven, sign_
 
     invoice.refresh_from_db()
     assert (invoice.is_cancelled and invoice.credit_note.posting_on == day) == is_taken
+    assert ("posted on Monday 22 March 2027" in emails_to(seven.heads[1])[-1].body) == is_taken
 
 
 def test_a_last_day_to_answer_in_the_wrong_year_is_refused(seven, sign_in):

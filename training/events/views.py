@@ -169,6 +169,8 @@ def change_event(request, event):
         if event.taken
         else "Nobody is told."
     )
+    if event.is_public and event.taken:
+        told += " If it stops being public, people it’s no longer for are taken off the waiting list, and told."
     return form_page(
         request,
         ChangeEventForm(request.POST or None, event=event),

@@ -1,4 +1,4 @@
-"""A school's places on a course: reserve them, say who takes them, cancel them, and record who came.
+"""A school's places on a course: reserve them, say who takes them, and cancel them.
 
 A school on the waiting list has said already that it wants the place. So a place that comes free is given to the first
 school waiting, which is told at once and may still cancel free for three days, unless it only gets back what it
@@ -21,9 +21,7 @@ from training.models import Course, Session
 from training.places import emails
 from training.places.models import TIME_TO_CANCEL, Place
 from training.places.schools import school_that_sends, schools_that_send
-from training.qualifications import actions as qualifications
 
-OWN_PLACE = "You can’t record that you attended yourself. Ask another organiser, or the governance officer."
 HAS_BEGUN = "Every session of this course has begun, so no more places can be reserved."
 WAITS = "The school is on the waiting list. You can name someone once it has the place."
 
@@ -239,73 +237,6 @@ def fill_from_waiting_list(course, *, given_back=None, by):
     return moved_up
 
 
-@transaction.atomic
-def record_attendance(session, marks, *, by):
-    """Keep who came: `marks` is {place: (Place.Attendance, the name of someone who came for an unnamed place)}. Other
-    places stay as they are. Return the new qualifications.
-
-    Whoever attended gets the qualification that the course awards, unless it has a pass mark; a correction takes it
-    back. Raises ValidationError before the last day of the session, for someone who attended without a name, and where
-    `by` says that they attended.
-    """
-    course = Course.objects.locked(session.course)
-    session = Session.objects.for_guard().get(pk=session.pk)
-    if session.cancelled_at or not session.is_on_last_day:
-        raise ValidationError(f"You can record who came from {dates.moment(session.marked_from)}.")
-    changed = [place for place in session.places.for_listing() if place in marks and _mark(place, *marks[place], by)]
-    if changed:
-        came = count(session.places.attended().count(), "person", "people")
-        _record(f"recorded that {came} came to “{course}” on {dates.moment(session.starts_at)}", course, by=by)
-    awarded = [qualifications.award_or_withdraw(place, by=by) for place in changed]
-    return [qualification for qualification in awarded if qualification]
-
-
-@transaction.atomic
-def record_stand_in(place, *, name, by):
-    """Keep that the person called `name` attended instead of whoever was named for `place`, and gets what the course
-    awards instead of them. Raises what `record_attendance` does."""
-    course = Course.objects.locked(place.course)
-    place, name = course.places.for_listing().get(pk=place.pk), " ".join(name.split())
-    before = place.name_alone
-    if before == name:
-        return  # a second press
-    record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
-    course.places.filter(pk=place.pk).update(person=None, typed_name="", job="")
-    record_attendance(place.session, {place: (Place.Attendance.ATTENDED, name)}, by=by)
-    text = f"recorded that {name} came to “{course}” instead of {before}"
-    history.record(text, by=by, school=place.school, about=course)
-    emails.stood_in(place, text, by=by)
-
-
-@transaction.atomic
-def record_everyone(session, *, by):
-    """Record that everyone named for `session` attended of whom nothing is recorded yet, but not `by`. Return how many
-    they are. Raises ValidationError before the session begins."""
-    unmarked = [place for place in session.places.for_listing() if place.is_named and not place.attendance]
-    marks = {place: (Place.Attendance.ATTENDED, "") for place in unmarked if not place.is_of(by)}
-    record_attendance(session, marks, by=by)
-    return len(marks)
-
-
-def _mark(place, attendance, name, by):
-    """Keep the attendance of one place; whether that changed something."""
-    if attendance == place.attendance and (place.is_named or not name):
-        return False
-    if not place.is_named:
-        place.typed_name = " ".join(name.split())
-    if attendance == Place.Attendance.ATTENDED:
-        if not place.is_named:
-            raise ValidationError(f"Enter who came for {place.school}.")
-        if place.is_of(by):
-            raise ValidationError(OWN_PLACE)
-    if attendance == Place.Attendance.ABSENT:
-        place.result = None
-    place.attendance, place.marked_at, place.marked_by = attendance, timezone.now(), by
-    place.version += 1
-    place.save()
-    return True
-
-
 def _refuse_unless_reservable(course, school, number):
     if course.group.why_closed:
         raise ValidationError(course.group.why_closed)
@@ -330,22 +261,24 @@ def _refuse_too_many(course, school, number):
 
 
 def _refuse_strangers(place):
-    """Refuse someone who has no post at the school, or won't have by the session. The row of the person is locked, so
-    that two courses that name them at the same moment ask one after the other."""
+    """Locks the person, so that two courses that name them at the same moment ask one after the other."""
+    if place.person:
+        User.objects.select_for_update(no_key=True).get(pk=place.person_id)
+    if refusal := why_not_there(place):
+        raise ValidationError({"person": refusal})
+
+
+def why_not_there(place):
+    """Why the person of `place` can't go for its school; empty if they can, or if it has none."""
     if place.person is None:
-        return
-    User.objects.select_for_update(no_key=True).get(pk=place.person_id)
-    if not Post.objects.current().filter(school=place.school, user=place.person).exists():
-        raise ValidationError(
-            {"person": f"{place.person} doesn’t have a role at {place.school}. Choose someone who does."}
-        )
-    if (
-        place.session
-        and School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=place.school_id).exists()
-    ):
-        day = timezone.localdate(place.session.starts_at)
-        if not Post.objects.still_there_on(day).filter(school=place.school, user=place.person).exists():
-            raise ValidationError({"person": f"{place.person} will have left by then. Choose someone else."})
+        return ""
+    posts = Post.objects.filter(school=place.school, user=place.person)
+    if not posts.current().exists():
+        return f"{place.person} doesn’t have a role at {place.school}. Choose someone who does."
+    if place.session and not posts.still_there_on(timezone.localdate(place.session.starts_at)).exists():
+        goes_on = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=place.school_id)
+        return f"{place.person} will have left by then. Choose someone else." if goes_on.exists() else ""
+    return ""
 
 
 def refuse_clashes(session, people):

@@ -75,11 +75,6 @@ def cancelled_since_shared(course, *, by):
         outbox.tell(line, to=managers_of(invoice), about=invoice, url=invoice.shares_url, by=by)
 
 
-def stood_in(place, text, *, by):
-    """Whoever books for the school, in their summary."""
-    outbox.tell(f"{by} {text}", to=who_books([place.school]), about=place.course, by=by)
-
-
 def person_left(before):
     """Whoever books for the school, in their summary. The person is told not to come."""
     is_there = before.person.posts.current().filter(school=before.school).exists()

@@ -1,7 +1,6 @@
-"""Pages about places: reserve them, say who takes them, cancel them, and record who came."""
+"""Pages about places: reserve them, say who takes them, and cancel them."""
 
 from django.shortcuts import redirect
-from django.urls import reverse
 
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -9,9 +8,9 @@ from common import dates
 from common.pages import form_page
 from common.wording import count
 from training.costs.actions import invoice_of
-from training.models import Course, Session
+from training.models import Course
 from training.places import actions
-from training.places.forms import AttendanceForm, NamesForm, ReserveForm, StandInForm
+from training.places.forms import NamesForm, ReserveForm
 from training.places.models import Place
 from training.places.schools import own_schools, school_that_sends, schools_of
 
@@ -182,80 +181,4 @@ def cancel(request, place):
         refusal=place.why_closed,
         done=lambda place: f"{done} {pays} for it until another school takes it." if place.still_pays else done,
         back=place.course,
-    )
-
-
-def _why_no_attendance(session, places):
-    """Why nobody can record who came; empty if they can."""
-    if not session.is_on_last_day:
-        closed = f"You can record who came from {dates.moment(session.marked_from)}."
-    else:
-        closed = "" if places else "Nobody was booked on this session, so there’s nothing to record."
-    return session.course.why_closed or closed
-
-
-@requires(Permission.COURSE_RUN, on=Session)
-def attendance(request, session):
-    """Record who came. Whoever did gets the qualification that the course awards."""
-    course, places = session.course, session.places.for_listing()
-    if course.pass_mark:
-        awards = f"Anyone who scores at least {course.pass_mark}% gets a qualification, once you enter the results"
-    else:
-        awards = f"Everyone who attended gets a qualification: {course.award}. They and their schools are told"
-    return form_page(
-        request,
-        AttendanceForm(request.POST or None, places=places, by=request.user),
-        lambda form: actions.record_attendance(session, form.marks, by=request.user),
-        title="Who came?",
-        lead=f"{course}, {session}",
-        about="training/places/_everyone.html",
-        happens=[awards, "You can correct this later. Anyone who didn’t attend loses the qualification and its file"]
-        if course.award
-        else ["Nobody is told"],
-        refusal=_why_no_attendance(session, places),
-        done=lambda awarded: f"Attendance is recorded. New qualifications: {len(awarded)}.",
-        back=course,
-        session=session,
-        unmarked=[place for place in places if not place.attendance],
-    )
-
-
-@requires(Permission.COURSE_RUN, on=Session)
-def stand_in(request, session):
-    """Record that someone else came than was named for a place."""
-    places = session.places.named().for_listing()
-    awards = ["Any qualification goes to them, and not to the person who was booked"] if session.course.award else []
-    return form_page(
-        request,
-        StandInForm(request.POST or None, places=places),
-        lambda form: actions.record_stand_in(**form.cleaned_data, by=request.user),
-        title="Someone else came",
-        lead=f"{session.course}, {session}",
-        happens=["They are recorded as having attended", *awards, "The school sees this in its daily summary"],
-        refusal=_why_no_attendance(session, places),
-        back=reverse("training:attendance", args=[session.pk]),
-        back_name="Who came?",
-    )
-
-
-@requires(Permission.COURSE_RUN, on=Session)
-def everyone(request, session):
-    """Record at one press that everyone came. Whoever didn't is corrected on the page that follows."""
-
-    def done(number):
-        left = " You can’t record yourself." if session.places.of_person(request.user).unmarked() else ""
-        return f"{count(number, 'person', 'people')} attended. If someone didn’t, correct it here.{left}"
-
-    return form_page(
-        request,
-        None,
-        lambda _: actions.record_everyone(session, by=request.user),
-        title="Did everyone come?",
-        lead=f"{session.course}, {session}",
-        happens=["Everyone who is named attended, except you", "You can correct this afterwards"],
-        button="Everyone attended",
-        refusal=_why_no_attendance(session, session.taken),
-        done=done,
-        back=reverse("training:attendance", args=[session.pk]),
-        back_name="Who came",
     )

@@ -7,7 +7,6 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
-from clusters.models import Post
 from common import dates
 from outbox import actions as outbox
 from training.models import Course, Place, Swap
@@ -91,8 +90,9 @@ def _change_days(swap, own, *, by):
     if own is None:
         raise ValidationError(f"Choose one of your places on {dates.day(swap.session.starts_at)}.")
     own.course, theirs.session, own.session = theirs.course, own.session, theirs.session
-    has_left = theirs.person and not Post.objects.current().filter(school=theirs.school, user=theirs.person).exists()
-    if has_left or Place.objects.clashing_with(theirs.session, [theirs.person] if theirs.person else []):
+    if places.why_not_there(theirs) or Place.objects.clashing_with(
+        theirs.session, [theirs.person] if theirs.person else []
+    ):
         # Who goes for another school, and what else they attend, is that school's own business.
         raise ValidationError(f"{theirs.school} can no longer come on that day. Ask them, or decline this swap.")
     places.save(theirs, own, by=None)  # a sender would see to whom the other school's email went

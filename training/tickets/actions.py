@@ -3,6 +3,8 @@
 Whatever gives or takes a place locks the course first, so that what is counted is what there is.
 """
 
+from itertools import islice
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -135,7 +137,7 @@ def let_in(ticket, *, instead_of, by):
 def turn_away(event):
     """Take those off the waiting list of `event`, which is no longer public, for whom it isn't; and tell them. In the
     caller's transaction, with the course locked."""
-    others = [each for each in event.tickets.waiting().for_page() if not (each.user and event.school_of(each.user))]
+    others = [each for each in event.tickets.waiting().for_page() if not _is_for(event, each)]
     emails.turned_away(event, others)
     for ticket in others:
         ticket.delete()
@@ -145,7 +147,7 @@ def fill(event, *, but=None):
     """Give what is free to those who wait, the first first, and tell them, `but` whoever is told anyway. In the
     caller's transaction, with the course locked."""
     left = event.course.maximum - event.session.places.count()
-    moved_up = dict.fromkeys(event.tickets.waiting()[: max(left, 0)])
+    moved_up = dict.fromkeys(islice((each for each in event.tickets.waiting() if _is_for(event, each)), max(left, 0)))
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()
@@ -162,6 +164,11 @@ def fill(event, *, but=None):
     for ticket in moved_up:
         if ticket != but:
             emails.ticket(Ticket.objects.for_page().get(pk=ticket.pk), has_moved_up=True)
+
+
+def _is_for(event, ticket):
+    """Whether `event` is for the person of `ticket`, who may have left their school since they asked."""
+    return event.is_public or bool(ticket.user and event.school_of(ticket.user))
 
 
 def _admit(event, ticket):

@@ -15,6 +15,7 @@ from tests.pages import confirm, send, text, today_in
 from tests.training.changing import name
 from training import actions
 from training import actions as courses
+from training.attendance.actions import record_attendance
 from training.costs.actions import ATTENDED, BOOKED, share_cost
 from training.places import actions as places
 
@@ -67,7 +68,7 @@ def test_split_by_places_attended_only_those_who_came_count(cast, session, reser
     now.move_to(session.ends_at)
     with pytest.raises(ValidationError, match="Nobody is marked as having attended"):
         share(ATTENDED)
-    places.record_attendance(session, {came: ("attended", ""), absent: ("absent", "")}, by=cast.organiser)
+    record_attendance(session, {came: ("attended", ""), absent: ("absent", "")}, by=cast.organiser)
 
     assert shares(share(ATTENDED)) == {cast.moss_bank: (1, 125_000, 25_000)}
 

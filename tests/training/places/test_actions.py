@@ -20,6 +20,7 @@ from tests.pages import submit
 from tests.together import at_once
 from tests.training.changing import change, change_session, fresh, name, numbers
 from training import actions
+from training.attendance.actions import record_attendance, record_everyone
 from training.models import Course, Session
 from training.places import actions as places
 from training.places.models import Place
@@ -478,7 +479,7 @@ def test_a_qualification_given_by_mistake_is_not_announced_once_it_is_taken_back
     name(place, person=cast.site_manager, by=cast.sbm)
     actions.confirm(course, by=cast.organiser)
     now.move_to(datetime(2027, 1, 14, 17, tzinfo=UTC))
-    places.record_everyone(session, by=cast.organiser)
-    places.record_attendance(session, {place: (Place.Attendance.ABSENT, "")}, by=cast.organiser)
+    record_everyone(session, by=cast.organiser)
+    record_attendance(session, {place: (Place.Attendance.ABSENT, "")}, by=cast.organiser)
     assert not Qualification.objects.exists()
     assert "has a new qualification" not in news_to(cast.member)[-1]

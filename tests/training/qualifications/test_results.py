@@ -10,8 +10,8 @@ from outbox.models import News
 from tests.pages import press, send, text
 from tests.training.changing import change, fresh, name
 from training import home
+from training.attendance.actions import record_everyone
 from training.models import Certificate, Place
-from training.places import actions as places
 from training.qualifications.actions import correct_name
 
 
@@ -23,7 +23,7 @@ def attended(cast, course, session, reserve, now):
     name(first, person=cast.site_manager, by=cast.sbm)
     name(second, typed_name="Jo Hill", job="Caretaker", by=cast.sbm)
     now.move_to(session.ends_at)
-    places.record_everyone(session, by=cast.organiser)
+    record_everyone(session, by=cast.organiser)
     return fresh(first), fresh(second)
 
 
@@ -95,7 +95,7 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
     (own,) = reserve(cast.brook_lane)
     name(own, person=cast.organiser, by=cast.organiser)
     now.move_to(session.ends_at)
-    places.record_everyone(session, by=cast.officer)
+    record_everyone(session, by=cast.officer)
 
     page = sign_in(cast.organiser).get(reverse("training:results", args=[session.pk]))
 

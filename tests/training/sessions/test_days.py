@@ -15,6 +15,7 @@ from resources.models import Booking, Resource
 from tests.pages import press, text
 from tests.training.changing import change_session, fresh, name
 from training import actions, home
+from training.attendance.actions import record_everyone
 from training.places import actions as places
 from training.places.schools import times_taken
 
@@ -84,13 +85,13 @@ def test_it_is_not_moved_to_a_day_on_which_one_of_its_people_is_elsewhere(cast, 
 def test_who_came_is_recorded_from_the_last_day(cast, weekly, going, now):
     now.move_to(weekly.days[1][1])
     with pytest.raises(ValidationError, match="from Thursday 28 January 2027, 9am"):
-        places.record_everyone(weekly, by=cast.organiser)
+        record_everyone(weekly, by=cast.organiser)
     assert list(home.waiting_for(cast.organiser)) == []
 
     now.move_to(weekly.ends_at)
 
     assert [thing.text for thing in home.waiting_for(cast.organiser)] == ["Managing safely: who came?"]
-    assert places.record_everyone(weekly, by=cast.organiser) == 1
+    assert record_everyone(weekly, by=cast.organiser) == 1
     assert cast.site_manager.qualifications.get().awarded_on == timezone.localdate()
 
 

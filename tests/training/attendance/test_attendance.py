@@ -9,7 +9,7 @@ from django.urls import reverse
 from clusters.models import Qualification
 from tests.pages import hidden, send, text
 from tests.training.changing import fresh, name
-from training.places import actions as places
+from training.attendance.actions import record_attendance, record_everyone
 
 ATTENDED, ABSENT = "attended", "absent"
 
@@ -26,7 +26,7 @@ def held(cast, session, reserve, now):
 @pytest.fixture
 def record(cast, session):
     """Record the attendance of one place, with the name of who came; the new qualifications."""
-    return lambda place, mark, who="": places.record_attendance(session, {place: (mark, who)}, by=cast.organiser)
+    return lambda place, mark, who="": record_attendance(session, {place: (mark, who)}, by=cast.organiser)
 
 
 def test_whoever_attended_gets_the_qualification_and_they_and_their_school_are_told(cast, held, record, told):
@@ -125,5 +125,5 @@ def test_everyone_attended_at_one_press_but_oneself_and_whoever_is_not_named(
 def test_everyone_leaves_whoever_was_marked_absent(cast, session, held, record):
     record(held[0], ABSENT)
 
-    assert places.record_everyone(session, by=cast.organiser) == 0
+    assert record_everyone(session, by=cast.organiser) == 0
     assert fresh(held[0]).attendance == ABSENT
