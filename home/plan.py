@@ -75,29 +75,24 @@ def _story(priority, needs, sessions, user):
         yield f"{people} came to {count(len(over), 'event')}", _cost(over, needs.group, user)
         if changed := Feedback.objects.what_changed().filter(place__session__in=over)[:2]:
             yield "Three months later they say", " ".join(f"“{each.changed}”" for each in changed)
-    before, after = _figures_of(priority)
-    if before and after:
-        yield f"{priority.measure}: from {before} to {after}", "Our work is one of several things that affect this"
-    elif before or after:
-        yield f"{priority.measure}: we start from {before or after}", "There’s no later figure yet"
+    if impact := impact_of(priority):
+        yield impact, "Our work is one of several things that affect this"
 
 
 def impact_of(priority):
     """ "Attendance: from 91.1% (2025/26) to 92.4% (2026/27)": the last figure before its year, and that of its year.
-    Empty until there are both."""
-    before, after = _figures_of(priority)
-    return f"{priority.measure}: from {before} to {after}" if before and after else ""
+    Until there are both, the latest is where the work starts from. Empty without a figure."""
+    measure = priority.measure
+    ours = measure.comparators.all()[:1] if measure else []
+    known = [each for line in ours for each in line.figures.all() if each.has_value and each.year <= priority.year]
+    said = [_in_words(figure, measure) for figure in known]
+    if len(known) > 1 and known[-1].year == priority.year:
+        return f"{measure}: from {said[-2]} to {said[-1]}"
+    return f"{measure}: we start from {said[-1]}" if known else ""
 
 
-def _figures_of(priority):
-    """The same two in words; one that isn't known is empty."""
-    measure, before, after = priority.measure, "", ""
-    for line in measure.comparators.all()[:1] if measure else []:
-        for figure in (each for each in line.figures.all() if each.has_value and each.year <= priority.year):
-            note = ", provisional" if figure.is_provisional else ""
-            text = f"{measure.format(figure.value)} ({figure.school_year}{note})"
-            before, after = (text, "") if figure.year < priority.year else (before, text)
-    return before, after
+def _in_words(figure, measure):
+    return f"{measure.format(figure.value)} ({figure.school_year}{', provisional' if figure.is_provisional else ''})"
 
 
 def _cost(sessions, group, user):

@@ -268,11 +268,7 @@ def close_group(request, group):
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
             *[f"{course} is cancelled" for course in courses],
-            *(
-                ["If a course’s cost has been shared, schools owe it until it’s withdrawn or credited"]
-                if courses
-                else []
-            ),
+            *(["If a course’s cost is already shared, schools still owe it"] if courses else []),
             *[f"{each.school}’s request for cover is cancelled: {each}" for each in cover],
             *[f"{part} stays open" for part in members.parts_of(group)],
             "Courses that have begun, shared staff and unpaid recharges carry on",

@@ -24,9 +24,7 @@ def asked(invoice, shares, recharges, *, only, by, before=None, why="", once="")
 def nobody_issues(invoice):
     """Those who can invite an organiser, in their summary. They may not see the shared invoice, so it isn't named."""
     group = invoice.group
-    line = (
-        "Its schools are sharing a cost, and it has no organiser or business manager to issue the recharges. Invite one"
-    )
+    line = "Its schools are sharing a cost, and nobody can issue the recharges. Invite an organiser"
     url = reverse("clusters:invite_to_group", args=[group.slug])
     outbox.tell(line, to=people_with(WHO_MAY[Permission.GROUP_INVITE_PEOPLE], on=group), about=group, url=url)
 
@@ -92,14 +90,8 @@ def issued(invoice, shares, recharges, *, by):
 
 def cancelled(invoice, mirror, shares, recharges, *, by):
     """The same schools learn why it is cancelled. The `recharges` of its `mirror` say what is paid back."""
-    _send(
-        "cancelled",
-        invoice,
-        _by_school(shares, recharges),
-        by=by,
-        mirror=mirror,
-        is_backdated=mirror.posting_on != timezone.localdate(),
-    )
+    said = {"mirror": mirror, "is_backdated": mirror.posting_on != timezone.localdate()}
+    _send("cancelled", invoice, _by_school(shares, recharges), by=by, **said)
 
 
 def schools_told(shares, recharges=()):

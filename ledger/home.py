@@ -61,9 +61,8 @@ def _to_issue(user):
     agreed = [invoice for invoice in invoices if not invoice.has_question and not invoice.awaits_replies]
     # Whether silence counts takes long to find out, so it's asked only where the last day to answer is over.
     if late := [invoice for invoice in invoices if invoice.awaits_replies and invoice.is_past_answers]:
-        agreed += (
-            SharedInvoice.objects.filter(pk__in=[each.pk for each in late]).select_related("group").ready_to_issue()
-        )
+        again = SharedInvoice.objects.filter(pk__in=[each.pk for each in late])
+        agreed += again.select_related("group").ready_to_issue()
     for invoice in [each for each in late if each not in agreed and not each.has_question][:AT_MOST]:
         text, url = f"{invoice}: not every school has replied", invoice.shares_url
         yield ToDo(text, str(invoice.group), "See who", url, invoice.answer_by, invoice.group)

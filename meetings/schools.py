@@ -87,9 +87,8 @@ def rows_of(meeting, posts=None):
     posts = posts or members.seated_posts(meeting.group, day)
     answers = _by_school(meeting.answers.select_related("given_by"), posts)
     attendance = _by_school(meeting.attendances.select_related("person"), posts) if meeting.has_begun else {}
-    followed = _successors_of(
-        [each for each, row in attendance.items() if row.state == Attendance.State.PRESENT and each not in posts]
-    )
+    came = [school for school, row in attendance.items() if row.state == Attendance.State.PRESENT]
+    followed = _successors_of([school for school in came if school not in posts])
     rows = []
     for school in dict.fromkeys([*(each for each in posts if each.pk not in followed), *attendance]):
         answer = answers.get(school)

@@ -119,7 +119,7 @@ def test_the_officer_hears_that_nobody_can_issue_recharges(cast, sign_in, news_t
     invoice = shared(cast, cast.partnership, cast.moss_bank, cast.brook_lane, by=cast.member)
     shares.agree(invoice.shares.get(school=cast.brook_lane), by=cast.organiser)
 
-    assert "no organiser or business manager to issue the recharges" in news_to(cast.officer)[0]
+    assert "nobody can issue the recharges" in news_to(cast.officer)[0]
     assert "Ask its chair or a governance officer" in words(sign_in(cast.member).get(invoice.get_absolute_url()))
 
 

@@ -51,9 +51,8 @@ def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
         post.save(update_fields=["starts_on", "ends_on", "category"])
     if (post.starts_on, post.category) != (before.starts_on, before.category):
         what = lower_first(post.get_category_display() or "governor")
-        history.record(
-            f"recorded {post.holder} as {what} since {dates.day(post.starts_on)}", by=by, about=post, school=post.school
-        )
+        text = f"recorded {post.holder} as {what} since {dates.day(post.starts_on)}"
+        history.record(text, by=by, about=post, school=post.school)
     if post.ends_on != before.ends_on:
         verb = "renewed" if before.ends_on and post.ends_on > before.ends_on else "set"
         text = f"{verb} the term of office of {post.user} as {post.title}, until {dates.day(post.last_day)}"

@@ -39,9 +39,8 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="",
     if other := _heads_in_the_way(post, by=by).first():
         problem = f"is {post.job_in_text} on this day. Choose a later one, or ask an officer"
         if other.starts_on > post.starts_on:
-            problem = (
-                f"becomes {post.job_in_text} on {dates.day(other.starts_on)}. Ask an officer about the time before"
-            )
+            day = dates.day(other.starts_on)
+            problem = f"becomes {post.job_in_text} on {day}. Ask an officer about the time before"
         raise ValidationError({"starts_on": f"{other.user} {problem}"})
     post.user, post.name = accounts.person_at(email, name), name.strip()
     return _offer(post, by=by)
@@ -126,9 +125,8 @@ def accept(post, *, by):
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
         _refuse_unless_passes(former, post.user)
-        post.ends_on = (
-            former.ends_on if former.successors.accepted().not_ended().exists() else None
-        )  # someone else follows then
+        someone_follows = former.successors.accepted().not_ended().exists()
+        post.ends_on = former.ends_on if someone_follows else None
         post.starts_on = former.ends_on = timezone.localdate()
         former.save(update_fields=["ends_on"])
     post.accepted_at = timezone.now()

@@ -58,12 +58,8 @@ def manager_joined(post, *, by):
     to = {*members.organisers(post.group), *chain.from_iterable(heads)}
     if post.replaces:
         to -= {post.replaces.user, post.offered_by}  # they hear of the handover
-    outbox.tell(
-        f"{post.user} {post.news}, and {'will see' if post.is_to_come else 'sees'} what its schools pay",
-        to=to,
-        about=post.group,
-        by=by,
-    )
+    line = f"{post.user} {post.news}, and {'will see' if post.is_to_come else 'sees'} what its schools pay"
+    outbox.tell(line, to=to, about=post.group, by=by)
 
 
 def declined(post, *, by):

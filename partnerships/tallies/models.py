@@ -55,9 +55,8 @@ class TermNumberQuerySet(models.QuerySet):
 
     def of_predecessors(self, school, year, tallies):
         """Those in `tallies` of the schools that `school` follows."""
-        return self.filter(
-            school__in=school.predecessions.confirmed().values("predecessor"), year=year, tally__in=tallies
-        )
+        former = school.predecessions.confirmed().values("predecessor")
+        return self.filter(school__in=former, year=year, tally__in=tallies)
 
 
 class TermNumber(OfSchoolYear):

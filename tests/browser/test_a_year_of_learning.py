@@ -134,7 +134,7 @@ def report_the_year(page, home):
     page.goto(home)
     follow(page, "Annual report")
 
-    for words in ("from 91.1% (2024/25) to 92.4% (2025/26)", "Breakfast before every exam", "Leader of Highfell"):
+    for words in ("we start from 92.4% (2025/26)", "Breakfast before every exam", "Leader of Highfell"):
         expect(page.get_by_role("main")).to_contain_text(words)
 
 

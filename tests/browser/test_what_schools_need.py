@@ -8,6 +8,8 @@ from django.utils import timezone
 from playwright.sync_api import expect
 
 from outbox.models import News
+from partnerships.audits import actions as audits
+from partnerships.models import NeedsAudit
 from tests.browser.axe import PHONE, assert_summary_links_focus, look
 from tests.browser.clicks import follow, press
 
@@ -21,6 +23,9 @@ def test_schools_say_what_they_need_and_it_becomes_a_course(open_page, sign_in_p
     ask_the_schools(office, cast.partnership)
     mail.wait_for("head@mossbank.example", "Choose your training priorities")
     answer(school)
+    audit = NeedsAudit.objects.get()
+    for other in cast.brook_lane, cast.college:  # members get the result of three answers or more
+        audits.answer(audit, other, themes=[audit.themes.get(text="Managing safely")], by=cast.organiser)
     close(office)
 
     told = News.objects.filter(line__startswith="What is needed most").values_list("reader__email", flat=True)

@@ -34,12 +34,8 @@ def record_attendance(session, marks, *, by):
     changed = [place for place in session.places.for_listing() if place in marks and _mark(place, *marks[place], by)]
     if changed:
         came = count(session.places.attended().count(), "person", "people")
-        history.record(
-            f"recorded that {came} came to “{course}” on {dates.moment(session.starts_at)}",
-            by=by,
-            group=course.group,
-            about=course,
-        )
+        text = f"recorded that {came} came to “{course}” on {dates.moment(session.starts_at)}"
+        history.record(text, by=by, group=course.group, about=course)
     awarded = [qualifications.award_or_withdraw(place, by=by) for place in changed]
     return [qualification for qualification in awarded if qualification]
 
@@ -55,9 +51,8 @@ def record_stand_in(place, *, name, by):
     if before == name:
         return  # a second press
     record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
-    known = User.objects.filter(
-        posts__in=Post.objects.current().filter(school=place.school), name__iexact=name
-    ).distinct()
+    staff = Post.objects.current().filter(school=place.school)
+    known = User.objects.filter(pk__in=staff.values("user"), name__iexact=name)
     with constraints.checked(Place):
         course.places.filter(pk=place.pk).update(person=known[0] if len(known) == 1 else None, typed_name="", job="")
     record_attendance(place.session, {place: (Place.Attendance.ATTENDED, name)}, by=by)
