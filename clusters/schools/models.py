@@ -78,6 +78,10 @@ class SchoolQuerySet(ScopedQuerySet):
         """Those that no other school is confirmed to follow."""
         return self.exclude(_is_followed())
 
+    def going_on(self):
+        """Those that haven't closed, and that no other school is confirmed to follow."""
+        return self.without_successor().exclude(status=School.Status.CLOSED)
+
     def gone(self):
         """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor
         counts too; a proposal alone doesn't."""

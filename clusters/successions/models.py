@@ -5,6 +5,7 @@ from django.conf import settings
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
@@ -20,6 +21,10 @@ class SuccessionQuerySet(ScopedQuerySet):
 
     def confirmed(self):
         return self.filter(confirmed_at__isnull=False)
+
+    def completed(self):
+        """Confirmed ones whose old school has had its last day."""
+        return self.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
 
     def not_dismissed(self):
         return self.filter(dismissed_at=None)

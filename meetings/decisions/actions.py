@@ -119,7 +119,7 @@ def reply(decision, school, *, choice, reason="", by):
     given.choice, given.reason, given.given_by, given.given_at = choice, reason, by, timezone.now()
     given.full_clean()
     given.save()
-    former = school.predecessions.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
+    former = school.predecessions.completed()
     replaced = decision.replies.filter(school__in=former.values("predecessor"))  # its academy speaks for it now
     had_objected = had_objected or any(each.is_objection for each in replaced)
     replaced.delete()

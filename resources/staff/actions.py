@@ -204,7 +204,8 @@ def stop(shared, *, last_day, by):
 
 @transaction.atomic
 def stop_with_job(person, school, *, ends_on, by):
-    """Stop sharing `person` with their last job at `school`, where one ends on `ends_on`. Governing is no job."""
+    """Stop sharing `person` when their last job at `school` ends: on `ends_on` or later.
+    Being a governor doesn't count."""
     jobs = Post.objects.filter(user=person, school=school, accepted_at__isnull=False).exclude(job__in=BOARD)
     for post in jobs.order_by("starts_on"):
         if post.starts_on <= ends_on:

@@ -252,7 +252,7 @@ def _refuse_unless_reservable(course, school, number):
 def _refuse_too_many(course, school, number):
     """Raise ValidationError where `school` would have more than each is promised. Once the course is confirmed, they
     can have whatever is left, or wait for it."""
-    former = school.predecessions.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())
+    former = school.predecessions.completed()
     has = course.places.not_cancelled().filter(Q(school=school) | Q(school__in=former.values("predecessor")))
     allowed = max(course.places_per_school - has.count(), 0)
     if number > allowed and not course.confirmed_at:
@@ -276,7 +276,7 @@ def why_not_there(place):
     if not posts.current().exists():
         return f"{place.person} doesn’t have a role at {place.school}. Choose someone who does."
     if place.session and not posts.still_there_on(timezone.localdate(place.session.starts_at)).exists():
-        goes_on = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=place.school_id)
+        goes_on = School.objects.going_on().filter(pk=place.school_id)
         return f"{place.person} will have left by then. Choose someone else." if goes_on.exists() else ""
     return ""
 

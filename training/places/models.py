@@ -60,7 +60,7 @@ class PlaceQuerySet(ScopedQuerySet):
         together."""
         posts = Post.objects.still_there_on(OuterRef("day")).filter(user=OuterRef("person"), school=OuterRef("school"))
         day = Coalesce(TruncDate("session__starts_at", tzinfo=dates.LONDON), Value(timezone.localdate()))
-        goes_on = School.objects.without_successor().exclude(status=School.Status.CLOSED).filter(pk=OuterRef("school"))
+        goes_on = School.objects.going_on().filter(pk=OuterRef("school"))
         named = self.held().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
         now = timezone.now()
         ahead = named.filter(course__sessions__starts_at__gt=now).exclude(session__starts_at__lte=now)
