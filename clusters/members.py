@@ -17,7 +17,9 @@ from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
 from clusters.permissions.scope import PARTS
 from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, LEADERS, Job, Permission, Role, job_rank
 from clusters.schools.models import school_names
+from common.wording import listed
 
+NOBODY_TOLD = "Nobody was told, because nobody has signed up there yet. Please contact them."
 ENOUGH_ORGANISERS = 2
 """With fewer, nobody stands in for the one who is away, and nobody is left to hand over when they go."""
 
@@ -150,6 +152,13 @@ def with_budget_holders(schools):
     """The ids of those of `schools` that have a head teacher or business manager who joined."""
     posts = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS)
     return set(posts.values_list("school", flat=True))
+
+
+def not_signed_up(leaders):
+    """A sentence, in a list, about the schools where nobody can be told. `leaders` is [(school, its people)]."""
+    missing = [str(school) for school, people in leaders if not people]
+    verb = "haven’t" if len(missing) > 1 else "hasn’t"
+    return [f"{listed(missing)} {verb} signed up yet. Please contact them"] if missing else []
 
 
 def budget_holders_by_school(schools):

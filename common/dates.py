@@ -60,8 +60,11 @@ def near_day(value):
     """ "Thursday 14 January", from a date or a datetime. A day that is far from today has its year, so that a mistyped
     one shows."""
     local = in_london(value)
-    is_near = abs(local.toordinal() - timezone.localdate().toordinal()) <= DAYS_WITHOUT_YEAR
-    return _without_year(local) if is_near else day(local)
+    return _without_year(local) if _is_near(local) else day(local)
+
+
+def _is_near(value):
+    return abs(value.toordinal() - timezone.localdate().toordinal()) <= DAYS_WITHOUT_YEAR
 
 
 def _without_year(value):
@@ -69,9 +72,12 @@ def _without_year(value):
 
 
 def near_days(first, last):
-    """ "Thursday 14 January", "15 to 19 February" or "21 December to 1 January"."""
+    """ "Thursday 14 January", "15 to 19 February" or "21 December to 1 January"; with years if they are far from
+    today, or from each other."""
     if first == last:
         return near_day(first)
+    if not (_is_near(first) and _is_near(last)) or (last - first).days > DAYS_WITHOUT_YEAR:
+        return f"{short_day(first).removesuffix(f' {last.year}')} to {short_day(last)}"
     return f"{first.day}{'' if first.month == last.month else f' {first:%B}'} to {last.day} {last:%B}"
 
 

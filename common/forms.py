@@ -19,6 +19,7 @@ MONTHS += ("august", "september", "october", "november", "december")
 CLOCK = re.compile(r"(?P<hour>\d{1,2})(?:[:.]?(?P<minute>\d{2}))?(?P<half>am|pm)?")
 
 MOST_YEARS_AHEAD = 30
+FIRST_YEAR = 1950
 """Longer than any contract lasts, and less than 2072 typed for 2027."""
 
 
@@ -141,6 +142,8 @@ class DateField(forms.Field):
         self.run_validators(parsed)
         if parsed.year > timezone.localdate().year + MOST_YEARS_AHEAD:
             raise ValidationError(f"Check the year: {parsed.year} is too far ahead", code="year")
+        if parsed.year < FIRST_YEAR:
+            raise ValidationError(f"Check the year: {parsed.year} is too long ago", code="year")
         return parsed
 
     def has_changed(self, initial, data):

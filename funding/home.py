@@ -19,7 +19,7 @@ def waiting_for(user):
     if not roles_of(user).awarding:
         return []
     disagreements = _to_answer(user, FundingRequest.objects.filter(budget__group__in=_run_by(user)))
-    return soonest([*_panels(user), *_own(user), *disagreements, *_to_pay(user), *_to_record(user)])
+    return soonest([*_panels(user), *_own(user), *disagreements, *_to_plan(user), *_to_pay(user), *_to_record(user)])
 
 
 def waiting_in(authority, officer):
@@ -65,11 +65,20 @@ def _run_by(user):
 
 def _to_answer(user, requests):
     """The schools of `requests` that disagree with a decision, if `user` can answer them."""
-    for asks in requests.to_answer().for_guard().order_by("disagreement__answer_by")[:AT_MOST]:
+    requests = requests.to_answer().select_related("budget", "school", "disagreement", "decided_by")
+    for asks in requests.prefetch_related("partners", "votes").order_by("disagreement__answer_by")[:AT_MOST]:
         if not why_not_answered_by(user, asks):
             text, due = f"{asks.school.short_name} disagrees with a decision", asks.disagreement.answer_by
             url = reverse("funding:answer_disagreement", args=[asks.pk])
             yield ToDo(text, str(asks.budget), "Answer", url, due, asks.school)
+
+
+def _to_plan(user):
+    """Money for which schools can't ask yet."""
+    groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
+    for budget in Budget.objects.current().without_panel(groups) if groups else ():
+        url = reverse("funding:plan_rounds", args=[budget.pk])
+        yield ToDo("Plan when the panel meets", str(budget), "Plan", url, about=budget.group)
 
 
 def _to_pay(user):
@@ -84,7 +93,9 @@ def _to_pay(user):
 def _to_record(user):
     """What the funds of those groups are to pay, and nobody has recorded as paid."""
     groups = roles_of(user).places_with("group", MONEY_MANAGERS)
-    recharges = Recharge.objects.payable_by_funds_of(groups).unrecorded().due().for_paying()
+    recharges = Recharge.objects.payable_by_funds_of(groups).unrecorded().due().order_by("due_on", "pk")
+    columns = ("left_pence", "to_confirm_pence", "due_on", "invoice__title", "invoice__group__name")
+    recharges = recharges.select_related("invoice__group").only(*columns, "invoice__group__slug")
     for invoice, owed in groupby(recharges, key=lambda recharge: recharge.invoice):
         owed = list(owed)
         text = f"Record {pounds(sum(each.unrecorded_pence for each in owed))} once it has gone to the schools"

@@ -75,6 +75,11 @@ class BudgetQuerySet(ScopedQuerySet):
     def current(self):
         return self.filter(first_day__lte=timezone.localdate(), last_day__gte=timezone.localdate())
 
+    def without_panel(self, groups):
+        """Those of open `groups` for which no panel is planned, though they hold more than a reserve."""
+        rows = self.filter(group__in=groups, group__closed_at=None, amount_pence__gt=F("reserve_pence"), rounds=None)
+        return rows.select_related("group").order_by("pk")
+
     def in_year(self, year):
         """Those that begin in the school year from September of `year`."""
         return self.filter(first_day__range=(f"{year}-09-01", f"{year + 1}-08-31"))

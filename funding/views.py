@@ -5,7 +5,8 @@ from django.urls import reverse
 
 from clusters.models import Group, LocalAuthority
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Permission
+from clusters.permissions.people import people_with
+from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
 from common.money import pounds, short_pounds
 from common.pages import form_page
@@ -90,6 +91,12 @@ def _missing_figures(form):
     ]
 
 
+def _without_organiser(groups):
+    """A warning for each of `groups` in which nobody could award the money."""
+    alone = [group for group in groups if not people_with(WHO_MAY[Permission.FUNDING_RUN], on=group)]
+    return [f"{group} has no chair or organiser, so nobody can plan a panel yet." for group in alone]
+
+
 def _budget_page(request, form, act, **page):
     """A second page says what the formula comes to."""
 
@@ -122,9 +129,10 @@ def give(request, authority):
         actions.give(form.budgets, by=request.user)
         return redirect(f"{area}?year={year_of(form.cleaned_data['first_day'])}")
 
+    form = GiveForm(request.POST or None, authority=authority)
     return form_page(
         request,
-        GiveForm(request.POST or None, authority=authority),
+        form,
         act,
         title="Give clusters money",
         lead="One formula for all of them. You see what each gets before anything is saved.",
@@ -132,7 +140,7 @@ def give(request, authority):
             "title": f"{short_pounds(sum(each.amount_pence for each in form.budgets))} for "
             f"{count(len(form.budgets), 'cluster')}",
             "lead": "",
-            "warnings": _missing_figures(form),
+            "warnings": [*_missing_figures(form), *_without_organiser(form.cleaned_data["groups"])],
             "rows": [(each.group, f"{each.amount}\n{each.how_worked_out}") for each in form.budgets],
             "happens": [
                 "The clusters’ chairs and organisers will see this in their daily summary",
@@ -140,6 +148,7 @@ def give(request, authority):
             ],
             "button": "Give it",
         },
+        refusal="" if form.fields["groups"].queryset.exists() else "There are no clusters yet. Set one up first.",
         done="The clusters can award the money now.",
         back=area,
         back_name="Funding",

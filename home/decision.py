@@ -13,12 +13,9 @@ def page_of(decision, user):
     """All that the template needs."""
     meeting, came = decision.meeting, was_there(decision.meeting)
     replies = {reply.school_id: reply for reply in decision.replies.select_related("given_by")}
-    asked = asked_afterwards(came)
-    # An academy stands for its school only if it was there to be asked.
-    was_asked = not decision.why_closed or any(school.pk in replies and school not in came for school in asked)
-    shown = asked if was_asked else [school for school in came if not came[school]]
-    others = [school for school in dict.fromkeys([*came, *asked]) if school.pk in replies and school not in shown]
-    away = [(school, replies.get(school.pk)) for school in [*shown, *others]]
+    asked = asked_afterwards(came, until=decision.object_by)
+    others = [school for school in came if school.pk in replies and school not in asked]
+    away = [(school, replies.get(school.pk)) for school in [*asked, *others]]
     own = roles_of(user).seats.get(meeting.group_id, ())
     may_reply = [school for school in asked if school.pk in own and not decision.why_closed]
     return {

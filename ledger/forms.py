@@ -10,6 +10,7 @@ from clusters.models import Membership, School
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, PoundsField, ReasonField, VatField
+from common.validators import refuse_unlikely
 from documents.forms import UploadField
 from ledger import totals
 from ledger.models import HALF_A_YEAR, CfrCode, Fund, SharedInvoice
@@ -164,7 +165,9 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         label="The supplier’s invoice", required=False, help_text="For example, a PDF. The schools can open it"
     )
     invoiced_on = DateField(label="Invoice date", initial=timezone.localdate)
-    delivered_on = DateField(label="Delivery date", required=False, help_text="Or the day of the training")
+    delivered_on = DateField(
+        label="Delivery date", required=False, validators=[refuse_unlikely], help_text="Or the day of the training"
+    )
     net = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=1)
     vat = VatField()
     payer = forms.ChoiceField(

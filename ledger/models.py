@@ -335,11 +335,6 @@ class SharedInvoice(models.Model):
         """What is shown of it everywhere."""
         return facts(self, but=("into_fund", "how_it_is_split") if self.is_payout else ())
 
-    @property
-    def is_old(self):
-        """Whether the invoice date is so long ago that its year may be mistyped."""
-        return self.invoiced_on < timezone.localdate() - HALF_A_YEAR
-
     def why_too_early(self, day):
         """Why its recharges can't be posted or paid on `day`; empty if they can. A day may be some months before the
         invoice, to close a year. An earlier one probably has a mistyped year."""

@@ -207,6 +207,8 @@ class Overview:
         )
         if invoice.is_asked and not invoice.is_issued:
             agreed += f", by {dates.short_day(invoice.answer_by)}"
+        if not self.asked and (invoice.is_asked or invoice.is_issued):
+            agreed = "Nobody needs to"
         left = len({recharge.debtor if invoice.is_payout else recharge.payer for recharge in self.unpaid})
         settled = "Cancelled" if invoice.is_issued and invoice.is_cancelled else "All paid"
         if invoice.is_payout:

@@ -1,6 +1,7 @@
 """What the page of a shared invoice says before anyone is told: what each school pays, how, and who is asked."""
 
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 from django.utils.functional import cached_property
 
 from clusters import members
@@ -8,7 +9,7 @@ from clusters.permissions.table import Permission
 from clusters.schools.models import in_number, tell_apart
 from common.wording import listed
 from ledger import actions
-from ledger.models import Recharge, SharedInvoice
+from ledger.models import HALF_A_YEAR, Recharge, SharedInvoice
 from ledger.parties import is_member
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import asking
@@ -93,6 +94,12 @@ class Preview:
         names = listed(f"{recharge.payer} ({recharge.left})" for recharge in invoiced)
         others = len([recharge for recharge in self.recharges if is_member(recharge.payer)]) > len(invoiced)
         return f"With VAT, by invoice: {names}.{' The others pay by journal transfer.' if others else ''}"
+
+    @property
+    def odd_dates(self):
+        """(name, day) of those so far from today that their year may be mistyped."""
+        days = {"invoice date": self.invoice.invoiced_on, "delivery date": self.invoice.delivered_on}
+        return [(name, day) for name, day in days.items() if day and abs(day - timezone.localdate()) > HALF_A_YEAR]
 
     @cached_property
     def same_invoices(self):

@@ -252,7 +252,7 @@ def ask(request, invoice):
         shows=(str(invoice.version), "Someone has just changed this shared invoice. Go back and check it first."),
         refusal=invoice.why_closed or asking.who_cannot_agree(shares),
         button="Ask the schools",
-        done="We’re asking the schools to agree.",
+        done=members.NOBODY_TOLD if others and not told else "We’re asking the schools to agree.",
         back=invoice,
     )
 
@@ -361,9 +361,4 @@ def _cancelling(invoice):
 def _who_is_told(shares, recharges=()):
     """(people who get an email about `shares` and `recharges`, a sentence in a list on the schools where nobody can)"""
     people = members.budget_holders_by_school(schools_told(shares, recharges))
-    missing = [str(school) for school, leaders in people if not leaders]
-    told = list(dict.fromkeys(person for _, leaders in people for person in leaders))
-    if not missing:
-        return told, []
-    verb = "haven’t" if len(missing) > 1 else "hasn’t"
-    return told, [f"{listed(missing)} {verb} signed up yet. Please contact them"]
+    return list(dict.fromkeys(person for _, leaders in people for person in leaders)), members.not_signed_up(people)

@@ -34,8 +34,11 @@ def _audits(user):
 def _help(user):
     """Help that another school asks for or offers, and texts of another school that may be right."""
     led = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    waiting = HelpOffer.objects.waiting().where(user, may=Permission.HELP_VIEW).for_listing() if led else ()
-    for offer in waiting:
+    if not led:
+        return
+    # Ids first: with the names joined, PostgreSQL takes several times as long to plan it.
+    ids = list(HelpOffer.objects.waiting().where(user, may=Permission.HELP_VIEW).values_list("pk", flat=True))
+    for offer in HelpOffer.objects.filter(pk__in=ids).for_listing():
         asked, url = offer.request, offer.get_absolute_url()
         if offer.written_for:
             if offer.other(offer.written_for).pk in led:

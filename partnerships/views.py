@@ -124,13 +124,15 @@ def new_working_party(request, partnership):
     party = Group(
         kind=Group.Kind.WORKING_PARTY, authority=partnership.authority, managed_by=partnership, seats=partnership.seats
     )
+    schools = group_members.member_schools(partnership)
     return form_page(
         request,
-        WorkingPartyForm(request.POST or None, instance=party, schools=group_members.member_schools(partnership)),
+        WorkingPartyForm(request.POST or None, instance=party, schools=schools),
         lambda form: networks.start(form.instance, form.cleaned_data["schools"], by=request.user),
         title="Start a working party or network",
         lead="You become its organiser. Other schools join once they accept: their head teachers get an email.",
         button="Start it",
+        refusal="" if schools.exists() else f"{partnership} has no members yet. Invite some first.",
         done=lambda party: f"{party} has been set up, and you’re its organiser.",
         back=partnership,
     )

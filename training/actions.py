@@ -140,8 +140,9 @@ def _can_still_cancel(course):
 
 
 def gives_time_to_cancel(course):
-    """Whether confirming `course` now lets schools cancel free for some days."""
-    return _is_short(course) and _can_still_cancel(course)
+    """Whether confirming `course` now lets schools cancel free for some days. A place that is on an invoice is free
+    only once that is changed too."""
+    return _is_short(course) and places.takes_people(course) and not invoice_of(course)
 
 
 def _is_short(course):
@@ -169,11 +170,11 @@ def confirm(course, *, by):
     course.save()
     places.put_into_only_session(course)
     _record(f"confirmed “{course}”", course, by=by)
-    free_until = None
-    if gives_time_to_cancel(course):
-        free_until = max(course.free_until, timezone.localdate() + TIME_TO_CANCEL)
-        course.places.held().keep_free_until(timezone.localdate() + TIME_TO_CANCEL)
-    emails.confirmed(course, free_until=free_until, by=by)
+    last_day = timezone.localdate() + TIME_TO_CANCEL
+    if _is_short(course) and _can_still_cancel(course):
+        course.places.held().keep_free_until(last_day)
+    free_until = max(course.free_until, last_day) if gives_time_to_cancel(course) else None
+    emails.confirmed(course, is_short=_is_short(course), free_until=free_until, by=by)
     return course
 
 

@@ -33,9 +33,9 @@ def changed(course, news, *, by):
     outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
-def confirmed(course, *, free_until=None, by):
-    """Each school is told its places and names who comes. The people named are told when and where. `free_until`: it
-    is short of people, and schools can cancel until then."""
+def confirmed(course, *, is_short=False, free_until=None, by):
+    """Each school is told its places and names who comes. The people named are told when and where. If it `is_short`
+    of people, schools may be able to cancel `free_until` a day."""
     places = [*course.places.held().for_listing(), *course.queue().for_listing()]
     for school in dict.fromkeys(place.school for place in places):
         theirs = [place for place in places if place.school == school]
@@ -47,6 +47,7 @@ def confirmed(course, *, free_until=None, by):
             include_by=True,
             attachments=_notes(course, theirs),
             school=school,
+            is_short=is_short,
             free_until=free_until,
             places=[place for place in theirs if place.is_held],
             waits=sum(place.is_waiting for place in theirs),

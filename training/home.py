@@ -24,7 +24,8 @@ HOSTING, GOING, WAITING, INVITED = "Hosting", "Going", "On the waiting list", "Y
 
 def waiting_for(user):
     """The first ToDos of `user` in training."""
-    return soonest([*_places(user), *_swaps(user), *_courses(user), *_attendance(user), *_schools(user)])
+    run = Course.objects.run_by(user)
+    return soonest([*_places(user), *_swaps(user), *_courses(run), *_attendance(run), *_schools(user)])
 
 
 def diary(user, *, at_most=AT_MOST):
@@ -102,18 +103,18 @@ def _schools(user):
         yield ToDo(text, str(each.group), "Answer", url, about=each.group, since=each.training_help_asked_at)
 
 
-def _courses(user):
-    """Courses that the person runs, shortly before their decision date and after it."""
-    courses = Course.objects.run_by(user).undecided(by=timezone.localdate() + AHEAD)
+def _courses(run):
+    """Courses that the person has to `run`, shortly before their decision date and after it."""
+    courses = run.undecided(by=timezone.localdate() + AHEAD)
     courses = courses.select_related("group").only("title", "decide_on", "group__name")
     for course in courses.order_by("decide_on", "pk")[:AT_MOST]:
         text, group = f"{course}: is it going ahead?", course.group
         yield ToDo(text, str(group), "Decide", course.get_absolute_url(), course.decide_on, group)
 
 
-def _attendance(user):
+def _attendance(run):
     """Sessions of the person's courses that have begun and where someone's attendance or result isn't recorded yet."""
-    sessions = Session.objects.to_mark().filter(course__in=Course.objects.run_by(user).values("pk"))
+    sessions = Session.objects.to_mark().filter(course__in=run.values("pk"))
     sessions = sessions.select_related("course__group").only("ends_at", "course__title", "course__group__name")
     for session in sessions.order_by("ends_at", "pk")[:AT_MOST]:
         text, url = f"{session.course}: who came?", reverse("training:attendance", args=[session.pk])

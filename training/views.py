@@ -143,19 +143,18 @@ def open_(request, course):
     schools = members.budget_holders_by_school(course.schools())
     sessions = [f"{session}, {session.where}" for session in course.sessions.for_listing()]
     happens = [f"Schools of {course.for_whom} can reserve up to {count(course.places_per_school, 'place')} each"]
-    if missing := [str(school) for school, leaders in schools if not leaders]:
-        happens.append(f"{listed(missing)} can’t be told, because nobody there has signed up yet. Please contact them")
+    told = [person for people in told_of_opening(course.groups) for person in people]
     return form_page(
         request,
         None,
         lambda _: actions.open_for_places(course, by=request.user),
         title="Open the course for places",
         rows=[("Sessions", "\n".join(sessions) or "None yet. Schools won’t know when the course is")],
-        happens=happens,
-        told=[person for people in told_of_opening(course.groups) for person in people],
+        happens=[*happens, *members.not_signed_up(schools)],
+        told=told,
         button="Open the course",
         refusal=course.why_closed,
-        done="The course is open, and we’re telling the schools.",
+        done=f"The course is open{', and we’re telling the schools' if told else ''}.",
         back=course,
     )
 

@@ -200,7 +200,7 @@ class Preview:
         """What to think of most, in a few words for beside the button: the warnings may be out of sight."""
         if self.who_is_closed:
             return self.who_is_closed
-        if self.is_timed and not self.is_several and not self.free:
+        if self.is_timed and not self.is_several and self.schools and not self.free:
             return "No school is free"
         if self.lacks_term_dates:
             return "Check it’s term time"

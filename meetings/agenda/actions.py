@@ -182,7 +182,7 @@ def remove_paper(paper, *, by):
 def why_paper_stays(meeting, *, by):
     """Why `by` can't remove a paper of `meeting`; empty if they can. Afterwards, only those who run it do."""
     if meeting.why_closed and not by.has_perm(Permission.MEETING_MOVE, meeting):
-        return f"{meeting.why_closed} Ask its organiser to remove the paper."
+        return "Only those who run the meeting can remove a paper now. Ask its organiser."
     return ""
 
 

@@ -1,5 +1,7 @@
 """Which schools were at a meeting, and which weren't."""
 
+from datetime import date
+
 from django.utils import timezone
 
 from clusters import members
@@ -24,10 +26,12 @@ def schools_away(meeting):
     return asked_afterwards(was_there(meeting))
 
 
-def asked_afterwards(came):
-    """The same from what `was_there` returns. For a school that has become an academy since, the academy is asked."""
+def asked_afterwards(came, *, until=None):
+    """The same from what `was_there` returns. For a school that has become an academy since, the academy is asked, if
+    that was by the day `until`."""
+    day = min(until or date.max, timezone.localdate())
     away = [school for school, is_there in came.items() if not is_there]
-    if closed := [school for school in away if school.closes_on and school.closes_on < timezone.localdate()]:
+    if closed := [school for school in away if school.closes_on and school.closes_on < day]:
         links = Succession.objects.confirmed().filter(predecessor__in=closed).exclude(successor=None)
         academies = {link.predecessor_id: link.successor for link in links.select_related("successor")}
         away = dict.fromkeys(academies.get(school.pk, school) for school in away)

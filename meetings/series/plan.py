@@ -33,6 +33,8 @@ class Plan:
         self.meetings = [self._meeting(day, self._host_on(day, form.schools)) for day in days]
         self.notes = [note for day in days for note in closures.warnings(schools, day, closed=self.closed)]
         self.notes += closures.beyond_terms(schools, days, known)
+        if days and not terms:
+            self.notes.append("We don’t have the term dates, so some of these may be in the holidays. Please check.")
         self.notes += clashes.of_series(self.meetings, schools)
         self.notes += [
             f"{meeting.host_school} will have left the group by {dates.near_day(day)}."

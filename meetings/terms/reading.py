@@ -18,7 +18,7 @@ from common.school_days import bank_holidays, in_a_row, weekdays
 from meetings.terms.models import ClosedDay, Term
 
 ONE_DAY, THREE_WEEKS, ELEVEN_WEEKS = timedelta(days=1), timedelta(days=20), timedelta(days=77)
-FIVE_MONTHS, HALF_A_YEAR, A_YEAR = timedelta(days=150), timedelta(days=183), timedelta(days=364)
+FIVE_MONTHS, ELEVEN_MONTHS, A_YEAR = timedelta(days=150), timedelta(days=335), timedelta(days=364)
 LONGEST_REASON = ClosedDay._meta.get_field("reason").max_length
 
 WEEKDAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
@@ -159,8 +159,9 @@ def closed_days_in(text, *, today):
         in_figures = {_date(match, today).year for match in DAY.finditer(line) if match["figures"]}
         for days in found:
             has_year = any(day.year in in_figures or str(day.year) in line for day in (days.first, days.last))
-            if days.first > today + 2 * HALF_A_YEAR and not has_year:  # a wrong weekday fits the year after
-                raise ValueError(f"{dates.day(days.first)} is over a year away. Add the year, and check any weekday")
+            # A day that has just passed, or one with a wrong weekday, is read as next year's.
+            if days.first > today + ELEVEN_MONTHS and not has_year:
+                raise ValueError(f"Do you mean {dates.day(days.first)}? Add the year, and check any weekday")
             on = list(weekdays(days.first, days.last))
             if not on:
                 raise ValueError(f"{dates.day(days.first)} is at a weekend, when schools are closed anyway")

@@ -48,15 +48,16 @@ def audit(request, audit):
 def open_audit(request, group):
     """Ask the schools what they need most."""
     audit = NeedsAudit(group=group, year=years.year_of() + 1, opened_by=request.user)
+    told = emails.who_is_asked(group)
     return form_page(
         request,
         AuditForm(request.POST or None, instance=audit),
         lambda form: actions.open_audit(form.instance, form.cleaned_data["themes"], by=request.user),
         title="Ask the schools what they need",
         happens=["You can’t change the themes once the schools are asked"],
-        told=emails.who_is_asked(group),
+        told=told,
         button="Ask the schools",
-        done="The audit of need is open, and we’re asking the schools.",
+        done=f"The audit of need is open{', and we’re asking the schools' if told else ''}.",
         back=reverse("partnerships:audits", args=[group.slug]),
         back_name="Audits of need",
     )

@@ -35,14 +35,15 @@ def add_move(request, group):
     own = members.schools_led_by(request.user, group)
     if not own:
         raise PermissionDenied
-    year = years.year_of()
+    year, schools = years.year_of(), members.member_schools(group)
     return form_page(
         request,
-        MoveForm(request.POST or None, schools=members.member_schools(group), own=own),
+        MoveForm(request.POST or None, schools=schools, own=own),
         lambda form: actions.add(Move(group=group, year=year, **form.cleaned_data), by=request.user),
         title="Add two schools that pupils move between",
         lead="Both schools tick what they have done. Nothing on the list is about a child.",
         button="Add them",
+        refusal="" if len(schools) > 1 else f"{group} has only one school so far.",
         done="We’re telling the other school.",
         back=reverse("partnerships:moves", args=[group.slug]),
         back_name="Moving up",

@@ -49,13 +49,15 @@ def post_notice(request, authority):
             "button": "Post it",
         }
 
+    form = NoticeForm(request.POST or None, instance=Notice(authority=authority, posted_by=request.user))
     return form_page(
         request,
-        NoticeForm(request.POST or None, instance=Notice(authority=authority, posted_by=request.user)),
+        form,
         lambda form: actions.post(form.instance, form.cleaned_data["groups"], by=request.user),
         title="Post a notice",
         lead="Nobody is told until you have checked it on the next page.",
         check=check,
+        refusal="" if form.fields["groups"].queryset.exists() else "A notice goes to groups. Set one up first.",
         done="The notice is posted.",
         back=authority,
     )

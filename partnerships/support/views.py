@@ -80,6 +80,7 @@ def ask_for_help(request, group):
             ],
             "button": f"Ask {count(len(form.cleaned_data['schools']), 'school')}",
         },
+        refusal="" if others else f"{group} has no other school to ask yet.",
         done="We’re asking the schools.",
         back=reverse("partnerships:support", args=[group.slug]),
         back_name="Schools helping schools",

@@ -88,16 +88,22 @@ def record_contract(request, group):
         return {
             "title": "Check before you record the contract",
             "rows": [(fact.label, fact.value) for fact in facts(form.instance)],
-            "happens": ["A school is in the contract once its head teacher or business manager joins"],
+            "happens": [
+                "A school is in the contract once its head teacher or business manager joins",
+                *members.not_signed_up(asked),
+            ],
             "told": [
                 f"{person}, {school}" for school, leaders in asked for person in leaders if person != request.user
             ],
             "button": "Record the contract",
         }
 
+    def done(_):
+        is_anyone_asked = members.with_budget_holders(form.cleaned_data["schools"])
+        return f"The contract is recorded.{' We’re asking the schools to join.' if is_anyone_asked else ''}"
+
     contract = Contract(group=group, recorded_by=request.user)
     form = RecordForm(request.POST or None, instance=contract, schools=members.member_schools(group))
-    asked = " We’re asking the schools to join."
     return form_page(
         request,
         form,
@@ -105,7 +111,7 @@ def record_contract(request, group):
         title="Record a contract",
         adds="a contract",
         check=check,
-        done=lambda _: f"The contract is recorded.{asked if form.cleaned_data['schools'] else ''}",
+        done=done,
         back=reverse("resources:contracts", args=[group.slug]),
         back_name="Contracts",
     )

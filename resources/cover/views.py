@@ -86,10 +86,16 @@ def ask_cover(request, group):
         refusal=actions.NOBODY_TO_ASK.format(group) if len(own) == 1 and not to_ask else "",
         button="Ask them now",
         check=check,
-        done="We’re asking the schools that could help. You’ll get an email when one accepts.",
+        done=_done,
         back=reverse("resources:cover", args=[group.slug]),
         back_name="Cover",
     )
+
+
+def _done(cover):
+    if not members.with_budget_holders(asked(cover)):
+        return members.NOBODY_TOLD
+    return "We’re asking the schools that could help. You’ll get an email when one accepts."
 
 
 def _asked(schools, *, by):
@@ -98,7 +104,7 @@ def _asked(schools, *, by):
     return {
         "happens": [
             f"{listed([str(school) for school in schools])} {'are' if len(schools) > 1 else 'is'} asked at once",
-            *[f"{school} hasn’t signed up yet. Please contact them" for school, people in leaders if not people],
+            *members.not_signed_up(leaders),
             "The first school that accepts names the person who comes, and you get an email",
             "Afterwards you say how many hours it was, and the other school confirms it",
         ],

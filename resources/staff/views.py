@@ -143,7 +143,7 @@ def ask_to_share(request, shared):
     """Ask the schools that are new in the timetable."""
     schools = [each.school for each in shared.schools.all() if not (each.asked_at or each.agreed_at)]
     leaders = members.budget_holders_by_school(schools)
-    nobody = [school for school, people in leaders if not people]
+    told = members.budget_holders(schools)
     own = [school for school, people in leaders if people == [request.user] and not shared.is_free]
     return form_page(
         request,
@@ -152,7 +152,7 @@ def ask_to_share(request, shared):
         title=f"Ask {count(len(schools), 'school')} to agree",
         rows=[("Schools", "\n".join(map(str, schools)))],
         warnings=[
-            *(f"{school} hasn’t signed up yet. Please contact them" for school in nobody),
+            *members.not_signed_up(leaders),
             *(
                 f"Only you can agree for {school}, and not if you ask. Let a colleague at {shared.employer} ask"
                 for school in own
@@ -162,10 +162,10 @@ def ask_to_share(request, shared):
             "Each school sees its times and what it would pay",
             "Nothing starts, and it pays nothing, until it agrees",
         ],
-        told=members.budget_holders(schools),
+        told=told,
         button="Ask them",
         refusal="" if schools else "All schools in the timetable have been asked.",
-        done="We’re asking the schools.",
+        done="We’re asking the schools." if told else members.NOBODY_TOLD,
         back=shared,
     )
 

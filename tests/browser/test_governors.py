@@ -70,7 +70,7 @@ def book_a_place(page):
 
 def record_who_came(page):
     """Weeks pass, and the session is over."""
-    Session.objects.update(starts_at=timezone.now() - timedelta(hours=2), ends_at=timezone.now())
+    Session.objects.update(starts_at=timezone.now() - timedelta(minutes=1), ends_at=timezone.now())
     page.goto(Course.objects.get().get_absolute_url())
     expect(page.get_by_role("table")).to_contain_text("Governor, Moss Bank")
     follow(page, "Record who came")

@@ -93,6 +93,8 @@ def test_a_time_of_day_happens_once_twice_or_never(day, shown, instants):
         (date(2027, 2, 15), "Monday 15 February"),
         (date(2027, 2, 19), "15 to 19 February"),
         (date(2027, 3, 1), "15 February to 1 March"),
+        (date(2027, 11, 19), "15 February to 19 November 2027"),
+        (date(2028, 2, 19), "15 February 2027 to 19 February 2028"),
     ],
 )
 def test_days_near_today_go_without_a_year(time_machine, last, reads):

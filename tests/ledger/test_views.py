@@ -2,6 +2,7 @@
 
 import io
 import re
+from datetime import date
 
 import openpyxl
 import pytest
@@ -17,7 +18,7 @@ from ledger.shares.actions import agree, query
 from outbox.models import Email
 from tests import factories
 from tests.ledger.pages import let_the_day_pass, page, share_of
-from tests.pages import hidden, press, queries, text, words
+from tests.pages import day_in, hidden, press, queries, text, words
 
 
 @pytest.fixture
@@ -148,6 +149,13 @@ def test_a_group_without_schools_says_so(db, sign_in):
     factories.post(organiser, cluster)
 
     assert "No schools in this group yet" in words(sign_in(organiser).get(page("draft", cluster)))
+
+
+@pytest.mark.parametrize(("field", "name"), [("invoiced_on", "invoice date"), ("delivered_on", "delivery date")])
+def test_a_date_in_the_wrong_year_is_pointed_out(seven, sign_in, typed, field, name):
+    response = sign_in(seven.organiser).post(page("draft", seven.cluster), typed | day_in(field, date(2016, 1, 5)))
+
+    assert f"The {name} is 5 January 2016. Is the year right?" in words(response)
 
 
 def test_an_invoice_that_is_there_already_is_named_to_those_who_may_see_it(seven, sign_in, typed, cast):

@@ -260,7 +260,7 @@ def test_opening_says_first_who_is_told_and_whom_to_contact(cast, draft, sign_in
 
     assert "2 other people get an email" in shown
     assert "Business manager, Moss Bank" in shown
-    assert "Quiet Lane Primary School can’t be told, because nobody there has signed up yet." in shown
+    assert "Quiet Lane Primary School hasn’t signed up yet. Please contact them" in shown
     assert "None yet. Schools won’t know when the course is" in shown
     assert "The course is open" in done
     assert "This course was opened on Monday 23 November 2026." in text(send(client, page("open", course)))

@@ -27,6 +27,7 @@ from tests.training.conftest import draft, on, opened
 from tests.training.events.typed import publish
 from training import actions as courses
 from training import tasks
+from training.costs.actions import BOOKED, share_cost
 from training.places import actions as places
 from training.tickets import actions as tickets
 
@@ -197,3 +198,27 @@ def test_nobody_is_named_who_will_have_left(cast, opened, on):
 
     with pytest.raises(ValidationError, match="will have left by then"):
         places.name(place, by=cast.sbm)
+
+
+def test_nobody_waits_for_an_event_that_is_no_longer_for_their_role(cast, sign_in, told):
+    event = publish(cast.cluster, by=cast.organiser, programme="", maximum="1")
+    first = tickets.book(event, [], by=cast.member)
+    tickets.book(event, [], by=cast.sbm)
+
+    submit(sign_in(cast.organiser), "training:change_event", event.pk, jobs=["head"])
+
+    assert event.tickets.get() == first
+    assert told()[cast.sbm.email][-1].startswith("You’re no longer on the waiting list")
+
+
+def test_free_days_arent_promised_for_a_place_that_is_on_an_invoice(cast, opened, on, emails_to):
+    course = opened(on(), minimum=5, maximum=12)
+    places.reserve(course, cast.moss_bank, by=cast.sbm)
+    cost = {"net_pence": 125_000, "vat_pence": 25_000, "invoiced_on": date(2026, 12, 14)}
+    share_cost(course, **cost, split=BOOKED, payer=cast.brook_lane, by=cast.organiser)
+
+    courses.confirm(course, by=cast.organiser)
+
+    body = " ".join(emails_to(cast.sbm)[-1].body.split())
+    assert "costs more than planned" in body
+    assert "cancel for free" not in body

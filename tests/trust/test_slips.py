@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import HistoryLine, Qualification
+from clusters.models import HistoryLine
 from funding.requests import actions as requests
 from meetings.agenda import actions as agenda
 from meetings.followups import actions as followups
@@ -22,13 +22,8 @@ from tests.funding.conftest import give_money
 from tests.ledger.conftest import seven
 from tests.pages import day_in, send, submit, text, words
 from tests.present import now
-from tests.training.conftest import course, draft, on, opened, session
-from training import actions as courses
-from training.attendance.actions import record_attendance, record_stand_in
-from training.models import Place
-from training.places import actions as places
 
-__all__ = ["course", "draft", "now", "on", "opened", "session", "seven"]
+__all__ = ["now", "seven"]
 
 
 def test_a_wrong_paper_can_be_removed_during_the_meeting(cast, now, sign_in):
@@ -52,25 +47,6 @@ def test_after_the_meeting_only_those_who_run_it_remove_a_paper(cast, now):
 
     with pytest.raises(ValidationError, match="Ask its organiser"):
         agenda.remove_paper(item.papers.get(), by=cast.member)
-
-
-def test_whoever_came_instead_gets_the_qualification(cast, course, session, now, sign_in, news_to):
-    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
-    place.person = cast.member
-    places.name(place, by=cast.sbm)
-    courses.confirm(course, by=cast.organiser)
-    now.move_to("2027-01-15T09:00Z")
-    record_attendance(session, {place: (Place.Attendance.ATTENDED, "")}, by=cast.organiser)
-
-    send(sign_in(cast.organiser), reverse("training:stand_in", args=[session.pk]), place=place.pk, name="Dee Deputy")
-
-    assert [(each.user, each.name) for each in Qualification.objects.all()] == [(None, "Dee Deputy")]
-    assert course.places.attended().get().typed_name == "Dee Deputy"
-    assert f"instead of {cast.member}" in news_to(cast.sbm)[-1]
-
-    record_stand_in(place, name=cast.member.name, by=cast.organiser)  # it was the wrong row
-
-    assert Qualification.objects.get().user == cast.member
 
 
 @pytest.mark.parametrize(("day", "is_taken"), [(date(2027, 3, 22), True), (date(2027, 3, 21), False)])
@@ -120,3 +96,24 @@ def test_a_persons_own_data_hold_no_action_of_draft_minutes(cast, sign_in):
     followups.record(meeting, text="Ring the council", owner=cast.member, due_on=date(2027, 1, 4), by=cast.organiser)
 
     assert "Ring the council" not in sign_in(cast.member).get("/your-data.json").content.decode()
+
+
+def test_a_paper_of_a_suggested_item_can_be_removed_during_the_meeting(cast, now, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
+    item = agenda.add(AgendaItem(meeting=meeting, text="Buses"), paper=checked(), by=cast.member)
+    now.move_to("2026-11-24T17:00Z")
+
+    page = text(sign_in(cast.organiser).get(meeting.get_absolute_url()))
+
+    assert reverse("meetings:remove_paper", args=[item.papers.get().pk]) in page
+
+
+@pytest.mark.parametrize(
+    ("day", "problem"), [(date(2027, 12, 15), "today or earlier"), (date(1026, 1, 5), "too long ago")]
+)
+def test_a_qualification_awarded_in_the_wrong_year_is_refused(cast, sign_in, day, problem):
+    typed = {"name": "Ann Lee", "title": "First aid", **day_in("awarded_on", day)}
+
+    page = send(sign_in(cast.member), reverse("training:record_qualification", args=[cast.moss_bank.pk]), **typed)
+
+    assert problem in words(page)

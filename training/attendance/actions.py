@@ -43,7 +43,7 @@ def record_attendance(session, marks, *, by):
 @transaction.atomic
 def record_stand_in(place, *, name, by):
     """Keep that the person called `name` attended instead of whoever was named for `place`, and gets what the course
-    awards instead of them: on their own record, if the school has one person of that name.
+    awards instead of them: on their own record, if `_person_called` finds them.
     Raises what `record_attendance` does."""
     course = Course.objects.locked(place.course)
     place, name = course.places.for_listing().get(pk=place.pk), " ".join(name.split())
@@ -51,10 +51,8 @@ def record_stand_in(place, *, name, by):
     if before == name:
         return  # a second press
     record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
-    staff = Post.objects.current().filter(school=place.school)
-    known = User.objects.filter(pk__in=staff.values("user"), name__iexact=name)
     with constraints.checked(Place):
-        course.places.filter(pk=place.pk).update(person=known[0] if len(known) == 1 else None, typed_name="", job="")
+        course.places.filter(pk=place.pk).update(person=_person_called(name, place), typed_name="", job="")
     record_attendance(place.session, {place: (Place.Attendance.ATTENDED, name)}, by=by)
     text = f"recorded that {name} came to “{course}” instead of {before}"
     history.record(text, by=by, school=place.school, about=course)
@@ -69,6 +67,15 @@ def record_everyone(session, *, by):
     marks = {place: (Place.Attendance.ATTENDED, "") for place in unmarked if not place.is_of(by)}
     record_attendance(session, marks, by=by)
     return len(marks)
+
+
+def _person_called(name, place):
+    """The one person called `name` at the school of `place`. None also if they have another place on the course or at
+    that time: nobody can be named for both."""
+    staff = Post.objects.current().filter(school=place.school)
+    known = User.objects.filter(pk__in=staff.values("user"), name__iexact=name)
+    others = (Place.objects.during(place.session) | Place.objects.filter(course=place.course)).exclude(pk=place.pk)
+    return known[0] if len(known) == 1 and not others.filter(person=known[0]).exists() else None
 
 
 def _mark(place, attendance, name, by):

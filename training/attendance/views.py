@@ -44,6 +44,7 @@ def attendance(request, session):
         back=course,
         session=session,
         unmarked=[place for place in places if not place.attendance],
+        has_names=any(place.is_named for place in places),
     )
 
 
@@ -52,7 +53,8 @@ def stand_in(request, session):
     """Record that someone else came than was named for a place."""
     places = session.places.named().for_listing()
     awards = [
-        "They get the qualification, on their own record if the name is exactly as in the portal",
+        f"They get the qualification{' if they pass' if session.course.pass_mark else ''}",
+        "It goes on their own record if the name is exactly as in the portal and they weren’t booked elsewhere",
         "Any result and certificate of the person who was booked is deleted",
     ]
     return form_page(

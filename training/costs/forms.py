@@ -4,6 +4,7 @@ from django import forms
 from django.utils import timezone
 
 from common.forms import Choice, DateField, PoundsField, VatField
+from common.validators import refuse_unlikely
 from ledger.forms import MOST_VAT
 from training.costs.actions import ATTENDED, BOOKED
 
@@ -26,7 +27,7 @@ class CostForm(forms.Form):
         empty_label="Choose a school",
         error_messages={"required": "Choose the school that pays the provider"},
     )
-    invoiced_on = DateField(label="Date of the course")
+    invoiced_on = DateField(label="Date of the course", validators=[refuse_unlikely])
     invoice_reference = forms.CharField(label="Invoice number", required=False, max_length=80)
 
     def __init__(self, *args, course, **kwargs):

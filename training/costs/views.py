@@ -39,7 +39,10 @@ def _parts(course, typed, user):
     return {
         "title": "Check the parts",
         "lead": f"{typed['payer']} pays {course.provider}.",
-        "rows": [(school, count(number, "place")) for school, number in places.items()],
+        "rows": [
+            ("Date of the course", dates.day(typed["invoiced_on"])),
+            *((school, count(number, "place")) for school, number in places.items()),
+        ],
         "warnings": _may_still_change(course) if typed["split"] == actions.BOOKED else [],
         "happens": ["No school is asked to agree before you have seen every share"],
         "button": "Save the invoice",

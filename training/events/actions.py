@@ -108,8 +108,7 @@ def change(event, items, *, seen, by):
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
     for_all = ticket_emails.without_link(changed)
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
-    if stored.is_public and not event.is_public:
-        tickets.turn_away(event)
+    tickets.turn_away(event)
     told = ticket_emails.changed(event, changed, lost, chose_moved)
     tickets.fill(event)
     return bool(told)

@@ -169,8 +169,8 @@ def change_event(request, event):
         if event.taken
         else "Nobody is told."
     )
-    if event.is_public and event.taken:
-        told += " If it stops being public, people it’s no longer for are taken off the waiting list, and told."
+    if event.taken:
+        told += " People it’s no longer for are taken off the waiting list, and told."
     return form_page(
         request,
         ChangeEventForm(request.POST or None, event=event),
@@ -196,7 +196,7 @@ def _closed_schools(form):
 @requires(Permission.COURSE_RUN, on=Event)
 def publish_event(request, event):
     """Let people book, once one has seen who is told."""
-    whom = lower_first(event.for_whom)
+    whom, told = lower_first(event.for_whom), event.invited()
     return form_page(
         request,
         None,
@@ -206,10 +206,10 @@ def publish_event(request, event):
             "Anyone can find the page on the internet and book" if event.is_public else f"Who can book: {whom}",
             f"{count(event.course.maximum, 'person', 'people')} can come. Others join a waiting list",
         ],
-        told=event.invited(),
+        told=told,
         button="Publish it",
         refusal=event.why_closed or ("It’s already been published." if event.is_published else ""),
-        done="It’s published, and we’re letting people know.",
+        done=f"It’s published{', and we’re letting people know' if told else ''}.",
         back=event,
     )
 

@@ -4,6 +4,7 @@ from itertools import dropwhile
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from accounts.models import User
 from clusters.models import Qualification
@@ -36,6 +37,12 @@ class QualificationForm(SharedForm, forms.ModelForm):
         self.fields["user"].queryset = staff.by_name()
         self.fields["user"].empty_label = "Nobody from the list"
         self.fields["user"].marks_optional = self.fields["name"].marks_optional = False
+
+    def clean_awarded_on(self):
+        day = self.cleaned_data["awarded_on"]
+        if day and day > timezone.localdate():
+            raise ValidationError("It must have been awarded today or earlier. Check the year")
+        return day
 
     def clean(self):
         cleaned = super().clean()

@@ -135,8 +135,8 @@ def let_in(ticket, *, instead_of, by):
 
 
 def turn_away(event):
-    """Take outsiders off the waiting list of `event` once it's private, and tell them. In the caller's transaction,
-    with the course locked."""
+    """Take those whom `event` is no longer for off its waiting list, and tell them. In the caller's transaction, with
+    the course locked."""
     others = [each for each in event.tickets.waiting().for_page() if not _is_for(event, each)]
     emails.turned_away(event, others)
     for ticket in others:

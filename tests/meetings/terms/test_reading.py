@@ -199,14 +199,14 @@ def test_closed_days_are_read_as_schools_write_them(text, closed):
         ("Easter", "We can’t read the day in “Easter”. Write it like 4 January"),
         ("12 Febuary, 22 March INSET", "We can’t read “12 Febuary”"),
         ("Saturday 9 January", "Saturday 9 January 2027 is at a weekend, when schools are closed anyway"),
-        ("Wednesday 5 January", "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday"),
+        ("Wednesday 5 January", "Do you mean Wednesday 5 January 2028? Add the year, and check any weekday"),
         (
             "4 January 2027, Wednesday 5 January",
-            "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday",
+            "Do you mean Wednesday 5 January 2028? Add the year, and check any weekday",
         ),
         (
             "4/1/27, Wednesday 5 January",
-            "Wednesday 5 January 2028 is over a year away. Add the year, and check any weekday",
+            "Do you mean Wednesday 5 January 2028? Add the year, and check any weekday",
         ),
         ("4 January 2027 to 4 January 2028", "Check the years in “4 January 2027 to 4 January 2028”"),
         (
@@ -381,3 +381,8 @@ def test_the_year_may_stand_before_the_season():
     (term,) = read("2028 autumn term: 4 September to 15 December").terms
 
     assert term.first_day == date(2028, 9, 4)
+
+
+def test_a_day_that_has_just_passed_isnt_taken_for_next_years():
+    with pytest.raises(ValueError, match="Do you mean Tuesday 4 January 2028"):
+        closed_days_in("4 January, 12 February INSET", today=date(2027, 1, 5))

@@ -1,0 +1,41 @@
+"""While schools and organisers are still missing, pages say so."""
+
+from django.urls import reverse
+
+from clusters.models import Post
+from clusters.permissions.table import Job
+from funding.models import Round
+from tests import factories
+from tests.funding.conftest import give_money
+from tests.pages import press, words
+
+
+def test_whoever_gives_money_is_warned_of_a_cluster_that_nobody_runs(cast, sign_in):
+    Post.objects.filter(group=cast.cluster).delete()
+    typed = {"groups": [cast.cluster.pk], "name": "SEND money", "per_school": "100"}
+    officer = sign_in(cast.officer)
+
+    page = press(officer, officer.get(reverse("funding:give", args=[cast.cluster.authority.code])), **typed)
+
+    assert f"{cast.cluster} has no chair or organiser" in words(page)
+
+
+def test_an_organiser_is_asked_to_plan_the_panel_until_they_have(cast, sign_in):
+    give_money(cast)
+    organiser = sign_in(cast.organiser)
+    assert "Plan when the panel meets" not in words(organiser.get(reverse("to_do")))
+
+    Round.objects.all().delete()
+
+    assert "Plan when the panel meets" in words(organiser.get(reverse("to_do")))
+    assert "Plan when the panel meets" not in words(sign_in(cast.member).get(reverse("to_do")))
+
+
+def test_a_notice_isnt_written_before_there_is_a_group(sign_in, db):
+    authority = factories.authority()
+    officer = factories.person()
+    factories.post(officer, authority, Job.OFFICER)
+
+    page = sign_in(officer).get(reverse("partnerships:post_notice", args=[authority.code]))
+
+    assert "Set one up first" in words(page)
