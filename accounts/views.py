@@ -75,6 +75,7 @@ def name(request):
         NameForm(request.POST or None, instance=request.user),
         lambda form: form.instance.save(update_fields=["name"]),  # the rest may have changed since it was read
         title="Change your name",
+        happens=["History keeps the name that you had at the time. The record of a shared invoice shows both"],
         done="Your name has been changed.",
         back="accounts:settings",
         back_name="Your account",

@@ -15,6 +15,7 @@ from clusters.schools.search import CLOSE_ENOUGH, telling
 from common.editing import SharedForm
 from common.forms import Choice, DateField, ReasonField
 from common.validators import FURTHEST_AHEAD, refuse_unlikely
+from common.wording import comparable
 
 PROFILES = [
     (
@@ -240,10 +241,8 @@ def _names_of(school):
 
 
 def _plain(text):
-    """`text` without what people type differently: capitals, spaces, punctuation, CE or Church of England for CofE."""
-    text = re.sub(r"[’‘'`.]", "", text.casefold().replace("&", " and "))
-    text = " ".join(re.sub(r"[^\w]|_", " ", text).split())
-    return re.sub(r"\b(ce|c of e|church of england)\b", "cofe", text)
+    """`text` to compare, with CofE for CE and Church of England."""
+    return re.sub(r"\b(ce|c of e|church of england)\b", "cofe", comparable(text))
 
 
 def _describe(school, memberships=()):

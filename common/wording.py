@@ -1,5 +1,7 @@
 """Plain words: lists and counts, what Django and allauth say on forms, and the names of browsers."""
 
+import re
+
 from django.core.exceptions import ValidationError
 
 LABELS = {
@@ -108,6 +110,12 @@ class _Gaps(dict):
 
     def __missing__(self, key):
         return ""
+
+
+def comparable(text):
+    """`text` without what people type differently: capitals, spaces and punctuation. Phones type ’ for '."""
+    text = re.sub(r"[’‘'`.]", "", text.casefold().replace("&", " and "))
+    return " ".join(re.sub(r"[^\w]|_", " ", text).split())
 
 
 def short_school_name(name):

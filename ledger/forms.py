@@ -7,6 +7,7 @@ from django import forms
 from django.utils import timezone
 
 from clusters.models import Membership, School
+from clusters.schools.models import tell_apart
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, PoundsField, ReasonField, VatField
@@ -155,7 +156,7 @@ def members_and(others, group):
     """The schools and then the partners in `group` today, and `others` that aren't."""
     memberships = Membership.objects.current().filter(group=group)
     members = School.objects.filter(pk__in=memberships.values("school"))
-    return list(dict.fromkeys([*sorted(members, key=lambda school: school.is_partner), *others]))
+    return tell_apart(dict.fromkeys([*sorted(members, key=lambda school: school.is_partner), *others]))
 
 
 class InvoiceForm(SharesForm, forms.ModelForm):

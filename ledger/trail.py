@@ -18,8 +18,14 @@ def trail(invoice):
     if decision := original.decision:
         meeting = decision.meeting
         steps.append((meeting.starts_at, str(meeting.group), f"decided: {decision}", original.number))
-    lines = HistoryLine.objects.filter(about__in=numbers).order_by("pk")
-    return steps + [(line.at, line.actor_name, line.text, numbers[line.about]) for line in lines]
+    lines = HistoryLine.objects.filter(about__in=numbers).select_related("actor").order_by("pk")
+    return steps + [(line.at, _who(line), line.text, numbers[line.about]) for line in lines]
+
+
+def _who(line):
+    """People choose their own name, so someone could act under a colleague's and then change it back."""
+    is_renamed = line.actor and str(line.actor) != line.actor_name
+    return f"{line.actor_name} (now {line.actor})" if is_renamed else line.actor_name
 
 
 def rows(invoice):

@@ -122,7 +122,7 @@ class MeetingQuerySet(ScopedQuerySet):
     def fingerprint(self):
         """A value that changes whenever a calendar of these meetings does. However many they are, the database answers
         with one line for each place where a group meets."""
-        host = [f"host_school__{field}" for field in ("name", "street", "town", "postcode")]
+        host = [f"host_school__{field}" for field in ("name", "local_name", "street", "town", "postcode")]
         places = self.order_by().values_list("group__name", *host).annotate(Count("pk"), Max("changed_at"))
         return hashlib.sha256(repr(sorted(map(repr, places))).encode()).hexdigest()
 

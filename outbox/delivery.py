@@ -144,6 +144,7 @@ def message_of(email):
     if unsubscribe:
         headers |= {"List-Unsubscribe": f"<{unsubscribe}>", "List-Unsubscribe-Post": "List-Unsubscribe=One-Click"}
     frame = {"email": email, "unsubscribe": unsubscribe, "portal_name": settings.PORTAL_NAME}
+    frame["has_calendar_files"] = sum(kind.startswith("text/calendar") for _, kind, _ in email.attachments) > 1
     body = email.body + "\n\n" + rendering.fill("outbox/emails/foot", frame)
     message = EmailMultiAlternatives(
         subject=email.subject,

@@ -111,7 +111,9 @@ def _not_invited(course, places):
 
 
 def _send(template, course, to, *, by, **context):
+    """An email with a file goes to `by` too, whose calendar has to follow."""
     facts_said = {"course": course, "facts": facts(course)}
+    context.setdefault("include_by", bool(context.get("attachments")))
     outbox.send(f"training/emails/{template}", to=to, about=course, by=by, **facts_said, **context)
 
 

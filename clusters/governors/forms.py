@@ -15,6 +15,7 @@ from clusters.people.models import Category
 from clusters.permissions.table import BOARD
 from common import dates
 from common.forms import Choice
+from common.wording import comparable
 
 DAYS = {
     "starts": "Term of office begins",
@@ -67,7 +68,7 @@ class GovernorsForm(ListForm):
         self.by_school, self.known, self.chosen, self.problems = {}, {}, {}, []
         for post in Post.objects.governors_of(authority) if data is not None else ():
             self.by_school.setdefault(post.school_id, []).append(post)
-            for key in {post.user.email, post.holder.casefold()}:
+            for key in {post.user.email, comparable(post.holder)}:
                 self.known.setdefault(key, []).append(post)
         super().__init__(data, files, authority=authority)
         self.fields["text"].help_text = "With headings such as school, name, type of governor, term ends, course, date"
@@ -78,9 +79,9 @@ class GovernorsForm(ListForm):
             self.problems.append(f"Row {person.number} has no name. Add one, or delete the row")
             return
         schools, same = [person.line.school] if person.line.school else person.line.candidates, []
-        for key in filter(None, (person.email, person.name.casefold())):
+        for key in filter(None, (person.email, comparable(person.name))):
             same = [post for post in self.known.get(key, []) if not schools or post.school in schools]
-            if len(same) == 1:
+            if len(same) == 1 and (key == person.email or not _may_be_namesake(person)):
                 self.chosen[person.number] = same[0]
                 return
         if not same:
@@ -185,6 +186,12 @@ def _new_in(post, category, days):
     return new
 
 
+def _may_be_namesake(person):
+    """Whether a row has no school that we know, and says more than the name that fits."""
+    says_more = person.email or any(person.said.get(kind) for kind in ("school", "urn", "number"))
+    return bool(says_more) and not (person.line.school or person.line.candidates)
+
+
 def _new_ones(certificates):
     """[(certificate, school)] without those that are on record, or that stand in the list twice."""
     people, schools = {each.user_id for each, _ in certificates}, {school for _, school in certificates}
@@ -196,4 +203,5 @@ def _new_ones(certificates):
 
 
 def _key(certificate):
-    return certificate.user_id, certificate.name.casefold(), certificate.title.casefold(), certificate.awarded_on
+    holder = certificate.user_id or (certificate.school_id, comparable(certificate.name))
+    return holder, certificate.title.casefold(), certificate.awarded_on

@@ -5,7 +5,8 @@ from datetime import date, timedelta
 from django.conf import settings
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q, Value
-from django.db.models.functions import Coalesce
+from django.db.models.functions import Coalesce, Replace
+from django.db.models.lookups import IExact
 from django.utils import timezone
 
 from clusters.people.models import Post
@@ -49,8 +50,15 @@ class QualificationQuerySet(models.QuerySet):
         newer = Q(until__gt=OuterRef("until")) | Q(until=OuterRef("until"), pk__gt=OuterRef("pk"))
         newer = Qualification.objects.annotate(until=until).filter(newer, title__iexact=OuterRef("title"))
         of_user = newer.filter(user=OuterRef("user"))
-        of_name = newer.filter(user=None, school=OuterRef("school"), name__iexact=OuterRef("name"))
+        of_name = newer.filter(
+            IExact(_straight("name"), _straight(OuterRef("name"))), user=None, school=OuterRef("school")
+        )
         return self.annotate(until=until).exclude(Exists(of_user) | Exists(of_name))
+
+
+def _straight(name):
+    """The expression `name` with ' for ’, which phones type."""
+    return Replace(name, Value("’"), Value("'"), output_field=models.TextField())
 
 
 class Qualification(models.Model):

@@ -8,14 +8,25 @@ from clusters.models import LocalAuthority, School
 from clusters.schools.search import telling
 from common.editing import SharedForm
 from common.validators import refuse_account_numbers, refuse_invisible, refuse_links
+from common.wording import comparable
 
 A_FEW = 5
 
 
 def refuse_name_of_school(name, authority):
     """Refuse a partner the `name` of a school of `authority`, which others would take it for and pay."""
-    if name and School.objects.schools().of_authority(authority).called(name).exists():
+    if name and _passes_for(name, School.objects.schools().of_authority(authority)):
         raise ValidationError("There is a school with this name. Choose another name")
+
+
+def _passes_for(name, schools):
+    """Whether pages would show `name` like that of one of `schools`, a queryset. Most leave "Primary School" out."""
+    names = {each for both in schools.values_list("name", "local_name") for each in both if each}
+    return _as_shown(name) in map(_as_shown, names)
+
+
+def _as_shown(name):
+    return comparable(name).removesuffix(" school").removesuffix(" primary")
 
 
 class NameForm(SharedForm, forms.ModelForm):
@@ -41,7 +52,8 @@ class NameForm(SharedForm, forms.ModelForm):
         if self.instance.is_partner:
             refuse_name_of_school(name, self.instance.authority)
         fellows = members.schools_in(self.instance.memberships.not_ended().values("group"))
-        if name not in ("", self.instance.name) and fellows.other_than(self.instance).called(name).exists():
+        is_new = name not in ("", self.instance.name, self.instance.local_name)
+        if is_new and _passes_for(name, fellows.other_than(self.instance)):
             raise ValidationError("Another member of its groups has this name. Choose another name")
         return "" if name == self.instance.name else name
 

@@ -187,12 +187,16 @@ CLOSED_LAST = Case(When(status="closed", then=1), default=0)
 
 
 def tell_apart(schools):
-    """Let those of `schools` that share a name say their town too: there are many called Sacred Heart."""
+    """Let those of `schools` that share a name say their town too, or their postcode if they share that as well:
+    there are many called Sacred Heart. Return them in a list."""
     schools = list(schools)
-    names = {school.pk: school.short_name for school in schools}
-    times = Counter(names.values())
-    for school in schools:
-        school.names_its_town = times[names[school.pk]] > 1
+    for detail in ("town", "postcode"):
+        names = {school.pk: school.short_name for school in schools}
+        times = Counter(names.values())
+        for school in schools:
+            if times[names[school.pk]] > 1:
+                school.told_apart_by = getattr(school, detail)
+    return schools
 
 
 def in_number(members):
@@ -345,20 +349,20 @@ class School(models.Model):
     def get_absolute_url(self):
         return reverse("clusters:school", kwargs={"pk": self.pk})
 
-    names_its_town = False
-    """Whether another school of the same name stands beside it; `tell_apart` sets it."""
+    told_apart_by = ""
+    """Its town or postcode, if another school of the same name stands beside it; `tell_apart` sets it."""
 
     @property
     def display_name(self):
-        return self._with_town(self.local_name or self.name)
+        return self._told_apart(self.local_name or self.name)
 
     @property
     def short_name(self):
         """As its neighbours say it: "Moss Bank" for Moss Bank Primary School."""
-        return self._with_town(short_school_name(self.local_name or self.name))
+        return self._told_apart(short_school_name(self.local_name or self.name))
 
-    def _with_town(self, name):
-        return f"{name}, {self.town}" if self.names_its_town and self.town else name
+    def _told_apart(self, name):
+        return f"{name}, {self.told_apart_by}" if self.told_apart_by else name
 
     @property
     def number(self):

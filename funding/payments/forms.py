@@ -3,6 +3,7 @@
 from django import forms
 
 from clusters import members
+from clusters.schools.models import tell_apart
 from funding.payments.actions import school_paid_for
 
 
@@ -14,7 +15,7 @@ class MoveForm(forms.Form):
     def __init__(self, *args, request, **kwargs):
         super().__init__(*args, **kwargs)
         schools = members.member_schools(request.budget.group).other_than(school_paid_for(request))
-        self.schools = {str(school.pk): school for school in schools}
+        self.schools = {str(school.pk): school for school in tell_apart(schools)}
         self.fields["school"].choices = [
             ("", "Choose one"),
             *self.schools.items(),

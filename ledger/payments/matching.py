@@ -24,6 +24,7 @@ ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "co
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""
 PHASES = {"high", "infant", "junior", "nursery", "primary"}
+FAITHS = {"catholic": "rc", "rc": "rc", "ce": "ce", "cofe": "ce", "england": "ce"}
 """Those of them that tell two schools of one name apart."""
 
 
@@ -154,9 +155,10 @@ class _Open:
 
     def _why_not_by_name(self, line, recharges):
         """Why `line` may not pay the `recharges` although it has their school's name; empty otherwise."""
-        said = _phases(_words(line.text))
+        if len({self.others[recharge] for recharge in recharges}) > 1:
+            return "Several schools have that name"
         for recharge in recharges:
-            if said and (own := _phases(self.names[recharge])) and not said & own:
+            if _differ(_words(line.text), self.names[recharge]):
                 return "It may be from another school of that name"
             if line.pence < 0 and not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
                 return "Money went out, but this school is to pay"
@@ -172,7 +174,7 @@ class _Open:
         words, fits = set(_words(line.text)), {}
         for recharge, name in self.names.items():
             if self.left[recharge] and name & words and (name - ORDINARY or name) <= words:
-                fits[recharge] = len(name & words)
+                fits[recharge] = len(name - ORDINARY), len(name & words)
         named = [recharge for recharge, number in fits.items() if number == max(fits.values())]
         return [recharge for recharge in named if not self.why_unlikely(line, recharge)] or named
 
@@ -208,8 +210,17 @@ class _Open:
         return sum(self.left[recharge] for recharge in recharges)
 
 
+def _differ(words, others):
+    """Whether two names say different phases, or different faiths."""
+    return any(kinds(words) and kinds(others) and not kinds(words) & kinds(others) for kinds in (_phases, _faiths))
+
+
 def _phases(words):
     return {word.removesuffix("s") for word in words} & PHASES
+
+
+def _faiths(words):
+    return {FAITHS[word] for word in words if word in FAITHS}
 
 
 def _codes(line):

@@ -7,10 +7,12 @@ from clusters.models import School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
+from clusters.schools.models import tell_apart
 from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page, press
 from ledger.models import Payment, Recharge
+from ledger.parties import is_member
 from ledger.payments import actions, matching
 from ledger.payments.forms import BankFileForm, PaymentForm, UndoForm
 
@@ -50,6 +52,9 @@ def match(request):
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
         payments = matching.payments_near(lines, recharges)
         matches = matching.match(lines, recharges.unrecorded().for_paying(), own=own, payments=payments)
+        tell_apart(
+            party for each in matches for party in (each.recharge.payer, each.recharge.payee) if is_member(party)
+        )
         others = len(set(lines) - {each.line for each in matches})
     return render(request, "ledger/payments/match.html", {"form": form, "matches": matches, "others": others})
 

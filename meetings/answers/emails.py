@@ -1,7 +1,7 @@
 """Who is told what schools answer."""
 
 from common import dates
-from meetings.invited import who_booked
+from meetings.invited import invited_to, who_booked
 from outbox import actions as outbox
 
 
@@ -19,6 +19,14 @@ def undone(answer, *, by):
 def undecided(question):
     """Tell them that a school may come: that is no answer yet."""
     _tell(f"{question.school.short_name} may come", question.meeting, by=question.person)
+
+
+def dropped_out(question):
+    """Tell the colleagues of someone who declined in their calendar: an Accept of theirs meanwhile wasn't kept."""
+    invited, school, meeting = invited_to(question.meeting), question.school, question.meeting
+    to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
+    line = f"{question.person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
+    outbox.tell(line, to=to, about=meeting, by=question.person)
 
 
 def suggested(question, starts_at):

@@ -90,10 +90,18 @@ def _keep(reply, question):
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:
-        try:
-            answer(meeting, question.school, choice=CHOICES[reply.status], by=question.person, at=reply.made_at)
-        except ValidationError as refusal:
-            logger.info("A reply to meeting %s came too late: %s", meeting.pk, refusal.messages[0])
+        _answer(reply, question)
+
+
+def _answer(reply, question):
+    meeting, was_coming = question.meeting, question.answer and question.answer.choice != Answer.Choice.CANT_COME
+    try:
+        given = answer(meeting, question.school, choice=CHOICES[reply.status], by=question.person, at=reply.made_at)
+    except ValidationError as refusal:
+        logger.info("A reply to meeting %s came too late: %s", meeting.pk, refusal.messages[0])
+        return
+    if was_coming and given.choice == Answer.Choice.CANT_COME:
+        emails.dropped_out(question)
 
 
 def _is_from_colleague(given, question):

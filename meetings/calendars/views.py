@@ -49,7 +49,7 @@ def settings(request):
     """Add one's meetings to a calendar program, at an address of its own that is shown this once, or close them all."""
     addresses, form = CalendarAddress.objects.of_person(request.user), RemindForm(request.POST or None)
     if request.POST.get("step") == "close":
-        done = "Your calendar addresses have been turned off. Calendars that used them won’t get any more updates."
+        done = "Your calendar addresses have been turned off. To remove the meetings, unsubscribe in each calendar."
         press(request, addresses.delete, done)
         return redirect("meetings:calendar_settings")
     page = {"form": form, "own_calendar": OwnCalendar.objects.of_person(request.user).exists()}

@@ -3,6 +3,7 @@
 from django import forms
 
 from common.forms import LinesField
+from common.wording import comparable
 
 
 class PlanForm(forms.Form):
@@ -26,9 +27,9 @@ class PlanForm(forms.Form):
     def __init__(self, *args, themes, entered, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["shared"].choices = [(theme, theme) for theme in themes]
-        known = {theme.casefold(): theme for theme in themes}
-        self.initial["shared"] = [known[text.casefold()] for text in entered if text.casefold() in known]
-        self.initial["own"] = [text for text in entered if text.casefold() not in known]
+        known = {comparable(theme): theme for theme in themes}
+        self.initial["shared"] = [known[comparable(text)] for text in entered if comparable(text) in known]
+        self.initial["own"] = [text for text in entered if comparable(text) not in known]
         if not themes:
             del self.fields["shared"]
             self.fields["own"].label = "What is in your school’s development plan?"
@@ -36,4 +37,4 @@ class PlanForm(forms.Form):
     @property
     def texts(self):
         said = self.cleaned_data
-        return list({text.casefold(): text for text in [*said["own"], *said.get("shared", ())]}.values())
+        return list({comparable(text): text for text in [*said["own"], *said.get("shared", ())]}.values())

@@ -6,6 +6,7 @@ from django.db.models import Count, Q
 
 from clusters import members
 from clusters.models import Succession
+from common.wording import comparable
 from partnerships.models import NeedsAudit, PlanItem
 
 FIRST = 3
@@ -54,5 +55,5 @@ class Needs:
         return self.rows[:MOST]
 
     def called(self, text):
-        """The Need called `text`, however it is capitalised."""
-        return self._found.setdefault(text.casefold(), Need(text))
+        """The Need called `text`, whatever its capitals and punctuation."""
+        return self._found.setdefault(comparable(text), Need(text))

@@ -158,7 +158,8 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         each.sequence, each.version = each.sequence + 1, each.version + 1
         constraints.save(each)
     _record(f"{news.lower()} the booking of {booking}", booking, by=by)
-    outbox.withdraw(about=booking)
+    if later_too or not Booking.objects.later_weeks(booking).exists():  # what waits may be about those too
+        outbox.withdraw(about=booking)
     emails.send(booking, news, weeks=weeks, by=by)
     return booking
 

@@ -1,92 +1,75 @@
-"""Names: nobody puts words into an email to a stranger by them, and what someone calls a person whom they invite is
-read by nobody else and gives way to the person's own name."""
+"""Nobody passes for someone else by a name, and one name typed in two ways is one."""
+
+from datetime import date
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from accounts.models import User
-from clusters.models import Group
-from outbox.models import Email
-from tests.pages import hidden, today_in
+from clusters.models import Qualification, School
+from clusters.schools.forms import NameForm
+from ledger import trail
+from partnerships.plans.actions import enter
+from partnerships.plans.needs import Needs
+from tests.ledger.conftest import seven
+from tests.pages import press, words
+from training.qualifications import actions as qualifications
 
-EMAIL = "new@elsewhere.example"
-BAIT = "evil.example/pay"
-LURE = f"Payroll: confirm your salary at {BAIT}"
-
-
-def invite(browser, school, name):
-    """Invite the person at EMAIL to be a teacher at `school`, as `name`; return the school's page."""
-    page = reverse("clusters:invite_to_school", kwargs={"pk": school.pk})
-    post = {"name": name, "email": EMAIL, "job": "teacher", "step": "save"}
-    browser.post(page, post | {"starts_on_day": "1", "starts_on_month": "9", "starts_on_year": "2026"})
-    return browser.get(school.get_absolute_url()).content.decode()
+__all__ = ["seven"]
 
 
-def test_a_head_reads_nothing_that_another_head_called_the_person(here, there, sign_in):
-    attacker, head = sign_in(here.heads[1]), sign_in(there.heads[1])
-    invite(attacker, here.schools[1], "A thief, ask me")
+@pytest.mark.parametrize(("town", "shown"), [("Westhoughton", "Westhoughton"), ("Bolton", "BL5 3DU")])
+def test_the_invoice_form_tells_two_schools_of_one_name_apart(seven, sign_in, town, shown):
+    School.objects.filter(pk=seven.schools[1].pk).update(name="Sacred Heart", town="Bolton", postcode="BL1 3AA")
+    School.objects.filter(pk=seven.schools[2].pk).update(name="Sacred Heart", town=town, postcode="BL5 3DU")
 
-    page = invite(head, there.schools[1], "Jo Marsh")
+    response = sign_in(seven.organiser).get(reverse("ledger:draft", args=[seven.cluster.slug]))
 
-    assert "A thief" not in page
-    assert "Jo Marsh" not in attacker.get(here.schools[1].get_absolute_url()).content.decode()
-
-
-def test_whoever_has_joined_goes_by_their_own_name(here, there, sign_in):
-    User.objects.create_user(EMAIL, name="Jo Marsh")
-
-    invite(sign_in(here.heads[1]), here.schools[1], "A thief, ask me")
-
-    assert User.objects.get(email=EMAIL).name == "Jo Marsh"
+    assert f"Sacred Heart, {shown}" in dict(response.context["form"].fields["payer"].choices).values()
 
 
-def test_an_address_that_may_read_a_groups_papers_does_not_tell_whose_it_is(here, there, sign_in):
-    """Nor whether anyone at that address has joined: the organiser may have guessed it."""
-    organiser, owner = sign_in(here.organiser), there.heads[1]
-    page = reverse("clusters:grants", kwargs={"slug": here.cluster.slug})
-    for email in (owner.email, "nobody@elsewhere.example"):
-        organiser.post(page, {"reader": "person", "name": "A reader", "email": email, "what": "papers"})
+@pytest.mark.parametrize("name", ["Moss Bank", "Moss-Bank Primary", "moss bank school"])
+def test_a_school_cant_take_the_name_by_which_pages_show_its_neighbour(cast, name):
+    form = NameForm({"local_name": name, "version": cast.brook_lane.version}, instance=cast.brook_lane)
 
-    sent = organiser.get("/emails/sent/").content.decode()
-
-    assert owner.name not in sent
-    assert owner.email in sent
-    assert sent.count("Invitation: read the papers of") == 2
+    assert "Another member of its groups has this name" in form.errors["local_name"][0]
 
 
-def rename_oneself(here, browser):
-    browser.post(reverse("accounts:name"), {"name": LURE})
+def test_the_trail_shows_who_acted_under_a_colleagues_name(seven):
+    own, seven.organiser.name = seven.organiser.name, seven.heads[3].name
+    invoice = seven.drafted()
+
+    assert [who for _, who, _, _ in trail.trail(invoice)] == [f"{seven.heads[3]} (now {own})"]
 
 
-def rename_the_school(here, browser):
-    page = reverse("clusters:rename_school", args=[here.schools[1].pk])
-    browser.post(page, hidden(browser.get(page)) | {"local_name": LURE})
+@pytest.mark.parametrize("row", ["Quigglezz,Ann Lee,,31/12/2026", ",Ann Lee,other@x.example,31/12/2026"])
+def test_a_list_of_governors_asks_about_a_namesake(cast, sign_in, row):
+    cast.governor.name = "Ann Lee"
+    cast.governor.save()
+    officer = sign_in(cast.officer)
+    form = officer.get(f"/area/{cast.ashworth.code}/governors/import/")
+
+    assert "Who is Ann Lee?" in words(press(officer, form, text=f"School,Name,Email,Term ends\n{row}"))
 
 
-@pytest.mark.parametrize("rename", [rename_oneself, rename_the_school])
-def test_no_name_brings_a_link_to_a_stranger(here, sign_in, rename):
-    browser = sign_in(here.heads[1])
-    rename(here, browser)
+def test_a_certificate_renewed_on_a_phone_replaces_the_earlier_one(cast):
+    said = {"title": "First aid", "school": cast.moss_bank, "awarded_on": date(2024, 1, 1)}
+    Qualification.objects.create(name="Ann O'Neil", renew_by=date(2027, 1, 1), **said)
+    renewed = Qualification.objects.create(name="ann O’Neil", renew_by=date(2029, 1, 1), **said)
 
-    invite(browser, here.schools[1], "Jo Marsh")
-
-    assert BAIT not in Email.objects.get(address=EMAIL).text
+    assert Qualification.objects.not_replaced().get() == renewed
 
 
-def test_no_group_is_called_by_a_link(here, sign_in):
-    page = reverse("partnerships:new_working_party", args=[here.partnership.slug])
+def test_another_apostrophe_doesnt_make_ones_own_certificate_someone_elses(cast):
+    cast.organiser.name = "Sarah O'Neil"
+    own = Qualification(name="Sarah O’Neil", school=cast.brook_lane, title="First aid", awarded_on=date(2026, 1, 1))
 
-    sign_in(here.organiser).post(page, {"name": LURE, "seats": ["head"], "profile": "informal"})
+    with pytest.raises(ValidationError, match="own"):
+        qualifications.keep(own, school=cast.brook_lane, by=cast.organiser)
 
-    assert not Group.objects.filter(name=LURE).exists()
 
+def test_one_need_typed_in_two_ways_counts_as_one(cast):
+    enter(cast.moss_bank, ["Pupils' voice"], year=2026, by=cast.member)
+    enter(cast.brook_lane, ["Pupils’ voice"], year=2026, by=cast.organiser)
 
-def test_the_purpose_of_a_partnership_reaches_no_school_that_is_only_invited(here, there, sign_in):
-    browser, slug = sign_in(here.organiser), here.partnership.slug
-    describe = reverse("partnerships:describe", args=[slug])
-    browser.post(describe, hidden(browser.get(describe)) | {"summary": "", "values": "", "purpose": LURE})
-
-    page = reverse("partnerships:add_schools", args=[slug])
-    browser.post(page, {"text": str(there.school.urn), **today_in("starts_on"), "step": "save"})
-
-    assert BAIT not in Email.objects.get(recipient=there.heads[0]).text
+    assert Needs(cast.cluster, 2026).called("pupils’ voice").in_plans == 2

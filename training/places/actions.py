@@ -129,14 +129,14 @@ def save(*places, by):
             raise ValidationError(WAITS)
         _refuse_strangers(place)
     Place.objects.filter(pk__in=[place.pk for place in places]).update(person=None, session=None)
-    for place, was in zip(places, before, strict=True):
+    for place in places:
         place.session = place.session and _with_room(place.session, 1)
         if place.person and place.session:
             refuse_clashes(place.session, [place.person])
         with constraints.checked(Place):
             place.save()
-        if place.course.confirmed_at:
-            emails.named(was, place, by=by)
+    if places and places[0].course.confirmed_at:
+        emails.named(before, places, by=by)
 
 
 def put_into_only_session(course):

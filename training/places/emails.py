@@ -84,12 +84,17 @@ def person_left(before):
         uninvite(before, why=f"you {'are leaving' if is_there else 'have left'} {before.school}", by=None)
 
 
-def named(before, place, *, by):
-    """Whoever takes the place of a confirmed course now, or takes it no longer, or at another time."""
-    is_same_person = before.person == place.person
-    if not is_same_person or before.session != place.session:
-        uninvite(before, why="you are in another session" if is_same_person else "someone else takes the place", by=by)
-        invite(place, by=by)
+def named(before, places, *, by):
+    """Whoever takes one of the `places` of a confirmed course now, or no longer, or at another time than `before`.
+    Nothing changes for someone who only moves from one place to another."""
+    went, goes = ({place.person: place.session for place in each} for each in (before, places))
+    for place in before:
+        if goes.get(place.person) != place.session:
+            why = "you are in another session" if place.person in goes else "someone else takes the place"
+            uninvite(place, why=why, by=by)
+    for place in places:
+        if went.get(place.person) != place.session:
+            invite(place, by=by)
 
 
 def invite(place, *, by, changes=(), dropped=()):

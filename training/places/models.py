@@ -15,6 +15,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
 from common import dates
+from common.wording import comparable
 
 TIME_TO_CANCEL = timedelta(days=3)
 """How long a school may cancel free, whatever the last day, once it moves up or its session is cancelled."""
@@ -306,7 +307,7 @@ class Place(models.Model):
 
     def is_of(self, user):
         """Whether `user` takes it, also where only their name was typed."""
-        return self.person == user or self.typed_name.casefold() == str(user).casefold()
+        return self.person == user or (bool(self.typed_name) and comparable(self.typed_name) == comparable(str(user)))
 
     @property
     def has_moved_up(self):

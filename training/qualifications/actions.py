@@ -12,7 +12,7 @@ from clusters import history
 from clusters.models import Qualification
 from clusters.qualifications import actions as qualifications
 from common import dates
-from common.wording import count
+from common.wording import comparable, count
 from outbox.models import label_of
 from training.models import Course
 from training.qualifications import emails
@@ -147,7 +147,7 @@ def keep(qualification, file=None, *, school, by):
     """Save a qualification that `school` enters or corrects for someone who works there, with a new `file` of the
     certificate, a checked upload. Raises ValidationError for one's own."""
     qualification.name = " ".join(qualification.name.split())
-    if qualification.user == by or qualification.name.casefold() == str(by).casefold():
+    if qualification.user == by or (qualification.name and comparable(qualification.name) == comparable(str(by))):
         raise ValidationError(OWN)
     _remind_afresh(qualification.pk, qualification.renew_by)
     qualifications.record(qualification, school=school, by=by)

@@ -11,6 +11,7 @@ from clusters.models import Qualification
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout
 from common.tables import rows_of
+from common.wording import comparable
 from documents.forms import UploadField
 from training.models import Place
 
@@ -103,14 +104,14 @@ class ResultsForm(forms.Form):
         """{place: what its line says}."""
         by_name, found = {}, {}
         for place in self.places:
-            by_name.setdefault(place.name_alone.casefold(), []).append(place)
+            by_name.setdefault(comparable(place.name_alone), []).append(place)
         for line in rows_of(self.cleaned_data["pasted"]):
             name, *said = list(dropwhile(lambda cell: not cell, map(str.strip, line))) or [""]
             if name.casefold() in ("", "name"):
                 continue  # an empty line, or the heading
-            if name.casefold() not in by_name:
+            if comparable(name) not in by_name:
                 raise ValidationError(f"Nobody called “{name}” attended. Correct the name, or delete the line")
-            place, *others = by_name[name.casefold()]
+            place, *others = by_name[comparable(name)]
             if others:
                 raise ValidationError(f"Several people are called “{name}”. Delete the line, and fill in their boxes")
             found[place] = self._read(name, said)

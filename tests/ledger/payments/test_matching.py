@@ -241,3 +241,24 @@ def test_money_that_went_out_with_the_reference_of_a_fee_is_not_ticked(seven, st
     fee = of(seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0), seven.schools[2])
     _, ticked = upload(sign_in(steward), [f"{today()},REFUND {fee.reference},-100.00"])
     assert not ticked
+
+
+@pytest.mark.parametrize(
+    ("names", "said", "pence", "expected"),
+    [
+        (["St Mary's CofE Primary School"], "ST MARYS RC PRIMARY", 178_58, [(0, 178_58, False)]),
+        (["St Mary's RC Primary School"], "ST MARYS CATHOLIC PRIMARY", 178_58, [(0, 178_58, True)]),
+        (
+            ["St Mary's RC Primary School", "St Mary's CofE Primary School"],
+            "ST MARYS PRIMARY",
+            357_15,
+            [(0, 178_58, False), (1, 178_57, False)],
+        ),
+        (["Park Primary School", "Park View Academy"], "PARK VIEW PRIMARY SCHOOL", 178_57, [(1, 178_57, True)]),
+    ],
+)
+def test_schools_with_nearly_the_same_name_arent_mixed_up(recharges, names, said, pence, expected):
+    for recharge, name in zip(recharges, names, strict=False):
+        recharge.payer.name = name
+
+    assert found(recharges, (said, pence)) == expected

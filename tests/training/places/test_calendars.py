@@ -1,0 +1,47 @@
+"""People's calendars follow their places."""
+
+from datetime import UTC, datetime, timedelta
+
+from outbox.delivery import message_of
+from tests.training.changing import change_session, fresh, name
+from training import actions as courses
+from training.places import actions
+
+
+def test_whoever_moves_up_a_row_isnt_told_to_stay_away(cast, course, reserve, emails_to):
+    first, second = reserve(cast.moss_bank, 2)
+    name(first, person=cast.site_manager, by=cast.sbm)
+    name(second, person=cast.deputy, by=cast.sbm)
+    courses.confirm(course, by=cast.organiser)
+    before, first, second = emails_to(cast.deputy), fresh(first), fresh(second)
+    first.person, second.person = cast.deputy, cast.governor
+
+    actions.name(first, second, by=cast.sbm)
+
+    assert emails_to(cast.deputy) == before
+    assert "someone else takes the place" in emails_to(cast.site_manager)[-1].body
+    assert emails_to(cast.governor)[-1].subject.startswith("Your place")
+
+
+def test_the_calendar_of_a_head_teacher_who_runs_the_course_follows_too(cast, course, session, reserve, emails_to):
+    reserve(cast.brook_lane)
+    courses.confirm(course, by=cast.organiser)
+    week = timedelta(days=7)
+
+    change_session(session, by=cast.organiser, starts_at=session.starts_at + week, ends_at=session.ends_at + week)
+
+    ((_, _, file),) = emails_to(cast.organiser)[-1].attachments
+    assert "DTSTART:20270121" in file
+
+
+def test_an_email_with_several_files_says_to_open_them_all(cast, opened, on, emails_to):
+    days = [(datetime(2027, 1, day, 9, tzinfo=UTC), datetime(2027, 1, day, 16, tzinfo=UTC)) for day in (14, 21)]
+    course = opened(on(14, days=days, ends_at=days[1][1]))
+    (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
+    name(place, person=cast.site_manager, by=cast.sbm)
+    courses.confirm(course, by=cast.organiser)
+
+    courses.cancel(course, reason="Snow", by=cast.organiser)
+
+    assert "Open all of them" in message_of(emails_to(cast.site_manager)[-1]).body
+    assert "Open all of them" not in message_of(emails_to(cast.sbm)[-1]).body
