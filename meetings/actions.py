@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import F, Max
+from django.db.models import F, Max, Q
 from django.utils import timezone
 
 from clusters import history, members
@@ -18,7 +18,7 @@ from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
 from meetings.invited import invited_to, seated_since
-from meetings.models import Meeting, Reminder
+from meetings.models import Meeting, Minutes, Reminder
 from outbox import actions as outbox
 from outbox.models import Email
 
@@ -138,6 +138,41 @@ def cancel(meeting, *, reason, moves_agenda=False, by):
         Group.objects.locked().get(pk=meeting.group_id)  # so that nobody books the next meeting meanwhile
     meeting = Meeting.objects.locked(meeting)
     _refuse_unless_open(meeting)
+    _save_as_cancelled(meeting, reason, moves_agenda=moves_agenda, by=by)
+    why = f": {reason}" if reason else ""
+    _record(f"cancelled “{meeting}” of {dates.moment(meeting.starts_at)}{why}", meeting, by=by)
+    emails.cancelled(meeting, moves_agenda=moves_agenda, by=by)
+    return meeting
+
+
+@transaction.atomic
+def record_not_held(meeting, *, reason, moves_agenda=False, by):
+    """Keep that `meeting` didn't take place, so that nobody is asked for its minutes. It then counts as cancelled.
+    Raises ValidationError if `why_it_counts_as_held` says so."""
+    Group.objects.locked().get(pk=meeting.group_id)  # as in `cancel`
+    meeting = Meeting.objects.locked(meeting)
+    if refusal := why_it_counts_as_held(meeting):
+        raise ValidationError(refusal)
+    _save_as_cancelled(meeting, reason, moves_agenda=moves_agenda, by=by)
+    why = f": {reason}" if reason else ""
+    text = f"recorded that “{meeting}” of {dates.moment(meeting.starts_at)} didn’t take place{why}"
+    _record(text, meeting, by=by)
+    emails.not_held(meeting, text, by=by)
+    return meeting
+
+
+def why_it_counts_as_held(meeting):
+    """Why nobody can record that `meeting` didn't take place; empty if they can."""
+    if meeting.cancelled_at:
+        return meeting.why_closed
+    if not meeting.has_begun:
+        return "This meeting hasn’t begun. You can still cancel it."
+    if Minutes.objects.filter(Q(meeting=meeting) | Q(agreed_in=meeting)).exists():
+        return "Someone has recorded who came or what was agreed. Say in its minutes what happened."
+    return ""
+
+
+def _save_as_cancelled(meeting, reason, *, moves_agenda, by):
     outbox.withdraw(about=meeting)
     if moves_agenda:
         agenda_actions.carry_over(meeting, by=by)
@@ -146,10 +181,6 @@ def cancel(meeting, *, reason, moves_agenda=False, by):
     meeting.sequence, meeting.version = meeting.sequence + 1, meeting.version + 1
     meeting.save()
     meeting.reminders.waiting().delete()
-    why = f": {reason}" if reason else ""
-    _record(f"cancelled “{meeting}” of {dates.moment(meeting.starts_at)}{why}", meeting, by=by)
-    emails.cancelled(meeting, moves_agenda=moves_agenda, by=by)
-    return meeting
 
 
 @transaction.atomic

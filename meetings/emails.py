@@ -35,6 +35,11 @@ def cancelled(meeting, *, moves_agenda=False, by):
     _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
 
 
+def not_held(meeting, what, *, by):
+    """Everyone who was invited, in their summary: they know better if it did take place."""
+    outbox.tell(f"{by} {what}", to=invited_to(meeting).people, about=meeting, by=by)
+
+
 def please_answer(meeting, *, to, once, by=None):
     """Ask the schools that haven’t answered once more. `once` names the round."""
     _send("please_answer", meeting, to=to, once=once, by=by)

@@ -22,6 +22,7 @@ urlpatterns = [
     path("meetings/calendar/busy/", calendars.busy, name="busy"),
     path("meetings/<int:pk>/", views.detail, name="detail"),
     path("meetings/<int:pk>/meeting.ics", calendars.ics, name="ics"),
+    path("meetings/<int:pk>/not-held/", views.not_held, name="not_held"),
     path("meetings/<int:pk>/groups/", views.invite, name="invite"),
     path("meetings/<int:pk>/remind/", views.remind, name="remind"),
     path("meetings/<int:pk>/answer/", answers.answer, name="answer"),

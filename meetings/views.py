@@ -20,7 +20,9 @@ from meetings.after import left_behind
 from meetings.agenda.listing import Agenda
 from meetings.answers.questions import questions_for, roll_of
 from meetings.calendars import month
+from meetings.forms import CancelForm
 from meetings.home import replies_to, state_of
+from meetings.invited import invited_to
 from meetings.models import Meeting, Poll
 from meetings.schools import by_answer, by_area, by_attendance, roll_of_attendance, rows_of
 from outbox.models import Email
@@ -88,6 +90,30 @@ def remind(request, meeting):
             lambda people: f"We’re reminding {count(people, 'person', 'people')} now, unless we already have today.",
         )
     return redirect(meeting)
+
+
+@requires(Permission.MEETING_CANCEL, on=Meeting)
+def not_held(request, meeting):
+    """Record that a meeting which nobody cancelled here didn't take place."""
+    return form_page(
+        request,
+        CancelForm(request.POST or None, meeting=meeting, following=Meeting.objects.following(meeting).first()),
+        lambda form: actions.record_not_held(meeting, **form.cleaned_data, by=request.user),
+        title="This meeting didn’t take place",
+        lead=f"{meeting}, {meeting.when}",
+        happens=[
+            "It shows as cancelled, and nobody is asked for its minutes",
+            "Any room that was booked for it stays booked. Talk to the school that lends it",
+            "You can’t undo this",
+        ],
+        told=invited_to(meeting).people,
+        in_summary=True,
+        refusal=actions.why_it_counts_as_held(meeting),
+        button="Record that it didn’t take place",
+        stops=True,
+        done="The meeting now shows as cancelled.",
+        back=meeting,
+    )
 
 
 @requires(Permission.MEETING_MOVE, on=Meeting)

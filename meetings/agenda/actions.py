@@ -85,6 +85,10 @@ def put_off(item, *, by):
     item = AgendaItem.objects.get(pk=item.pk)
     if item.put_off_at or item.meeting_id != meeting.pk:
         return None  # a second press
+    return _put_off(item, meeting, by=by)
+
+
+def _put_off(item, meeting, *, by):
     if following := _following(meeting):
         _put_last(item, following)
     else:
@@ -103,7 +107,7 @@ def carry_over(meeting, *, by):
     planned = list(following.agenda.accepted()) if following else []
     for item in meeting.agenda.not_put_off():
         if not _is_repeated(item, planned):
-            put_off(item, by=by)
+            _put_off(item, meeting, by=by)
 
 
 def _following(meeting):

@@ -22,6 +22,7 @@ meetings:busy          in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  y
 meetings:calendar_settings in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:own_calendar  in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:ics           in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   yes  -     -   yes
+meetings:not_held      in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:invite        in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:list          in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:discuss_again in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes

@@ -184,15 +184,15 @@ def test_who_declines_for_themselves_leaves_a_colleagues_yes(cast, meeting, pres
 
 
 def test_a_colleague_who_accepted_too_hears_that_the_first_has_declined(cast, draft, pressed, news_to):
-    assert cast.member
-    assert cast.sbm
+    colleague = factories.person()
+    factories.post(colleague, cast.moss_bank)
     actions.schedule(draft(), by=cast.organiser)
 
-    for person, status in (cast.member, "ACCEPTED"), (cast.sbm, "ACCEPTED"), (cast.member, "DECLINED"):
+    for person, status in (cast.member, "ACCEPTED"), (colleague, "ACCEPTED"), (cast.member, "DECLINED"):
         replies.take(pressed(person, status))
 
     assert given() == {"Moss Bank": CANT_COME}
-    assert "Moss Bank is down as not coming" in news_to(cast.sbm)[-1]
+    assert "Moss Bank is down as not coming" in news_to(colleague)[-1]
 
 
 def test_who_declines_for_themselves_still_sends_someone(cast, meeting, pressed):

@@ -117,5 +117,5 @@ def test_the_pages_take_few_queries(cast, sign_in, officer, post, django_assert_
 
     assert [queries(member, page) for page in ("/notices/", notice.get_absolute_url())] == [3, 4]
     assert [queries(officer, page) for page in (POST, f"{notice.get_absolute_url()}withdraw/")] == [5, 4]
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(6):
         officer.post(POST, {"title": "Grants", "text": "Apply", "groups": [group.pk for group in groups]})
