@@ -154,6 +154,13 @@ def with_budget_holders(schools):
     return set(posts.values_list("school", flat=True))
 
 
+def groups_without(jobs, groups):
+    """Those of `groups` in which nobody who joined has any of `jobs`."""
+    posts = Post.objects.current().accepted().filter(group__in=groups, job__in=jobs)
+    have_one = set(posts.values_list("group", flat=True))
+    return [group for group in groups if group.pk not in have_one]
+
+
 def not_signed_up(leaders):
     """A sentence, in a list, about the schools where nobody can be told. `leaders` is [(school, its people)]."""
     missing = [str(school) for school, people in leaders if not people]

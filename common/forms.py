@@ -19,8 +19,8 @@ MONTHS += ("august", "september", "october", "november", "december")
 CLOCK = re.compile(r"(?P<hour>\d{1,2})(?:[:.]?(?P<minute>\d{2}))?(?P<half>am|pm)?")
 
 MOST_YEARS_AHEAD = 30
-FIRST_YEAR = 1950
 """Longer than any contract lasts, and less than 2072 typed for 2027."""
+FIRST_YEAR = 1950
 
 
 class IfAsked(Layout):

@@ -36,6 +36,8 @@ ACCESSIBILITY_DATES = env.list("ACCESSIBILITY_DATES", default=[])
 PORTAL_URL = env.str("PORTAL_URL", default="http://localhost:8000").rstrip("/")
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=[])
 CSRF_TRUSTED_ORIGINS = [PORTAL_URL]
+# A shared invoice sends four fields for each school, and a course a certificate for each person.
+DATA_UPLOAD_MAX_NUMBER_FIELDS, DATA_UPLOAD_MAX_NUMBER_FILES = 5000, 300
 
 INSTALLED_APPS = [
     "config",

@@ -3,9 +3,9 @@
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
+from clusters import members
 from clusters.models import Group, LocalAuthority
 from clusters.permissions.guard import requires
-from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
 from common.money import pounds, short_pounds
@@ -93,7 +93,7 @@ def _missing_figures(form):
 
 def _without_organiser(groups):
     """A warning for each of `groups` in which nobody could award the money."""
-    alone = [group for group in groups if not people_with(WHO_MAY[Permission.FUNDING_RUN], on=group)]
+    alone = members.groups_without(WHO_MAY[Permission.FUNDING_RUN], groups)
     return [f"{group} has no chair or organiser, so nobody can plan a panel yet." for group in alone]
 
 

@@ -238,7 +238,7 @@ def invite_newcomers(meeting):
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return
-    sent = Email.objects.about(*meeting.invited_by).filter(once="")  # reminders carry no calendar entry
+    sent = Email.objects.about(*meeting.invited_by).filter(template__in=emails.WITH_CALENDAR_ENTRY)
     sent = sent.filter(address=F("recipient__email")).order_by().values_list("recipient")
     told_on = dict(sent.annotate(day=Max("created_at__date")))
     invited = invited_to(meeting)

@@ -15,6 +15,7 @@ from meetings.models import Followup
 from meetings.schools import by_answer, rows_of
 from outbox import actions as outbox
 
+WITH_CALENDAR_ENTRY = ["meetings/emails/invitation", "meetings/emails/changed", "meetings/series/emails/invitation"]
 MOST_NAMES = 7
 """Whoever comes is named while no more are coming."""
 

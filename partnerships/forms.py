@@ -82,6 +82,7 @@ class ClustersForm(forms.Form):
             for each in clusters
         ]
         self.initial["clusters"] = [each.pk for each in clusters if each.managed_by_id == partnership.pk]
+        self.managers = [(each.pk, each.managed_by_id) for each in clusters if each.managed_by_id]
 
 
 class WorkingPartyForm(GroupForm):

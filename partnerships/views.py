@@ -13,7 +13,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Job, Permission
 from common import dates
 from common.guards import public as open_to_all
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.pagination import page_of
 from partnerships import actions
 from partnerships.forms import ClustersForm, ConstitutionForm, DescribeForm, SetUpForm, WorkingPartyForm
@@ -112,6 +112,10 @@ def clusters(request, partnership):
         lambda form: actions.manage(partnership, form.cleaned_data["clusters"], by=request.user),
         title=f"Clusters that {partnership} manages",
         lead="Each cluster keeps its own schools and organisers. Nobody gets an email.",
+        shows=(
+            checksum(*form.managers),
+            "Someone has changed who manages a cluster. Check the ticks, then save again.",
+        ),
         refusal="" if form.fields["clusters"].choices else "This authority has no cluster yet.",
         done=said,
         back=partnership,

@@ -17,7 +17,7 @@ from training import emails
 from training.costs.actions import invoice_of
 from training.models import Course, Session, Swap
 from training.places import actions as places
-from training.places.models import TIME_TO_CANCEL, Place
+from training.places.models import Place, last_day_to_cancel
 from training.qualifications import actions as qualifications
 from training.swaps import actions as swaps
 
@@ -115,7 +115,8 @@ def change(course, *, seen, by):
     if free_until and not invoice_of(course):  # a place that is on an invoice is free only once that is changed too
         news += f". You can cancel your places for free until {dates.day(free_until)}, if they haven’t started"
     if course.opened_at and news:
-        emails.changed(course, news, by=by)
+        costs_more = course.net_pence > before.net_pence or (free_until and course.minimum < before.minimum)
+        emails.changed(course, news, is_urgent=bool(costs_more) and _can_still_cancel(course), by=by)
         places.fill_from_waiting_list(course, by=by)
     return changed
 
@@ -126,7 +127,7 @@ def _free_if_worse(course, before):
     today, free_until = timezone.localdate(), max(course.free_until, before.free_until)
     needs_fewer = course.minimum < before.minimum and not course.confirmed_at and _is_short(before)
     if (course.net_pence > before.net_pence or needs_fewer) and _can_still_cancel(course):
-        free_until = max(free_until, today + TIME_TO_CANCEL)
+        free_until = max(free_until, last_day_to_cancel(course))
     if free_until == course.free_until or free_until < today or not places.takes_people(course):
         return None
     course.places.held().exclude(session__starts_at__lte=timezone.now()).keep_free_until(free_until)
@@ -170,7 +171,7 @@ def confirm(course, *, by):
     course.save()
     places.put_into_only_session(course)
     _record(f"confirmed “{course}”", course, by=by)
-    last_day = timezone.localdate() + TIME_TO_CANCEL
+    last_day = last_day_to_cancel(course)
     if _is_short(course) and _can_still_cancel(course):
         course.places.held().keep_free_until(last_day)
     free_until = max(course.free_until, last_day) if gives_time_to_cancel(course) else None
@@ -286,7 +287,7 @@ def cancel_session(session, *, reason, by):
         raise ValidationError(session.why_closed)
     taken = list(session.places.for_listing())
     _end_swaps(session)
-    free_until = max(session.course.free_until, timezone.localdate() + TIME_TO_CANCEL)
+    free_until = max(session.course.free_until, last_day_to_cancel(session.course))
     if not course.sessions.open().exclude(pk=session.pk).exists():  # there is nothing to decide between
         free_until = max(free_until, dates.in_london(session.starts_at).date())
     session.places.keep_free_until(free_until)
@@ -306,7 +307,7 @@ def _free_if_moved(session, before):
     days, days_before = ({dates.in_london(start).date() for start, _ in each.times} for each in (session, before))
     if days <= days_before or before.has_begun or invoice_of(session.course):
         return None
-    free_until = max(session.course.free_until, timezone.localdate() + TIME_TO_CANCEL)
+    free_until = max(session.course.free_until, last_day_to_cancel(session.course))
     session.places.keep_free_until(free_until)
     return free_until
 

@@ -27,10 +27,13 @@ def told_of_opening(groups):
     return leaders, [person for person in seated if person not in leaders]
 
 
-def changed(course, news, *, by):
-    """Schools with places, or waiting for one, in their summary."""
+def changed(course, news, *, is_urgent, by):
+    """Schools with places, or waiting for one: in their summary, unless they may want to cancel in time."""
     to = _who_books_for(course.places.not_cancelled())
-    outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
+    if is_urgent:
+        _send("changed", course, to, by=by, news=news)
+    else:
+        outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
 def confirmed(course, *, is_short=False, free_until=None, by):

@@ -223,7 +223,7 @@ def confirm(request, course):
     if course.missing:
         price = course.pence_per_place and f" A place costs {pounds(course.pence_per_place)} if nobody else comes."
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
-        free = actions.gives_time_to_cancel(course) and " Schools get three days to cancel for free."
+        free = actions.gives_time_to_cancel(course) and " Schools get three school days to cancel for free."
         warnings = [f"{short}{price or ''}{free or ''}"]
     return form_page(
         request,
@@ -309,7 +309,11 @@ def change_session(request, session):
 
 
 def _frees_places(when, course):
-    return [] if invoice_of(course) else [f"{when}, schools get 3 days to cancel for free, until their session starts"]
+    return (
+        []
+        if invoice_of(course)
+        else [f"{when}, schools get 3 school days to cancel for free, until their session starts"]
+    )
 
 
 def _closed_schools(form):

@@ -1,5 +1,7 @@
 """A list of people to invite, and what must be asked about it."""
 
+from collections import Counter
+
 from django import forms
 
 from clusters.forms import LEAVE_OUT
@@ -71,6 +73,8 @@ class InvitationsForm(ListForm):
         self.filled = sorted(
             {str(each["place"]) for each in self.invitations if (each["place"].pk, each["job"]) in filled}
         )
+        sole = Counter((each["place"], each["job"]) for each in self.invitations if each["job"] in SOLE)
+        self.doubled = sorted({str(school) for (school, _), times in sole.items() if times > 1})
         if not self.invitations and not self.errors:
             known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"
             self.add_error(None, "Nobody is left to invite. Check what each column is" if self.left_out else known)

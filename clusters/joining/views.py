@@ -59,6 +59,8 @@ def _check(form):
             )
     if form.filled:
         warnings.append(f"Someone else has this role, and keeps it until you remove them, at {listed(form.filled)}")
+    if form.doubled:
+        warnings.append(f"The list gives two people a role that usually one has, at {listed(form.doubled)}")
     send = f"Send {count(len(invitations), 'invitation')}"
     return {
         "title": f"{send}?",

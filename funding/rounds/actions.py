@@ -15,7 +15,7 @@ from funding.rounds import emails
 def plan(rounds, *, by):
     """Save new `rounds` of one budget, and tell the group's people."""
     if not rounds:
-        raise ValidationError("There is nothing to plan: each term has its panel.")
+        raise ValidationError("We can’t suggest any more dates. Go back and choose “Plan one more panel”.")
     budget = Budget.objects.locked(rounds[0].budget)
     for each in rounds:
         each.panel_on = each.meets_on
@@ -29,10 +29,10 @@ def plan(rounds, *, by):
 @transaction.atomic
 def change(round, *, by):
     """Save what was changed on `round`, and tell the group's people of new days. If schools can send requests again,
-    the panel is asked again to read them."""
+    or it meets on another day, the panel is asked again to read them."""
     before = Round.objects.select_for_update(no_key=True).get(pk=round.pk)
     round.panel_on = round.meets_on
-    round.told_at = None if round.is_open else before.told_at
+    round.told_at = None if round.is_open or round.panel_on != before.panel_on else before.told_at
     constraints.save(round)
     days = f"{dates.near_day(round.meets_on)}, with requests by {dates.near_day(round.closes_on)}"
     history.record(f"changed when a panel meets: {days}", by=by, group=round.budget.group, about=round.budget)

@@ -1,6 +1,7 @@
 """When panels meet."""
 
 from django import forms
+from django.utils import timezone
 
 from common.editing import SharedForm
 from common.forms import DateField
@@ -32,3 +33,11 @@ class RoundForm(SharedForm, forms.ModelForm):
         upcoming = Meeting.objects.of_group(self.instance.budget.group).upcoming()
         self.fields["meeting"].queryset = upcoming
         self.fields["meeting"].empty_label = "None in the diary yet"
+
+    def clean(self):
+        cleaned = super().clean()
+        meeting, closes_on = cleaned.get("meeting"), cleaned.get("closes_on")
+        meets_on = timezone.localdate(meeting.starts_at) if meeting else cleaned.get("panel_on")
+        if closes_on and closes_on == meets_on:
+            self.add_error("closes_on", "Choose an earlier day, so that the panel has time to read")
+        return cleaned

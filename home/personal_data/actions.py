@@ -12,7 +12,7 @@ from clusters.models import Group, HistoryLine, LocalAuthority, Post, Qualificat
 from clusters.permissions.table import Job
 from common.replacing import by_itself, replace, text_fields
 from home.personal_data.export import relations
-from meetings.models import Attendance
+from meetings.models import Answer, Attendance
 from outbox.models import Email, label_of
 from outbox.rendering import as_typed
 from resources.models import SharedPerson
@@ -101,6 +101,7 @@ def _rows_of_namesakes(user):
     return {
         Qualification: Qualification.objects.filter(name__iexact=user.name).exclude(school__in=own),
         Place: Place.objects.filter(typed_name__iexact=user.name).exclude(school__in=own),
+        Answer: Answer.objects.filter(substitute__iexact=user.name).exclude(school__in=own),
         Attendance: Attendance.objects.filter(name__iexact=user.name).exclude(school__in=own),
         SharedPerson: SharedPerson.objects.filter(person_name__iexact=user.name).exclude(employer__in=own),
     }

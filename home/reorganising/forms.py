@@ -11,6 +11,7 @@ from clusters.forms import LEAVE_OUT, URN, question_about, read_lines, school_me
 from clusters.models import LocalAuthority, Post, School
 from clusters.people.forms import AddressField, NameField
 from clusters.permissions.table import Job
+from common.editing import SharedForm
 from common.forms import Choice, DateField
 from common.tables import tables_of
 from common.validators import refuse_links
@@ -247,7 +248,7 @@ def _telling_cell(cells):
     return urn or next((cell for cell in cells if any(map(str.isalpha, cell))), "".join(cells[:1]))
 
 
-class GroupsForm(forms.Form):
+class GroupsForm(SharedForm, forms.Form):
     """Where each group goes whose schools part, as `division` found."""
 
     def __init__(self, *args, division, **kwargs):

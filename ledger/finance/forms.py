@@ -50,5 +50,7 @@ class FinanceForm(SharedForm, PayToForm):
                 raise forms.ValidationError(f"“{cfr}” isn’t a CFR code. Begin each line with one, such as E09")
             if max(len(code), len(centre)) > LONGEST_CODE:
                 raise forms.ValidationError(f"The codes for {cfr} must be {LONGEST_CODE} characters or fewer")
+            if cfr in found:
+                raise forms.ValidationError(f"{cfr} is in the list twice. Delete one of the lines")
             found[cfr] = OwnCode(school=self.instance.school, cfr_code=cfr, code=code, cost_centre=centre)
         return list(found.values())

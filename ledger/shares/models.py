@@ -254,14 +254,15 @@ def with_silence(shares):
 
 def _who_was_reached(invoices):
     """{invoice: ids of the people whose latest email asking them to agree arrived by the last day}. A reminder doesn't
-    count: it leaves too little time."""
+    count, nor does an email that was held up for over a week: they leave too little time."""
     asking = Email.objects.about(*invoices).filter(template=ASKING, once="").order_by("pk")
-    rows = asking.values_list("about", "recipient", "state", "sent_at", named=True)
+    rows = asking.values_list("about", "recipient", "state", "created_at", "sent_at", named=True)
     latest = {(row.about, row.recipient): row for row in rows}
     by_label, reached = {label_of(invoice): invoice for invoice in invoices}, defaultdict(set)
     for row in latest.values():
         invoice = by_label[row.about]
-        if row.state == Email.State.SENT and timezone.localdate(row.sent_at) <= invoice.answer_by:
+        is_prompt = row.state == Email.State.SENT and row.sent_at - row.created_at <= timedelta(weeks=1)
+        if is_prompt and timezone.localdate(row.sent_at) <= invoice.answer_by:
             reached[invoice].add(row.recipient)
     return reached
 

@@ -100,7 +100,7 @@ class WriteForm(SharedForm, forms.ModelForm):
         self.fields["title"].required = self.fields["changed"].required = True
 
 
-class StrengthsForm(forms.Form):
+class StrengthsForm(SharedForm, forms.Form):
     themes = LinesField(
         label="What can your school help others with?",
         required=False,

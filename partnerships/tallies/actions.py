@@ -24,12 +24,13 @@ def choose(group, titles, *, by):
 
 
 def _correct_spelling(group, titles):
-    """A title that stays on its line and changes by a letter or two is the same thing, and keeps its numbers."""
-    known = set(group.tallies.values_list("title", flat=True))
-    for tally in group.tallies.current().exclude(title__in=titles).filter(position__lt=len(titles)):
-        title = titles[tally.position]
-        if title not in known and _is_respelt(tally.title.casefold(), title.casefold()):
-            Tally.objects.filter(pk=tally.pk).update(title=title)
+    """A title that changes by a letter or two is the same thing, and keeps its numbers."""
+    new = set(titles) - set(group.tallies.values_list("title", flat=True))
+    for tally in group.tallies.current().exclude(title__in=titles):
+        like = [title for title in new if _is_respelt(tally.title.casefold(), title.casefold())]
+        if len(like) == 1:
+            Tally.objects.filter(pk=tally.pk).update(title=like[0])
+            new.remove(like[0])
 
 
 def _is_respelt(before, now):

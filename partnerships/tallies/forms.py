@@ -2,6 +2,7 @@
 
 from django import forms
 
+from common.editing import SharedForm
 from common.forms import LinesField
 from partnerships.tallies.models import TermNumber
 
@@ -15,7 +16,7 @@ USUAL = [
 ]
 
 
-class TalliesForm(forms.Form):
+class TalliesForm(SharedForm, forms.Form):
     titles = LinesField(
         label="What do your schools count each term?",
         required=False,

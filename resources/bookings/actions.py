@@ -79,7 +79,7 @@ def move(booking, *, seen, by):
     booking.sequence += 1
     constraints.save(booking)
     _record(f"moved the booking of {before} to {booking.when}", booking, by=by)
-    outbox.withdraw(about=booking)
+    _withdraw_emails(booking)
     emails.send(booking, "Moved, please approve again" if booking.is_asked else "Moved", before=before.when, by=by)
     return booking
 
@@ -158,10 +158,15 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         each.sequence, each.version = each.sequence + 1, each.version + 1
         constraints.save(each)
     _record(f"{news.lower()} the booking of {booking}", booking, by=by)
-    if later_too or not Booking.objects.later_weeks(booking).exists():  # what waits may be about those too
-        outbox.withdraw(about=booking)
+    _withdraw_emails(booking)
     emails.send(booking, news, weeks=weeks, by=by)
     return booking
+
+
+def _withdraw_emails(booking):
+    """Those that haven't gone out, unless they may also be about later weeks that still hold."""
+    if not Booking.objects.later_weeks(booking).exists():
+        outbox.withdraw(about=booking)
 
 
 def _refuse_closed(booking):

@@ -79,7 +79,7 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         early = Q(notice_on__gt=today + LATE, notice_on__lte=today + EARLY) & _not_reminded_since("notice_on", EARLY)
         late = Q(notice_on__gte=today, notice_on__lte=today + LATE) & _not_reminded_since("notice_on", LATE)
         renewal = Q(renews_on__gte=today - CATCH_UP, renews_on__lte=today) & _not_reminded_since("renews_on", 0 * DAY)
-        return self.filter(early | late | renewal)
+        return self.filter(early | late | renewal & (Q(ends_on=None) | Q(ends_on__gte=F("renews_on"))))
 
     def to_give_notice(self):
         """Those that go on unless notice is given within the next month, the first first."""

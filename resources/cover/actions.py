@@ -140,9 +140,10 @@ def cancel_with_group(group, *, by):
 
 
 def _save(cover):
-    """Store a new state, and take back emails about the one before that haven't gone out."""
+    """Store a new state, and take back emails about the one before that haven't gone out, except the one by which
+    someone learns that they needn't come."""
     constraints.save(cover)
-    outbox.withdraw(about=cover)
+    outbox.withdraw(about=cover, but="resources/cover/emails/withdrawn")
 
 
 def _record(text, cover, school, *, by):

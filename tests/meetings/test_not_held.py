@@ -8,8 +8,9 @@ from django.urls import reverse
 
 from meetings import actions
 from meetings.minutes import actions as minutes
-from meetings.models import Meeting
+from meetings.models import Meeting, Minutes
 from tests.pages import submit, text, words
+from tests.together import at_once
 
 
 def test_nobody_is_asked_for_its_minutes_and_everyone_is_told(cast, begun, now, sign_in, news_to):
@@ -44,3 +45,13 @@ def test_a_meeting_with_minutes_took_place(cast, begun):
 
     with pytest.raises(ValidationError, match="Someone has recorded who came"):
         actions.record_not_held(begun, reason="", by=cast.organiser)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_it_cant_get_minutes_at_the_same_moment(cast, begun):
+    at_once(
+        lambda: actions.record_not_held(begun, reason="", by=cast.organiser),
+        lambda: minutes.begin(begun, by=cast.organiser),
+    )
+
+    assert Minutes.objects.exists() == Meeting.objects.not_cancelled().exists()

@@ -78,13 +78,13 @@ def test_a_school_keeps_the_last_free_day_that_it_was_promised(cast, sign_in, op
     assert not places.cancel(place, by=cast.sbm).still_pays
 
 
-def test_a_higher_price_lets_a_school_cancel_free(cast, sign_in, course, reserve, now, news_to):
+def test_a_higher_price_lets_a_school_cancel_free(cast, sign_in, course, reserve, now, emails_to):
     (place,) = reserve(cast.moss_bank)
     now.move_to(AFTER_THE_FREE_DAY)
 
     submit(sign_in(cast.organiser), "training:change", course.pk, net_pence="5000", vat_pence="1000")
 
-    assert "for free until Tuesday 15 December" in news_to(cast.sbm)[-1]
+    assert "for free until Wednesday 16 December" in emails_to(cast.sbm)[-1].text
     assert not places.cancel(place, by=cast.sbm).still_pays
 
 
@@ -106,7 +106,7 @@ def test_so_does_another_day(cast, sign_in, session, reserve, now, emails_to, ty
 
     submit(sign_in(cast.organiser), "training:change_session", session.pk, **typed)
 
-    assert ("cancel for free by Tuesday 15 December" in emails_to(cast.sbm)[-1].text) == is_free
+    assert ("cancel for free by Wednesday 16 December" in emails_to(cast.sbm)[-1].text) == is_free
     assert places.cancel(place, by=cast.sbm).still_pays != is_free
 
 
@@ -171,14 +171,15 @@ def test_members_hear_of_new_readers_and_of_a_new_constitution(cast, sign_in, ne
     assert constitution.endswith("changed the constitution")
 
 
-def test_a_higher_price_can_be_refused_while_the_invoice_is_a_draft(cast, sign_in, course, reserve, now, news_to):
+def test_a_higher_price_can_be_refused_while_the_invoice_is_a_draft(cast, sign_in, course, reserve, now, emails_to):
     (place,) = reserve(cast.moss_bank)
     now.move_to(AFTER_THE_FREE_DAY)
     cost = {"net_pence": 10_000, "vat_pence": 0}
     invoice = costs.share_cost(course, split=costs.BOOKED, payer=cast.brook_lane, by=cast.organiser, **cost)
 
     submit(sign_in(cast.organiser), "training:change", course.pk, net_pence="5000", vat_pence="1000")
-    assert "for free" not in news_to(cast.sbm)[-1]  # not while the invoice names its place
+    assert "changed the course" in emails_to(cast.sbm)[-1].text
+    assert "for free until" not in emails_to(cast.sbm)[-1].text  # not while the invoice names its place
     ledger.withdraw(invoice, by=cast.organiser)
 
     assert not places.cancel(place, by=cast.sbm).still_pays

@@ -1,5 +1,6 @@
 """While schools and organisers are still missing, pages say so."""
 
+import pytest
 from django.urls import reverse
 
 from clusters.models import Post
@@ -10,14 +11,17 @@ from tests.funding.conftest import give_money
 from tests.pages import press, words
 
 
-def test_whoever_gives_money_is_warned_of_a_cluster_that_nobody_runs(cast, sign_in):
-    Post.objects.filter(group=cast.cluster).delete()
+@pytest.mark.parametrize("is_run", [True, False])
+def test_whoever_gives_money_is_warned_of_a_cluster_that_nobody_runs(cast, sign_in, is_run):
+    if not is_run:
+        Post.objects.filter(group=cast.cluster).delete()
     typed = {"groups": [cast.cluster.pk], "name": "SEND money", "per_school": "100"}
     officer = sign_in(cast.officer)
 
     page = press(officer, officer.get(reverse("funding:give", args=[cast.cluster.authority.code])), **typed)
 
-    assert f"{cast.cluster} has no chair or organiser" in words(page)
+    assert "Give it" in words(page)
+    assert (f"{cast.cluster} has no chair or organiser" in words(page)) != is_run
 
 
 def test_an_organiser_is_asked_to_plan_the_panel_until_they_have(cast, sign_in):

@@ -21,6 +21,7 @@ from tests.ledger.conftest import seven
 from tests.present import now
 from tests.training.conftest import draft, on, opened
 from training.places import actions as places
+from training.places.models import last_day_to_cancel
 
 __all__ = ["draft", "now", "on", "opened", "seven"]
 
@@ -84,11 +85,11 @@ def test_a_late_cancellation_is_paid_for_if_everyone_who_waits_turns_the_place_d
     assert "was turned down, so it pays for it" in news_to(cast.sbm)[0]
 
 
-def test_a_school_that_keeps_the_place_for_three_days_pays_instead(cast, late, now):
+def test_a_school_that_keeps_the_place_for_three_school_days_pays_instead(cast, late, now):
     (waiting,) = places.reserve(late.course, cast.brook_lane, by=cast.organiser)
     now.shift(timedelta(hours=1))
     places.cancel(late, by=cast.sbm)
-    now.shift(timedelta(days=4))
+    now.move_to(f"{last_day_to_cancel(late.course) + timedelta(days=1)}T09:00Z")
 
     places.cancel(waiting, by=cast.organiser)
 

@@ -5,6 +5,8 @@ from django import forms
 from training.attendance.actions import OWN_PLACE
 from training.places.models import Place
 
+LIST_CHANGED = "The people on this list have changed since you opened the page. Check it, then save again."
+
 
 class AttendanceForm(forms.Form):
     """One question for each place, and a box for a name where there is none. What stays as it was when the page was
@@ -31,6 +33,13 @@ class AttendanceForm(forms.Form):
             if not place.is_named:
                 label = f"Who came for {place.school}?"
                 self.fields[f"name_{place.pk}"] = forms.CharField(label=label, required=False, max_length=120)
+
+    def clean(self):
+        cleaned = super().clean()
+        for place in self.places:
+            if (name := cleaned.get(f"name_{place.pk}")) and not cleaned.get(f"mark_{place.pk}"):
+                self.add_error(f"mark_{place.pk}", f"Choose whether {name} attended")
+        return cleaned
 
     @property
     def marks(self):

@@ -5,10 +5,10 @@ from django.urls import reverse
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.wording import count
 from training.attendance import actions
-from training.attendance.forms import AttendanceForm, StandInForm
+from training.attendance.forms import LIST_CHANGED, AttendanceForm, StandInForm
 from training.models import Session
 
 
@@ -39,6 +39,7 @@ def attendance(request, session):
         happens=[awards, "You can correct this later. Anyone who didn’t attend loses the qualification and its file"]
         if course.award
         else ["Nobody is told"],
+        shows=(checksum(*sorted((place.pk, place.name_alone) for place in places)), LIST_CHANGED),
         refusal=_why_no_attendance(session, places),
         done=lambda awarded: f"Attendance is recorded. New qualifications: {len(awarded)}.",
         back=course,

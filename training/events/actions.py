@@ -108,7 +108,8 @@ def change(event, items, *, seen, by):
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
     for_all = ticket_emails.without_link(changed)
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
-    tickets.turn_away(event)
+    if (stored.is_public, stored.jobs) != (event.is_public, event.jobs):
+        tickets.turn_away(event)
     told = ticket_emails.changed(event, changed, lost, chose_moved)
     tickets.fill(event)
     return bool(told)
@@ -143,18 +144,15 @@ def _fit(course, session):
 def _set_programme(event, items):
     """Keep `items` as the programme. One that moved, or has another title with the same speaker and room, is still the
     one that people chose. Return {ticket: what it had chosen and is no more}."""
-    old, left = list(event.items.all()), []
+    old = list(event.items.all())
     for item in items:
-        known = next((each for each in old if (each.at, each.title) == (item.at, item.title)), None)
-        left.append((item, known))
-        if known:
-            old.remove(known)
-    for item, known in left:
-        same = [each for each in old if _is_same(each, item)]  # a workshop may run twice
-        known = known or min(same, key=lambda each: _time_between(each, item), default=None)
-        if known in old:
-            old.remove(known)
-        item.event, item.pk = event, known and known.pk
+        item.event, item.pk = event, None
+    for is_same in (_is_unmoved, _has_same_title, _is_renamed):
+        for item in items:
+            same = [] if item.pk else [each for each in old if is_same(each, item)]  # a workshop may run twice
+            if known := min(same, key=lambda each: _time_between(each, item), default=None):
+                old.remove(known)
+                item.pk = known.pk
     lost = {}
     for choice in Choice.objects.filter(item__in=old).select_related("item", "ticket__user"):
         lost.setdefault(choice.ticket, []).append(choice.item)
@@ -168,9 +166,16 @@ def _set_programme(event, items):
     return lost
 
 
-def _is_same(before, after):
-    is_renamed = before.at == after.at and before.detail == after.detail != ""
-    return is_renamed or before.title == after.title
+def _is_unmoved(before, after):
+    return (before.at, before.title) == (after.at, after.title)
+
+
+def _has_same_title(before, after):
+    return before.title == after.title
+
+
+def _is_renamed(before, after):
+    return before.at == after.at and before.detail == after.detail != ""
 
 
 def _time_between(one, other):

@@ -1,7 +1,7 @@
 """A school's places on a course: reserve them, say who takes them, and cancel them.
 
 A school on the waiting list has said already that it wants the place. So a place that comes free is given to the first
-school waiting, which is told at once and may still cancel free for three days, unless it only gets back what it
+school waiting, which is told at once and may still cancel free for three school days, unless it only gets back what it
 cancelled too late.
 """
 
@@ -19,7 +19,7 @@ from common import constraints, dates, editing
 from common.wording import count
 from training.models import Course, Session
 from training.places import emails
-from training.places.models import TIME_TO_CANCEL, Place
+from training.places.models import Place, last_day_to_cancel
 from training.places.schools import school_that_sends, schools_that_send
 
 HAS_BEGUN = "Every session of this course has begun, so no more places can be reserved."
@@ -227,7 +227,7 @@ def fill_from_waiting_list(course, *, given_back=None, by):
         if given_back and place.school and place.school == given_back.school:
             place.also_free_until = given_back.also_free_until
         elif not course.places.of_school(place.school).filter(still_pays=True).exists():
-            place.also_free_until = timezone.localdate() + TIME_TO_CANCEL
+            place.also_free_until = last_day_to_cancel(course)
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
     _stop_charging(course, moved_up)

@@ -1,7 +1,5 @@
 """The places on a course: a school's, for a person who may be named later."""
 
-from datetime import timedelta
-
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeOperators
@@ -16,12 +14,18 @@ from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
 from common import dates
 from common.wording import comparable
+from meetings.terms.closures import school_day_for_all
 
-TIME_TO_CANCEL = timedelta(days=3)
-"""How long a school may cancel free, whatever the last day, once it moves up or its session is cancelled."""
+DAYS_TO_CANCEL = 3
+"""School days in which a school may cancel free, whatever the last day, once it moves up or the terms get worse."""
 
 IS_HELD = Q(reserved_at__isnull=False, cancelled_at__isnull=True)
 IS_NAMED = Q(person__isnull=False) | ~Q(typed_name="")
+
+
+def last_day_to_cancel(course, *, since=None):
+    """Until when schools can cancel free after news of today, or of the day `since`. Holidays don't count."""
+    return school_day_for_all(since or timezone.localdate(), DAYS_TO_CANCEL, group=course.group)
 
 
 class PlaceQuerySet(ScopedQuerySet):
@@ -147,7 +151,7 @@ class PlaceQuerySet(ScopedQuerySet):
         for as long as a school that waited may cancel free."""
         rows = self.held().filter(~IS_NAMED | Q(session=None), course__cancelled_at=None, course__event=None)
         confirmed = Q(course__confirmed_at__isnull=False)
-        just_moved_up = Q(reserved_at__gt=F("asked_at")) & Q(reserved_at__gt=timezone.now() - TIME_TO_CANCEL)
+        just_moved_up = Q(reserved_at__gt=F("asked_at")) & Q(also_free_until__gte=timezone.localdate())
         return rows.filter(confirmed | just_moved_up & ~IS_NAMED).exclude(session__starts_at__lte=timezone.now())
 
 
@@ -328,7 +332,8 @@ class Place(models.Model):
         """Whether it's free to cancel only because it has just come from the waiting list."""
         if not (self.is_held and self.has_moved_up and self.is_free_to_cancel):
             return False
-        return self.course.free_until < timezone.localdate() <= timezone.localdate(self.reserved_at) + TIME_TO_CANCEL
+        moved_up_on = timezone.localdate(self.reserved_at)
+        return self.course.free_until < timezone.localdate() <= last_day_to_cancel(self.course, since=moved_up_on)
 
     @property
     def name_alone(self):

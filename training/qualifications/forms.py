@@ -114,6 +114,8 @@ class ResultsForm(forms.Form):
             place, *others = by_name[comparable(name)]
             if others:
                 raise ValidationError(f"Several people are called “{name}”. Delete the line, and fill in their boxes")
+            if place in found:
+                raise ValidationError(f"{name} is in the list twice. Delete one of the lines")
             found[place] = self._read(name, said)
         return found
 

@@ -10,9 +10,10 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.exports import csv_response
 from common.guards import signed_in
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.pagination import page_of
 from documents.views import download
+from training.attendance.forms import LIST_CHANGED
 from training.models import Course, Session
 from training.qualifications import actions
 from training.qualifications.forms import NameForm, QualificationForm, ResultsForm
@@ -133,6 +134,8 @@ def results(request, session):
         title="Results and certificates" if course.pass_mark else "Certificates",
         lead=f"{course}, {session}",
         happens=happens,
+        # Not their names, which are corrected in another tab: whoever came instead is marked anew.
+        shows=(checksum(*sorted((place.pk, place.marked_at) for place in attended)), LIST_CHANGED),
         refusal=refusal,
         back=course,
         template="training/qualifications/results.html",

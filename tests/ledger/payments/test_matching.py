@@ -247,6 +247,8 @@ def test_money_that_went_out_with_the_reference_of_a_fee_is_not_ticked(seven, st
     ("names", "said", "pence", "expected"),
     [
         (["St Mary's CofE Primary School"], "ST MARYS RC PRIMARY", 178_58, [(0, 178_58, False)]),
+        (["St Mary's RC Primary School"], "ST MARYS C OF E PRIMARY", 178_58, [(0, 178_58, False)]),
+        (["St Mary's C.E. Primary School"], "ST MARYS R.C. PRIMARY", 178_58, [(0, 178_58, False)]),
         (["St Mary's RC Primary School"], "ST MARYS CATHOLIC PRIMARY", 178_58, [(0, 178_58, True)]),
         (
             ["St Mary's RC Primary School", "St Mary's CofE Primary School"],

@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.db.models import F
 from django.utils import timezone
 
 from clusters.models import HistoryLine, Membership, Post
@@ -131,6 +132,14 @@ def invoice(seven):
     """£500.00 for the second school alone, which accepted its place in the group and was asked."""
     seven.cluster.memberships.update(accepted_at=timezone.now())
     return seven.asked(parts={seven.schools[1]: 1}, net_pence=41_667, vat_pence=8_333)
+
+
+def test_silence_doesnt_count_if_the_email_was_held_up_for_over_a_week(seven, invoice):
+    let_the_day_pass()
+    Email.objects.update(created_at=F("sent_at") - timedelta(days=8))
+
+    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+        actions.issue(invoice, by=seven.organiser)
 
 
 def test_silence_counts_once_the_last_day_is_over(seven, invoice):

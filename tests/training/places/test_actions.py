@@ -279,15 +279,15 @@ def test_a_place_cancelled_too_late_is_paid_for_until_another_school_takes_one(c
     assert list(Place.objects.paid()) == [taken]
 
 
-def test_a_school_that_waited_has_three_days_to_cancel_free(cast, full, now):
+def test_a_school_that_waited_has_three_school_days_to_cancel_free(cast, full, now):
     (mine, _), (_, waits) = full
     now.move_to(datetime(2026, 12, 20, 9, tzinfo=UTC))
     assert not places.cancel(mine, by=cast.sbm).still_pays
 
-    assert fresh(waits).free_until == date(2026, 12, 23)
-    now.move_to(datetime(2026, 12, 23, 20, tzinfo=UTC))
-    assert fresh(waits).is_free_to_cancel
-    now.move_to(datetime(2026, 12, 24, 9, tzinfo=UTC))
+    assert fresh(waits).free_until == date(2027, 1, 5)  # 21 December, then the holidays
+    now.move_to(datetime(2027, 1, 5, 20, tzinfo=UTC))
+    assert fresh(waits).can_be_turned_down
+    now.move_to(datetime(2027, 1, 6, 9, tzinfo=UTC))
     assert not fresh(waits).is_free_to_cancel
 
 

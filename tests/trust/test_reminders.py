@@ -1,0 +1,79 @@
+"""A reminder goes out when it helps, and an email that waits isn't thrown away while it's needed."""
+
+from datetime import date
+
+import pytest
+
+import clusters.tasks
+import funding.tasks
+from clusters.models import School
+from clusters.people import actions as people
+from funding.models import Round
+from funding.rounds import actions as rounds
+from meetings import actions as meeting_actions
+from meetings.minutes import actions as minutes
+from outbox.models import Email
+from resources.cover import actions as cover
+from tests import factories
+from tests.funding.conftest import give_money
+from tests.pages import day_in, submit, words
+from tests.present import now
+from tests.resources.conftest import need, site_manager
+
+__all__ = ["need", "now", "site_manager"]
+
+
+@pytest.mark.parametrize(("status", "emails"), [("open", 2), ("closed", 1)])
+def test_nobody_is_reminded_to_lead_a_school_that_has_closed(cast, now, emails_to, status, emails):
+    school = factories.school("Hill Top", area=cast.ashworth)
+    post = people.offer(school, email="new@hilltop.example", name="Ann Lee", job="head", by=cast.officer)
+    School.objects.filter(pk=school.pk).update(status=status)
+    now.move_to("2026-12-01T09:00Z")
+
+    clusters.tasks.remind_invited()
+
+    assert Email.objects.filter(recipient=post.user).count() == emails
+
+
+def test_a_panel_is_asked_again_when_it_meets_earlier(cast, now, emails_to):
+    money = give_money(cast)
+    money.request()
+    money.sits(cast.third, cast.ferndale)
+    now.move_to("2026-12-08T09:00Z")
+    funding.tasks.tell_panels()
+    panel = Round.objects.for_guard().get()
+    panel.panel_on = date(2026, 12, 10)
+
+    rounds.change(panel, by=cast.organiser)
+    funding.tasks.tell_panels()
+
+    assert "Thursday 10 December" in emails_to(cast.third)[-1].text
+
+
+def test_a_panel_doesnt_meet_on_the_last_day_to_ask(cast, sign_in):
+    panel = give_money(cast).round
+
+    response = submit(sign_in(cast.organiser), "funding:change_round", panel.pk, **day_in("closes_on", panel.panel_on))
+
+    assert "so that the panel has time to read" in words(response)
+
+
+def test_whoever_was_to_cover_learns_that_it_is_off_though_the_request_is_cancelled_next(cast, need, site_manager):
+    request = cover.ask(need(qualification=""), by=cast.sbm)
+    cover.accept(request, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    cover.withdraw(request, reason="Needed here", by=cast.lender)
+
+    cover.cancel(request, reason="We’ll manage", by=cast.sbm)
+
+    assert Email.objects.to(site_manager).get(state=Email.State.QUEUED).template.endswith("withdrawn")
+
+
+def test_a_newcomer_who_was_asked_to_take_the_notes_is_invited_too(cast, now, emails_to):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-14")
+    clerk = factories.person()
+    factories.post(clerk, cast.cluster, "clerk", starts_on="2026-11-23")
+    minutes.name_note_taker(meeting, clerk, by=cast.organiser)
+
+    meeting_actions.invite_newcomers(meeting)
+
+    assert emails_to(clerk)[-1].attachments
