@@ -66,7 +66,7 @@ def _tell_organisers(line, membership, *, by):
         names = listed(sorted({str(office.user) for office in offices}))
         line += f". Please check the roles that its staff still have in the group: {names}"
         to = [*to, *members.officers_of(group.authority)]
-    outbox.tell(line, to=to, about=group, by=by)
+    outbox.tell(line, to=to, about=group, must_act=bool(offices), by=by)
 
 
 def school_followed(membership, *, successors, by):

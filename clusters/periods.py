@@ -22,6 +22,11 @@ OVERLAPS = RangeOperators.OVERLAPS
 EQUAL = RangeOperators.EQUAL
 
 
+def is_in_time():
+    """The condition that a post can still be accepted: it was offered lately, or begins so late."""
+    return Q(offered_at__gt=timezone.now() - TIME_TO_ACCEPT) | Q(starts_on__gt=timezone.localdate() - TIME_TO_ACCEPT)
+
+
 def ends_after_it_starts(name):
     """The constraint that a period does not end before it starts."""
     return models.CheckConstraint(

@@ -36,7 +36,7 @@ def set_up(budget, *, by):
     outbox.tell(line, to=who_runs(budget), about=budget, by=by)
     holder, authority = budget.holder, budget.group.authority
     line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
-    outbox.tell(line, to=_who_holds(budget), about=budget, by=by)
+    outbox.tell(line, to=_who_holds(budget), about=budget, must_act=True, by=by)
 
 
 def amount_changed(budget, before, *, by):
@@ -54,7 +54,13 @@ def rules_changed(budget, before, rules, *, by):
 def to_be_sent(budget, pence, *, by):
     """Whoever holds the money, and whoever records that it has gone."""
     line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid"
-    outbox.tell(line, to=[*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)], about=budget, by=by)
+    outbox.tell(
+        line,
+        to=[*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)],
+        about=budget,
+        must_act=True,
+        by=by,
+    )
 
 
 def _who_holds(budget):

@@ -35,7 +35,7 @@ def group(request, group):
 @requires(Permission.FUNDING_VIEW, on=Budget)
 def budget(request, budget):
     """What is left, who asks for what, and how one asks oneself."""
-    rounds = list(budget.rounds.for_listing())
+    rounds = list(budget.rounds.for_listing().with_undecided())
     requests = list(budget.requests.undecided().for_listing())
     context = {
         "budget": budget,

@@ -41,7 +41,7 @@ def leave_group(membership, *, ends_on, by):
     school, group = membership.school, membership.group
     for meeting in Meeting.objects.of_group(group).open().filter(host_school=school, starts_at__date__gte=ends_on):
         line = f"{school} was to host this, and will have left the group. Check that it still can"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, by=by)
+        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
 
 
 @transaction.atomic
@@ -56,5 +56,5 @@ def set_closed_days(school, closed, *, before=(), by):
     bookings.tell_of_open_days(school, opened, by=by)
     for meeting in Meeting.objects.open().filter(host_school=school, starts_at__date__in=list(new)):
         line = f"{school} is to host this, and is now closed that day. Check that it still can"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, by=by)
+        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
     return new

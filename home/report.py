@@ -105,7 +105,7 @@ def _given_and_got(group, schools, during, year):
     found = defaultdict(Counter)
     for school, number in _places(group, during).order_by().values_list("school").annotate(Count("pk")):
         found[school]["Training places"] = number
-    booked = Booking.objects.filter(group=group, state=Booking.State.BOOKED, **during).order_by()
+    booked = Booking.objects.used().filter(group=group, **during).order_by()
     for owner, school, number in booked.values_list("resource__owner", "school").annotate(Count("pk")):
         if owner != school:
             found[owner]["Lent"] += number

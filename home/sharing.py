@@ -48,7 +48,7 @@ def _count_cover(school, during, given, got):
 
 
 def _count_bookings(school, during, given, got):
-    booked = Booking.objects.any_of(Q(resource__owner=school), Q(school=school)).filter(state="booked", **during)
+    booked = Booking.objects.any_of(Q(resource__owner=school), Q(school=school)).used().filter(**during)
     booked = booked.exclude(school=F("resource__owner")).order_by().values_list("resource__owner", "resource__kind")
     miles = Sum("used_quantity", filter=AGREED & Q(rate_unit="mile"))
     for owner, kind, number, time, driven, pence in booked.annotate(

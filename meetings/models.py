@@ -321,6 +321,11 @@ class Meeting(models.Model):
         return not self.cancelled_at and not self.has_begun
 
     @property
+    def was_called_off(self):
+        """Whether it was cancelled beforehand, and not recorded afterwards as not held."""
+        return bool(self.cancelled_at) and self.cancelled_at < self.starts_at
+
+    @property
     def why_closed(self):
         """Why it can no longer be answered, moved and cancelled; empty while it can."""
         if self.cancelled_at:

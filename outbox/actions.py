@@ -101,15 +101,19 @@ def _words(email):
     return email.subject, email.body, email.attachments
 
 
-def tell(line, *, to, about, url="", title="", by=None):
+def tell(line, *, to, about, url="", title="", must_act=False, by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
     For news on which nobody must act today. `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
-    It stands under the name of `about`, or under `title`.
+    It stands under the name of `about`, or under `title`. If people `must_act` on it and it's on no list of things to
+    do, those who have stopped the summary get it as an email.
     """
     readers = {user for user in to if user.is_active and user != by}
-    readers -= set(who_want_no_summary(readers))
+    without_summary = who_want_no_summary(readers)
+    readers -= set(without_summary)
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
+    if must_act and without_summary:
+        send("outbox/emails/line", to=without_summary, about=about, by=by, line=line, title=title, url=url)
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=title, url=url, line=line[:500])
         for user in sorted(readers, key=lambda user: user.pk)

@@ -62,4 +62,4 @@ def end_membership(membership, *, ends_on, by):
     groups.take_out(membership, ends_on=ends_on, by=by)
     school = membership.school
     line = f"{by} ended the membership of {school} from {dates.day(ends_on)}"
-    outbox.tell(line, to=who_is_told([school])[school.pk], about=membership.group, by=by)
+    outbox.tell(line, to=who_is_told([school])[school.pk], about=membership.group, must_act=True, by=by)

@@ -330,7 +330,7 @@ class Course(models.Model):
     @property
     def price_and_terms(self):
         """What mustn't change while someone has a page open on which they take places."""
-        return f"{self.expected_price} {self.free_until}"
+        return f"{self.expected_price} {self.minimum} {self.maximum} {self.free_until} {self.begins_at}"
 
     @property
     def terms_of_cancelling(self):

@@ -34,12 +34,12 @@ def remind(post):
     try. If whoever invited them no longer could, those who can invite them again are told instead."""
     if not Post.objects.to_remind().filter(pk=post.pk).update(reminded_at=timezone.now()):
         return
-    if post.problem or people.heads_in_the_way(post, by=post.offered_by).exists():
+    if post.problem or people.is_overtaken(post):
         return  # it couldn't be accepted
     if members.why_not_in_force(post):
         line = f"{post.offered_by} can no longer make {post.holder} {post.title}. Invite them again if that’s right"
         to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if members.may_give(each, post)]
-        outbox.tell(line, to=to, about=post.place)
+        outbox.tell(line, to=to, about=post.place, must_act=True)
     else:
         person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)
         _, token = accounts.invite(

@@ -14,7 +14,7 @@ from accounts import actions as accounts
 from clusters import history, members
 from clusters.models import Group, LocalAuthority, Post
 from clusters.people import emails
-from clusters.periods import TIME_TO_ACCEPT
+from clusters.periods import TIME_TO_ACCEPT, is_in_time
 from clusters.permissions.table import ACCOUNTABLE, Job, Permission
 from common import constraints, dates
 from outbox import actions as outbox
@@ -36,7 +36,7 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="",
     if place.is_closed:
         raise ValidationError(f"{place} is closed, so nobody can be given a role there.")
     post = Post.at(place, job=job, starts_on=starts_on or timezone.localdate(), ends_on=ends_on, category=category)
-    if other := heads_in_the_way(post, by=by).first():
+    if other := _heads_in_the_way(post, by=by).first():
         problem = f"is {post.job_in_text} on this day. Choose a later one, or ask an officer"
         if other.starts_on > post.starts_on:
             day = dates.day(other.starts_on)
@@ -71,7 +71,7 @@ def hand_over(post, to, *, note="", by):
     """
     post = Post.objects.locked(post)
     _refuse_unless_passes(post, to)
-    expired = post.successors.offered().filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT)
+    expired = post.successors.offered().exclude(is_in_time())
     expired.update(ends_on=timezone.localdate())
     offered = _offer(Post(user=to, group=post.group, job=post.job, replaces=post, note=note), by=by)
     if by != post.user:
@@ -119,7 +119,7 @@ def accept(post, *, by):
         return post
     if problem := post.problem or members.why_not_in_force(post):
         raise ValidationError(problem)
-    if heads_in_the_way(post, by=post.offered_by).filter(accepted_at__gte=post.offered_at).exists():
+    if is_overtaken(post):
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.ends_on and post.starts_on >= former.ends_on:  # who did it before has left, or will
         post.starts_on = max(post.starts_on, timezone.localdate())
@@ -175,7 +175,7 @@ def resend(post, *, by):
         raise ValidationError(refusal)
     if post.offered_at > timezone.now() - RESEND_AFTER:
         raise ValidationError(f"An invitation was sent to {post.holder} less than a minute ago.")
-    if other := heads_in_the_way(post, by=by).first():
+    if other := _heads_in_the_way(post, by=by).first():
         raise ValidationError(f"{other.user} is {post.title}. Only the governance officer can invite another one.")
     _withdraw_links(post)
     post.offered_at, post.offered_by = timezone.now(), by
@@ -305,7 +305,12 @@ def is_last_organiser(post):
     return not members.organisers(post.group).exclude(pk=post.user_id).exists()
 
 
-def heads_in_the_way(post, *, by):
+def is_overtaken(post):
+    """Whether someone else has become head teacher since `post` was offered, so that it can't be accepted."""
+    return _heads_in_the_way(post, by=post.offered_by).filter(accepted_at__gte=post.offered_at).exists()
+
+
+def _heads_in_the_way(post, *, by):
     """The posts of other head teachers, beside whom `by` may not put `post`."""
     if post.job != Job.HEAD or not by or by.has_perm(Permission.AREA_RUN, post.school.authority):
         return Post.objects.none()

@@ -243,7 +243,7 @@ def follow_changes(before, *, report, by):
         if text := _follow(link, before.get(school.pk, school), before.get(link.successor_id, link.successor), by=by):
             report.add("note", text, urn=school.urn)
             to = [*members.officers_of(school.authority), *members.leaders_of(school)]
-            outbox.tell(text, to=to, about=school, by=by)
+            outbox.tell(text, to=to, about=school, must_act=True, by=by)
 
 
 def _follow(link, school_before, successor_before, *, by):

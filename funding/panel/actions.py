@@ -86,10 +86,10 @@ def decline(member, *, by):
 @transaction.atomic
 def vote(request, *, person, is_for=None, score=None, seen=None, by):
     """Let `person`, of the panel, be for or against `request`, or give it a score. Whoever runs the panel can record
-    what others say in the room. Raises ValidationError if the school asks for another sum than was `seen`."""
+    what others say in the room. Raises ValidationError if it has changed since its fingerprint was `seen`."""
     request = _locked_undecided(request)
-    if seen not in (None, request.asked_pence):
-        raise ValidationError(f"{request.asks} now. Read the request again before you vote.")
+    if seen and seen != request.fingerprint():
+        raise ValidationError(f"The request has changed: {request.asks} now. Read it again before you vote.")
     _seat_of(person, request, by=by, refuses_interest=True)
     said = {"score": score, "interest": ""} | ({} if is_for is None else {"is_for": is_for})
     _keep_vote(request, person, said, by=by)
@@ -115,7 +115,7 @@ def _keep_vote(request, person, said, *, by):
     Vote.objects.update_or_create(request=request, person=person, defaults=said | {"recorded_by": by})
     if own:
         line = f"{by} changed your vote. If that’s wrong, please tell them"
-        outbox.tell(line, to=[person], about=request, title=request.title_for_news)
+        outbox.tell(line, to=[person], about=request, title=request.title_for_news, must_act=True)
 
 
 def _seat_of(person, request, *, by, refuses_interest=False):
@@ -152,8 +152,8 @@ def move_up(request):
 @transaction.atomic
 def decide(request, *, outcome, reason, by, pence=0, seen=None):
     """Record what was decided about `request`, promise the money, and tell the schools why. `pence`: how much, if it is
-    only a part. Raises ValidationError if the budget hasn't that much left, and if the school asks for another sum than
-    the one that was `seen`."""
+    only a part. Raises ValidationError if the budget hasn't that much left, and if it has changed since its fingerprint
+    was `seen`."""
     budget = Budget.objects.locked(request.budget)
     request = FundingRequest.objects.locked(request)
     outcomes = FundingRequest.Outcome
@@ -163,8 +163,8 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
         raise ValidationError("Someone has already recorded a decision.")
     if refusal := why_not_decided_by(by, request):
         raise ValidationError(refusal)
-    if seen not in (None, request.asked_pence):
-        raise ValidationError(f"{request.asks} now. Open the request again before you decide.")
+    if seen and seen != request.fingerprint():
+        raise ValidationError(f"The request has changed: {request.asks} now. Open it again before you decide.")
     pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
         raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})

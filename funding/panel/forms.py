@@ -55,7 +55,7 @@ class VoteForm(forms.Form):
         empty_value=None,
     )
     score = forms.IntegerField(min_value=1, max_value=5, required=False)
-    seen = forms.IntegerField(required=False)
+    seen = forms.CharField(required=False)
 
 
 class InterestForm(forms.Form):
@@ -91,12 +91,12 @@ class DecideForm(forms.Form):
     )
     pence = PoundsField(label="If only part, how much?", required=False, called="the part")
     reason = ReasonField(label="Why?", max_length=1000, missing="Say why. The school reads this")
-    seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
+    seen = forms.CharField(widget=forms.HiddenInput, required=False)
     marks_optional = False
 
-    def __init__(self, *args, request, **kwargs):
+    def __init__(self, *args, request, seen="", **kwargs):
         super().__init__(*args, **kwargs)
-        self.initial["seen"] = request.asked_pence
+        self.initial["seen"] = seen or request.fingerprint
         outcomes = FundingRequest.Outcome
         self.fields["reason"].label = f"Why? {request.by_schools} will read this"
         back = (BACK, "Come back with more detail")

@@ -38,6 +38,8 @@ def request(request, asks):
     sees_votes = is_on_panel and not why_no_part(user, asks)
     counted = votes_that_count(asks, seats) if sees_votes else []
     lines, is_in_group = asks.lines.all(), user.has_perm(Permission.FUNDING_VIEW, asks.budget)
+    # The votes are fetched again and again, the request isn't: they are for what was read at first.
+    seen = (request.htmx and request.GET.get("seen")) or (is_open and asks.fingerprint())
     context = {
         "asks": asks,
         "lines": lines,
@@ -52,7 +54,8 @@ def request(request, asks):
         "tally": dict(count_votes(seats) if is_open else count_of_decision(asks)),
         "purse": asks.budget.purse().of_reserve if asks.is_urgent else asks.budget.purse(),
         "more_pence": asks.asked_pence - asks.awarded_pence,
-        "form": DecideForm(request=asks) if is_open and not why_not_decided_by(user, asks) else None,
+        "seen": seen,
+        "form": DecideForm(request=asks, seen=seen) if is_open and not why_not_decided_by(user, asks) else None,
         "is_in_group": is_in_group,
         "others": _beside(asks) if is_open and is_in_group else [],
     }

@@ -22,7 +22,7 @@ def urgent(request, *, by):
 def named(request, schools, *, by):
     """The `schools` that it names as partners. Their people take no part in the decision, so they must hear of it."""
     line = f"{request.asks}. If your school doesn’t take part in that, tell the group’s organisers"
-    outbox.tell(line, to=members.budget_holders(schools), about=request.budget, by=by)
+    outbox.tell(line, to=members.budget_holders(schools), about=request.budget, must_act=True, by=by)
 
 
 def vote_again(request, people, *, by):

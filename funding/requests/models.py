@@ -15,6 +15,7 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.money import pounds, short_pounds
 from common.ordering import LAST
+from common.pages import checksum
 from common.wording import count, listed
 from funding.requests.names import refuse_identifiers
 
@@ -132,6 +133,9 @@ class FundingRequest(models.Model):
         PART = "part", "Yes, part of it"
         NO = "no", "No"
         ADVICE = "advice", "Advice given"
+
+    WRITTEN = ["kind", "case_reference", "need", "years", "pupils", "title", "difficulty", "tried", "plan", "support"]
+    WRITTEN += ["terms", "own_share_pence", "worked_if", "answers"]
 
     budget = models.ForeignKey("funding.Budget", on_delete=models.PROTECT, related_name="requests")
     round = models.ForeignKey(
@@ -267,11 +271,19 @@ class FundingRequest(models.Model):
             return f"This went to the panel on {day}, so it can’t be changed any more."
         return ""
 
+    def fingerprint(self):
+        """A value that changes with all that the school says in it: a vote or a decision is for what was read."""
+        said = [getattr(self, name) for name in self.WRITTEN]
+        lines = sorted((line.what, line.number, line.each_pence) for line in self.lines.all())
+        return checksum(*said, self.asked_pence, *lines, *sorted(school.pk for school in self.partners.all()))
+
     @property
     def status(self):
         """(words, kind) for a `state`."""
         if self.decided_at and self.awarded_pence:
             return f"{short_pounds(self.awarded_pence)} awarded", "yes"
+        if self.decided_at and self.outcome in (self.Outcome.ALL, self.Outcome.PART):
+            return "No longer needed", "away"
         if self.decided_at:
             return {"no": ("Not awarded", "away")}.get(self.outcome, (self.get_outcome_display(), "yes"))
         if self.sent_at:

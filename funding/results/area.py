@@ -74,7 +74,8 @@ class Totals:
 
     def never_asked(self):
         """The schools that have sent no request, under this name or before they converted."""
-        asked = FundingRequest.objects.sent().filter(budget__in=self.budgets).values_list("school", "partners")
+        asked = FundingRequest.objects.filter(budget__in=self.budgets).exclude(sent_at=None, panel_asks="")
+        asked = asked.values_list("school", "partners")
         known = {self._academies.get(school, school) for pair in asked for school in pair}
         return [school for school in self.schools if school.pk not in known]
 

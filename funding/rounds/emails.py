@@ -14,9 +14,15 @@ def planned(budget, days, *, by):
     outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 
-def changed(budget, days, *, by):
-    """The same people."""
-    outbox.tell(f"Changed: a panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
+def changed(budget, days, *, closes_earlier, by):
+    """The same people. If it `closes_earlier`, schools have less time to ask."""
+    outbox.tell(
+        f"Changed: a panel meets on {days}",
+        to=members.who_is_told(budget.group),
+        about=budget,
+        must_act=closes_earlier,
+        by=by,
+    )
 
 
 def removed(budget, day, *, by):

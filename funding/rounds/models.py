@@ -1,7 +1,8 @@
 """The days by which schools ask, and on which a panel meets."""
 
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Count, F, Q
+from django.db.models.lookups import GreaterThan
 from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
@@ -19,7 +20,8 @@ class RoundQuerySet(ScopedQuerySet):
 
     def to_meet(self):
         """Without those whose meeting is over: it may have moved to before the last day to ask."""
-        return self.exclude(meeting__starts_at__date__lt=timezone.localdate(), meeting__cancelled_at=None)
+        called_off = Q(meeting__cancelled_at__lt=F("meeting__starts_at"))
+        return self.filter(Q(meeting=None) | Q(meeting__starts_at__date__gte=timezone.localdate()) | called_off)
 
     def to_read(self):
         """Those that have closed, with requests that the panel hasn't been told to read."""
@@ -29,6 +31,11 @@ class RoundQuerySet(ScopedQuerySet):
 
     def for_listing(self):
         return self.select_related("meeting").order_by("panel_on", "pk")
+
+    def with_undecided(self):
+        """Each says whether it `has_undecided` requests."""
+        undecided = Q(requests__sent_at__isnull=False, requests__decided_at=None)
+        return self.annotate(has_undecided=GreaterThan(Count("requests", filter=undecided), 0))
 
 
 class Round(models.Model):
@@ -82,7 +89,9 @@ class Round(models.Model):
     @property
     def last_day_to_ask(self):
         """`closes_on`, unless its meeting has moved to before that. Needs `meeting`."""
-        return min(self.closes_on, self.meets_on) if self.meeting and not self.meeting.cancelled_at else self.closes_on
+        return (
+            min(self.closes_on, self.meets_on) if self.meeting and not self.meeting.was_called_off else self.closes_on
+        )
 
     @property
     def is_open(self):

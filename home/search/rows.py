@@ -7,11 +7,13 @@ lead to the same page and are one result.
 
 OPEN = """
 WITH meeting AS MATERIALIZED (
-    SELECT m.id, m.group_id, m.starts_at, m.title, m.words, s.sent_at IS NOT NULL AS has_minutes
+    SELECT m.id, m.group_id, m.starts_at, m.title, m.words, s.sent_at IS NOT NULL AS has_minutes,
+        m.cancelled_at IS NOT NULL AS is_cancelled
     FROM meetings_meeting m LEFT JOIN meetings_minutes s ON s.meeting_id = m.id
     WHERE m.group_id = ANY(%(meetings)s)
 ), item AS MATERIALIZED (
-    SELECT i.id, i.position, i.text, i.detail, i.words, m.id AS meeting_id, m.group_id, m.starts_at, m.has_minutes
+    SELECT i.id, i.position, i.text, i.detail, i.words, m.id AS meeting_id, m.group_id, m.starts_at, m.has_minutes,
+        m.is_cancelled
     FROM meeting m JOIN meetings_agendaitem i ON i.meeting_id = m.id WHERE has_minutes OR NOT i.is_unplanned
 ), open AS (
     SELECT 'Decisions' AS kind, 'Decided' AS state, 'decision' AS page, d.id::text AS key,
@@ -20,18 +22,18 @@ WITH meeting AS MATERIALIZED (
     FROM meeting m JOIN meetings_decision d ON d.meeting_id = m.id WHERE has_minutes
 
     UNION ALL
-    SELECT 'Actions', 'Action', 'meetings:detail', m.id::text, 'action' || f.id, f.text, '', m.group_id, m.starts_at, 0,
-        1, f.words
+    SELECT 'Actions', CASE WHEN f.dropped_at IS NULL THEN 'Action' ELSE 'Dropped' END, 'meetings:detail', m.id::text,
+        'action' || f.id, f.text, '', m.group_id, m.starts_at, 0, 1, f.words
     FROM meeting m JOIN meetings_followup f ON f.meeting_id = m.id WHERE has_minutes
 
     UNION ALL
-    SELECT 'Meetings', 'Meeting', 'meetings:detail', id::text, 'meeting' || id, title, '', group_id, starts_at, 0, 1,
-        words
+    SELECT 'Meetings', CASE WHEN is_cancelled THEN 'Cancelled' ELSE 'Meeting' END, 'meetings:detail', id::text,
+        'meeting' || id, title, '', group_id, starts_at, 0, 1, words
     FROM meeting
 
     UNION ALL
-    SELECT 'Meetings', 'Agenda', 'meetings:detail', meeting_id::text, 'meeting' || meeting_id, text, detail, group_id,
-        starts_at, 0, 1, words
+    SELECT 'Meetings', CASE WHEN is_cancelled THEN 'Cancelled' ELSE 'Agenda' END, 'meetings:detail', meeting_id::text,
+        'meeting' || meeting_id, text, detail, group_id, starts_at, 0, 1, words
     FROM item WHERE position IS NOT NULL
 
     UNION ALL
@@ -45,8 +47,8 @@ WITH meeting AS MATERIALIZED (
     FROM item i JOIN meetings_paper p ON p.item_id = i.id
 
     UNION ALL
-    SELECT 'Training', 'Course', 'training:detail', id::text, 'course' || id, title, description, group_id, NULL, 0, 1,
-        words
+    SELECT 'Training', CASE WHEN cancelled_at IS NULL THEN 'Course' ELSE 'Cancelled' END, 'training:detail', id::text,
+        'course' || id, title, description, group_id, NULL, 0, 1, words
     FROM training_course WHERE id IN (
         SELECT id FROM training_course WHERE group_id = ANY(%(courses)s)
         UNION ALL SELECT course_id FROM training_course_other_groups WHERE group_id = ANY(%(seated)s)
@@ -54,9 +56,13 @@ WITH meeting AS MATERIALIZED (
     )
 
     UNION ALL
-    SELECT 'Costs', 'Shared invoice', 'ledger:detail', id::text, 'invoice' || id, title, 'From ' || supplier || '.',
-        group_id, invoiced_on, 0, 1, words
-    FROM ledger_sharedinvoice
+    SELECT 'Costs',
+        CASE WHEN cancels_id IS NOT NULL THEN 'Credit note' WHEN withdrawn_at IS NOT NULL THEN 'Withdrawn'
+            WHEN EXISTS (SELECT FROM ledger_sharedinvoice WHERE cancels_id = invoice.id) THEN 'Cancelled'
+            ELSE 'Shared invoice' END,
+        'ledger:detail', id::text, 'invoice' || id, title, 'From ' || supplier || '.', group_id, invoiced_on, 0, 1,
+        words
+    FROM ledger_sharedinvoice invoice
     WHERE id IN (
         SELECT id FROM ledger_sharedinvoice WHERE group_id = ANY(%(invoices)s)
         UNION ALL SELECT invoice_id FROM ledger_share WHERE school_id = ANY(%(budgets)s)

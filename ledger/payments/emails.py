@@ -37,7 +37,7 @@ def _managers_to_ask(payment):
     others = [person for person in managers if person != payment.recorded_by]
     people = [person for person in others if manages_for_others(payment.recharge, person)]
     if not people:
-        outbox.tell(_nobody_can(payment), to=managers, about=payment.recharge.invoice)
+        outbox.tell(_nobody_can(payment), to=managers, about=payment.recharge.invoice, must_act=True)
     return people
 
 

@@ -49,13 +49,15 @@ def query(share, *, reason, by):
 
 
 @transaction.atomic
-def reply(share, *, text, by):
+def reply(share, *, text, seen="", by):
     """Answer the question of the school about its `share`, which can then agree. Raises ValidationError without a text,
-    and if there is no question any more."""
+    and if there is no question any more, or another than at version `seen`."""
     share = _locked(share)
     if not share.answer or not share.answer.is_question:
         raise ValidationError(f"{share.school} no longer has a question.")
     answer = share.answer
+    if seen and seen != share.version:
+        raise ValidationError(f"This has changed. {share.school} now asks: “{answer.reason}” Check your answer.")
     answer.reply, answer.replied_at, answer.replied_by = text.strip(), timezone.now(), by
     answer.clean_fields(exclude=["share", "given_by", "replied_by"])
     with constraints.checked(Agreement):

@@ -59,12 +59,15 @@ def agree(request, share):
 
 @requires(Permission.INVOICE_CHANGE, on=SharedInvoice)
 def reply(request, invoice):
-    """Answer a school's question."""
+    """Answer a school's question. Where that was replaced meanwhile, the page says the new one."""
+    seen = request.POST.get("seen", "")
     return form_page(
         request,
         ReplyForm(request.POST or None, invoice=invoice, initial={"share": request.GET.get("share")}),
         lambda form: (
-            actions.reply(form.cleaned_data["share"], text=form.cleaned_data["reply"], by=request.user).invoice
+            actions.reply(
+                form.cleaned_data["share"], text=form.cleaned_data["reply"], seen=seen, by=request.user
+            ).invoice
         ),
         title="Answer a question",
         button="Send the answer",

@@ -26,7 +26,7 @@ def dropped_out(question):
     invited, school, meeting = invited_to(question.meeting), question.school, question.meeting
     to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
     line = f"{question.person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
-    outbox.tell(line, to=to, about=meeting, by=question.person)
+    outbox.tell(line, to=to, about=meeting, must_act=True, by=question.person)
 
 
 def suggested(question, starts_at):

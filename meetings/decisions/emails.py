@@ -69,7 +69,9 @@ def corrected(decision, before, schools, *, by):
 
 def was_there(meeting, school, *, by):
     """The people of `school`, in their summary: it was marked as there after the minutes went out."""
-    outbox.tell(_was_there(school), to=_schools_by_person(invited_to(meeting), [school]), about=meeting, by=by)
+    outbox.tell(
+        _was_there(school), to=_schools_by_person(invited_to(meeting), [school]), about=meeting, must_act=True, by=by
+    )
 
 
 def take_back_was_there(meeting, school):
@@ -93,7 +95,7 @@ def objected(reply, *, by):
     """Tell whoever runs the meetings, in their daily summary."""
     decision = reply.decision
     to = who_runs(decision.meeting)
-    outbox.tell(f"{reply}: {reply.reason}", to=to, about=decision, by=by)
+    outbox.tell(f"{reply}: {reply.reason}", to=to, about=decision, must_act=True, by=by)
 
 
 def objects_no_more(reply, *, by):

@@ -123,6 +123,8 @@ class Poll(models.Model):
     @property
     def why_closed(self):
         """Why schools can no longer answer; empty while they can."""
+        if self.meeting and self.meeting.cancelled_at:
+            return f"{self.chosen_by} chose a date, but that meeting has been cancelled."
         if self.meeting and self.meeting.schedule_version:
             day = dates.near_day(self.meeting.starts_at)
             return f"{self.chosen_by} chose a date. The meeting has changed since, and is on {day}."

@@ -56,7 +56,7 @@ def _tell_of_changes(authority, changed, *, by):
     outbox.tell(line, to=members.budget_holders(authority.schools.open()), about=authority, url=reverse("dates"), by=by)
     for meeting in Meeting.objects.open().filter(group__authority=authority, starts_at__date__in=closed):
         line = "The term dates have changed, so this is now in the holidays"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, by=by)
+        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
 
 
 def copy_terms(authority, *, to):

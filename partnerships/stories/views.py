@@ -11,7 +11,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import not_found, public
-from common.pages import form_page, press
+from common.pages import HAS_CHANGED, form_page, press
 from common.pagination import newest_first
 from documents.views import download
 from partnerships.stories import actions
@@ -119,6 +119,8 @@ def change_story(request, story):
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change your story" if is_own else "Change the story",
         lead="Nobody gets an email." if is_own else "We’ll tell whoever shared it, unless they’ve left.",
+        # Its author can make it public, and must have read what others wrote into it meanwhile.
+        shows=(str(story.version), HAS_CHANGED) if is_own else None,
         refusal=actions.AGREED_BY_TWO if hasattr(story, "help") else "",
         back=story,
     )

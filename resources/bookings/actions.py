@@ -158,14 +158,14 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         each.sequence, each.version = each.sequence + 1, each.version + 1
         constraints.save(each)
     _record(f"{news.lower()} the booking of {booking}", booking, by=by)
-    _withdraw_emails(booking)
+    _withdraw_emails(booking, later_too=later_too)
     emails.send(booking, news, weeks=weeks, by=by)
     return booking
 
 
-def _withdraw_emails(booking):
-    """Those that haven't gone out, unless they may also be about later weeks that still hold."""
-    if not Booking.objects.later_weeks(booking).exists():
+def _withdraw_emails(booking, *, later_too=False):
+    """Those that haven't gone out, unless they may also be about later weeks that stay as they were."""
+    if later_too or not Booking.objects.later_weeks(booking).exists():
         outbox.withdraw(about=booking)
 
 

@@ -117,6 +117,10 @@ class BookingQuerySet(UsedQuerySet):
         same = self.filter(repeats=booking.repeats_id or booking.pk).live()
         return same.filter(starts_at__gt=booking.starts_at).order_by("starts_at", "pk")
 
+    def used(self):
+        """Those that were booked, unless both schools agreed that they didn't happen."""
+        return self.filter(state=Booking.State.BOOKED).exclude(used_quantity=0, agreed_at__isnull=False)
+
     def took_place(self):
         """Those that are over and cost something, the earliest first."""
         over = self.filter(state=Booking.State.BOOKED, ends_at__lte=timezone.now(), rate_pence__isnull=False)

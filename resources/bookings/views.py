@@ -12,7 +12,7 @@ from common import dates, school_days
 from common.facts import facts
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import form_page
+from common.pages import HAS_CHANGED, checksum, form_page
 from common.pagination import page_of
 from meetings.models import Decision
 from meetings.terms import closures
@@ -120,6 +120,7 @@ def room_page(request, thing, act, *, schools, refusal):
             "If this changes the room or the school, everyone invited is told where to come",
             "If a meeting moves to another school, the schools answer again",
         ],
+        shows=(checksum(thing.when, has, *((room.pk, room.price, room.vat_percent) for room in free)), HAS_CHANGED),
         button="Book the room",
         refusal=refusal or ("" if free else "No room that you can book is free then. Ask the host school for one."),
         done="The room is booked, or we’ve asked its school to approve it.",

@@ -28,7 +28,7 @@ def joined(member, *, is_back, by):
         to = {*to, *(members.budget_holders([contract.payer]) if contract.payer else [])}
     if is_back:
         line += f". If it was invoiced for leaving early, credit the days from {dates.day(member.starts_on)}"
-    outbox.tell(line, to=to, about=contract, by=by)
+    outbox.tell(line, to=to, about=contract, must_act=is_back, by=by)
 
 
 def left(member, owed_pence, *, by):
@@ -38,13 +38,13 @@ def left(member, owed_pence, *, by):
         line = f"{member.school} is leaving on {dates.day(member.last_day)}"
     if owed_pence:
         line += f". It still owes {pounds(owed_pence)} for the rest of the term: add a shared invoice for it"
-    outbox.tell(line, to=who_is_told(member), about=member.contract, by=by)
+    outbox.tell(line, to=who_is_told(member), about=member.contract, must_act=bool(owed_pence), by=by)
 
 
 def stays(member, *, by):
     """The same people."""
     line = f"{member.school} is staying after all. If it was invoiced for leaving early, cancel that invoice"
-    outbox.tell(line, to=who_is_told(member), about=member.contract, by=by)
+    outbox.tell(line, to=who_is_told(member), about=member.contract, must_act=True, by=by)
 
 
 def ends_earlier(contract, before, *, by):
@@ -52,13 +52,13 @@ def ends_earlier(contract, before, *, by):
     line = f"It now ends on {dates.day(contract.last_day)}, instead of {dates.day(before.last_day)}"
     if contract.members.invoiced_beyond(contract.ends_on).exists():
         line += ". Schools were invoiced for longer: an organiser corrects that if the supplier refunds it"
-    outbox.tell(line, to=_everyone_in(contract), about=contract, by=by)
+    outbox.tell(line, to=_everyone_in(contract), about=contract, must_act=True, by=by)
 
 
 def terms_changed(contract, before, news, *, by):
     """The same people, and the schools that paid the supplier and will."""
     payers = members.budget_holders(filter(None, [before.payer, contract.payer]))
-    outbox.tell(f"{by} changed it: {news}", to=[*_everyone_in(contract), *payers], about=contract, by=by)
+    outbox.tell(f"{by} changed it: {news}", to=[*_everyone_in(contract), *payers], about=contract, must_act=True, by=by)
 
 
 def price_lowered(member, text, *, by):
@@ -72,7 +72,7 @@ def closed(member):
     line = f"{member.school} has closed, so it left on {dates.day(member.last_day)}"
     if member.invoiced_until and member.invoiced_until > member.ends_on:
         line += ". It was invoiced for longer: correct that shared invoice if another school takes its place"
-    outbox.tell(line, to=people_with(MONEY_MANAGERS, on=member.contract), about=member.contract)
+    outbox.tell(line, to=people_with(MONEY_MANAGERS, on=member.contract), about=member.contract, must_act=True)
 
 
 def invoiced(shared, managers):

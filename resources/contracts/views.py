@@ -22,6 +22,8 @@ from resources.contracts.forms import ChangeForm, JoinForm, LeaveForm, RecordFor
 from resources.models import Contract, ContractMember, TrainedUser
 from resources.schools import own_schools, schools_that_could_join
 
+BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
+"""Facts that a school reads once more before it joins, so that they can't change unseen."""
 LEAVING_EARLY = "The group has signed until {}. A school that leaves earlier still owes for the days that are left"
 
 
@@ -170,6 +172,7 @@ def join_contract(request, contract):
                 ("Alone", f"{pounds(member.alone_pence)} a year"),
                 ("Together", f"{pounds(member.together_pence)} a year"),
                 ("Saves", f"{pounds(member.saving_pence)} a year"),
+                *((fact.label, fact.value) for fact in facts(contract) if fact.name in BINDING),
             ],
             "happens": [LEAVING_EARLY.format(dates.day(contract.last_day))],
             "button": "Join the contract",

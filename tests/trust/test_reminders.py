@@ -12,6 +12,7 @@ from funding.models import Round
 from funding.rounds import actions as rounds
 from meetings import actions as meeting_actions
 from meetings.minutes import actions as minutes
+from outbox import actions as outbox
 from outbox.models import Email
 from resources.cover import actions as cover
 from tests import factories
@@ -32,7 +33,7 @@ def test_nobody_is_reminded_to_lead_a_school_that_has_closed(cast, now, emails_t
 
     clusters.tasks.remind_invited()
 
-    assert Email.objects.filter(recipient=post.user).count() == emails
+    assert Email.objects.filter(address=post.user.email).count() == emails
 
 
 def test_a_panel_is_asked_again_when_it_meets_earlier(cast, now, emails_to):
@@ -77,3 +78,30 @@ def test_a_newcomer_who_was_asked_to_take_the_notes_is_invited_too(cast, now, em
     meeting_actions.invite_newcomers(meeting)
 
     assert emails_to(clerk)[-1].attachments
+
+
+def test_whoever_stopped_the_summary_is_emailed_what_they_must_act_on(cast, emails_to, news_to):
+    outbox.choose_summary(cast.member.pk, is_wanted=False)
+    people = [cast.member, cast.sbm]
+
+    outbox.tell("A story was shared", to=people, about=cast.cluster)
+    outbox.tell("Your school pays again", to=people, about=cast.cluster, must_act=True)
+
+    assert ["Your school pays again." in email.text for email in emails_to(cast.member)] == [True]
+    assert (len(emails_to(cast.sbm)), len(news_to(cast.sbm))) == (0, 2)
+
+
+def test_an_invitation_for_september_lasts_the_summer(cast, now):
+    now.move_to("2027-07-22T10:00Z")
+    school, head = factories.school("Hill Top", area=cast.ashworth), factories.person()
+    post = people.offer(
+        school, job="head", email=head.email, name=head.name, starts_on=date(2027, 9, 1), by=cast.officer
+    )
+
+    for day in ("07-29T11", "08-12T12", "08-27T12", "09-01T09", "09-02T09"):
+        now.move_to(f"2027-{day}:00Z")
+        clusters.tasks.remind_invited()
+
+    days = [f"{email.created_at:%d %B}" for email in Email.objects.filter(address=head.email).order_by("pk")]
+    assert days == ["22 July", "29 July", "12 August", "01 September"]
+    assert people.accept(post, by=head).accepted_at

@@ -45,7 +45,7 @@ def test_what_was_typed_for_one_person_doesnt_go_to_their_stand_in(
 
     response = press(organiser, form, **{f"{field}_{place.pk}": typed})
 
-    assert "The people on this list have changed" in words(response)
+    assert "the people on this list have changed" in words(response)
     assert [(each.name, each.number) for each in Qualification.objects.all()] == [("Dee Deputy", "")]
 
 

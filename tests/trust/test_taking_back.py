@@ -19,6 +19,7 @@ from tests import factories
 from tests.funding.conftest import give_money
 from tests.ledger.conftest import seven
 from tests.present import now
+from tests.training.changing import change
 from tests.training.conftest import draft, on, opened
 from training.places import actions as places
 from training.places.models import last_day_to_cancel
@@ -128,3 +129,23 @@ def test_a_school_that_stays_after_all_can_accept_twice(cast):
     invitation = SchoolInvitation.objects.get()
 
     assert groups.accept(invitation, by=cast.member) == groups.accept(invitation, by=cast.member)
+
+
+def test_free_days_end_with_the_last_session(cast, late, now):
+    (waiting,) = places.reserve(late.course, cast.brook_lane, by=cast.organiser)
+    now.move_to("2027-01-13T09:00Z")
+
+    places.cancel(late, by=cast.sbm)
+
+    assert late.course.places.get(pk=waiting.pk).free_until == date(2027, 1, 14)
+
+
+def test_a_late_school_that_was_let_off_doesnt_pay_again_because_the_price_rises(cast, late, now):
+    (waiting,) = places.reserve(late.course, cast.brook_lane, by=cast.organiser)
+    places.cancel(late, by=cast.sbm)
+    now.move_to("2027-01-11T09:00Z")
+    change(late.course, by=cast.organiser, net_pence=500_000)
+
+    places.cancel(waiting, by=cast.organiser)
+
+    assert payers(late.course) == []

@@ -5,7 +5,9 @@ from django import forms
 from training.attendance.actions import OWN_PLACE
 from training.places.models import Place
 
-LIST_CHANGED = "The people on this list have changed since you opened the page. Check it, then save again."
+LIST_CHANGED = (
+    "The course or the people on this list have changed since you opened the page. Check it, then save again."
+)
 
 
 class AttendanceForm(forms.Form):

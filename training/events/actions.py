@@ -127,6 +127,7 @@ def cancel(event, *, reason, by):
     _record(f"cancelled “{course}”: {reason}", course, by=by)
     ticket_emails.cancelled(event, event.tickets.confirmed().for_page(), why=reason)
     cancelled_since_shared(course, by=by)
+    course.places.update(attendance="", marked_at=None, marked_by=None)  # check-in opens before it begins
     course.places.update(person=None)  # they're free for other training at that time
     return event
 

@@ -221,13 +221,14 @@ def fill_from_waiting_list(course, *, given_back=None, by):
     if not takes_people(course):
         return []
     moved_up = list(course.queue().select_related("school")[: _left(course)])
+    last_day = moved_up and last_day_to_cancel(course)
     for place in moved_up:
         place.course, place.session = course, _only_session(course, 1)
         place.reserved_at, place.version = timezone.now(), place.version + 1
         if given_back and place.school and place.school == given_back.school:
             place.also_free_until = given_back.also_free_until
         elif not course.places.of_school(place.school).filter(still_pays=True).exists():
-            place.also_free_until = last_day_to_cancel(course)
+            place.also_free_until = last_day
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
     _stop_charging(course, moved_up)

@@ -57,7 +57,7 @@ def cancelled(before, what, *, still_pays, is_taken, by):
 def pays_again(place):
     """The leaders of the school that cancelled `place` too late, in their summary."""
     line = f"The place that {place.school} cancelled was turned down, so it pays for it until another school takes it"
-    outbox.tell(line, to=members.budget_holders([place.school]), about=place.course)
+    outbox.tell(line, to=members.budget_holders([place.school]), about=place.course, must_act=True)
 
 
 def changed_since_shared(course, what, *, by):
@@ -65,21 +65,21 @@ def changed_since_shared(course, what, *, by):
     invoice = invoice_of(course)
     if invoice and invoice.split == BOOKED:
         line = f"{what} after the cost was shared. Check that the shares are still right"
-        outbox.tell(line, to=managers_of(invoice), about=invoice, url=invoice.shares_url, by=by)
+        outbox.tell(line, to=managers_of(invoice), about=invoice, url=invoice.shares_url, must_act=True, by=by)
 
 
 def cancelled_since_shared(course, *, by):
     """Whoever can withdraw or credit the shared invoice of `course`, in their summary."""
     if invoice := invoice_of(course):
         line = f"{course} is cancelled. Unless the schools still pay for it, withdraw or credit its shared invoice"
-        outbox.tell(line, to=managers_of(invoice), about=invoice, url=invoice.shares_url, by=by)
+        outbox.tell(line, to=managers_of(invoice), about=invoice, url=invoice.shares_url, must_act=True, by=by)
 
 
 def person_left(before):
     """Whoever books for the school, in their summary. The person is told not to come."""
     is_there = before.person.posts.current().filter(school=before.school).exists()
     line = f"{before.person} {'is leaving' if is_there else 'has left'} {before.school}. Say who takes their place"
-    outbox.tell(line, to=who_books([before.school]), about=before.course, by=None)
+    outbox.tell(line, to=who_books([before.school]), about=before.course, must_act=True, by=None)
     if before.course.confirmed_at:
         uninvite(before, why=f"you {'are leaving' if is_there else 'have left'} {before.school}", by=None)
 

@@ -23,9 +23,12 @@ IS_HELD = Q(reserved_at__isnull=False, cancelled_at__isnull=True)
 IS_NAMED = Q(person__isnull=False) | ~Q(typed_name="")
 
 
-def last_day_to_cancel(course, *, since=None):
-    """Until when schools can cancel free after news of today, or of the day `since`. Holidays don't count."""
-    return school_day_for_all(since or timezone.localdate(), DAYS_TO_CANCEL, group=course.group)
+def last_day_to_cancel(course):
+    """Until when schools can cancel free after news of today. Nobody's holidays count, but it ends with the last
+    session: a place that is in none could otherwise be cancelled after the course."""
+    days = [school_day_for_all(timezone.localdate(), DAYS_TO_CANCEL, group=group) for group in course.groups]
+    last = course.sessions.open().order_by("starts_at").last()
+    return min(max(days), timezone.localdate(last.starts_at)) if last else max(days)
 
 
 class PlaceQuerySet(ScopedQuerySet):
@@ -143,7 +146,9 @@ class PlaceQuerySet(ScopedQuerySet):
         return ahead.only("course__title", "course__confirmed_at", *of_session, *names)
 
     def keep_free_until(self, day):
-        """Let these be cancelled free until `day` at least, whatever their course says."""
+        """Let these be cancelled free until `day` at least, whatever their course says. One that was kept beyond its
+        own free days has let a late school off for good."""
+        self.exclude(also_free_until__gte=timezone.localdate()).update(instead_of=None)
         self.exclude(also_free_until__gte=day).update(also_free_until=day)
 
     def to_fill_in(self):
@@ -329,11 +334,8 @@ class Place(models.Model):
 
     @property
     def can_be_turned_down(self):
-        """Whether it's free to cancel only because it has just come from the waiting list."""
-        if not (self.is_held and self.has_moved_up and self.is_free_to_cancel):
-            return False
-        moved_up_on = timezone.localdate(self.reserved_at)
-        return self.course.free_until < timezone.localdate() <= last_day_to_cancel(self.course, since=moved_up_on)
+        """Whether it has just taken the place of one that was cancelled too late, and is still free to cancel."""
+        return bool(self.instead_of_id) and self.course.free_until < timezone.localdate() <= self.free_until
 
     @property
     def name_alone(self):

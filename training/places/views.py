@@ -14,7 +14,7 @@ from training.places.forms import NamesForm, ReserveForm
 from training.places.models import Place
 from training.places.schools import own_schools, school_that_sends, schools_of
 
-NEW_TERMS = "The course’s price or its last day to cancel has just changed. Please check that first."
+NEW_TERMS = "The course’s price, numbers or dates have just changed. Please check that first."
 BEING_PREPARED = "This course is being prepared. You can reserve places once it is open."
 
 
@@ -125,6 +125,7 @@ def take(request, course):
             f"The place counts for {school}. Its head teacher and business manager see it in their daily summary",
             course.terms_of_cancelling,
         ],
+        shows=(course.price_and_terms, NEW_TERMS),
         button="Book my place" if course.left else "Join the waiting list",
         refusal=course.why_closed or ("" if is_open else "You can’t book a place on this course now."),
         done=lambda place: "You have a place." if place.is_held else "Your school is on the waiting list.",

@@ -135,7 +135,7 @@ def results(request, session):
         lead=f"{course}, {session}",
         happens=happens,
         # Not their names, which are corrected in another tab: whoever came instead is marked anew.
-        shows=(checksum(*sorted((place.pk, place.marked_at) for place in attended)), LIST_CHANGED),
+        shows=(checksum(*happens, *sorted((place.pk, place.marked_at) for place in attended)), LIST_CHANGED),
         refusal=refusal,
         back=course,
         template="training/qualifications/results.html",

@@ -176,7 +176,7 @@ def test_a_vote_does_not_count_for_another_sum_than_was_read(money, cast, sign_i
 
     refused = client.post(f"/funding/requests/{request.pk}/vote/", said, follow=True)
 
-    assert "Read the request again before you vote" in text(refused)
+    assert "Read it again before you vote" in text(refused)
     assert not request.votes.exists()
 
 
