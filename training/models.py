@@ -309,6 +309,7 @@ class Course(models.Model):
         """The same as `with_numbers()` where all its `sessions` and `places` are at hand; the places get theirs too."""
         self.held, self.waiting = (sum(getattr(place, name) for place in places) for name in ("is_held", "is_waiting"))
         self.has_places_without_session = any(place.is_held and not place.session_id for place in places)
+        self.begins_at = min((session.starts_at for session in sessions), default=None)
         self.ends_at = max((session.ends_at for session in sessions), default=None)
         self.have_all_begun = bool(sessions) and all(session.has_begun for session in sessions)
         by_id = {session.pk: session for session in sessions}

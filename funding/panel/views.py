@@ -1,6 +1,7 @@
 """What a panel reads, and how it decides."""
 
 from django.core.exceptions import ValidationError
+from django.db.models import prefetch_related_objects
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRefresh
@@ -37,6 +38,7 @@ def request(request, asks):
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)
     sees_votes = is_on_panel and not why_no_part(user, asks)
     counted = votes_that_count(asks, seats) if sees_votes else []
+    prefetch_related_objects([asks], "lines")
     lines, is_in_group = asks.lines.all(), user.has_perm(Permission.FUNDING_VIEW, asks.budget)
     # The votes are fetched again and again, the request isn't: they are for what was read at first.
     seen = (request.htmx and request.GET.get("seen")) or (is_open and asks.fingerprint())
