@@ -235,6 +235,7 @@ def answer_post(request, post):
         lambda _: posts.accept(post, by=request.user),
         title=post.question,
         lead=f"{offered_by} as {post.title}, from {dates.day(post.starts_on)}.",
+        warnings=[] if post.problem else list(filter(None, [members.why_not_in_force(post)])),
         happens=happens,
         refusal=post.problem,
         button="Accept",

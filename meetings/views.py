@@ -103,7 +103,7 @@ def not_held(request, meeting):
         lead=f"{meeting}, {meeting.when}",
         happens=[
             "It shows as cancelled, and nobody is asked for its minutes",
-            "Any room that was booked for it stays booked. Talk to the school that lends it",
+            "A room that was booked for it isn’t cancelled",
             "You can’t undo this",
         ],
         told=invited_to(meeting).people,

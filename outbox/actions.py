@@ -112,8 +112,8 @@ def tell(line, *, to, about, url="", title="", must_act=False, by=None):
     without_summary = who_want_no_summary(readers)
     readers -= set(without_summary)
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
-    if must_act and without_summary:
-        send("outbox/emails/line", to=without_summary, about=about, by=by, line=line, title=title, url=url)
+    if must_act and without_summary:  # not on behalf of `by`, who may not be allowed to read its title
+        send("outbox/emails/line", to=without_summary, about=about, line=line, title=title, url=url)
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=title, url=url, line=line[:500])
         for user in sorted(readers, key=lambda user: user.pk)

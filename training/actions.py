@@ -287,14 +287,14 @@ def cancel_session(session, *, reason, by):
         raise ValidationError(session.why_closed)
     taken = list(session.places.for_listing())
     _end_swaps(session)
+    free_until = max(course.free_until, last_day_to_cancel(course))
+    if not course.sessions.open().exclude(pk=session.pk).exists():  # there is nothing to decide between
+        free_until = max(free_until, dates.in_london(session.starts_at).date())
+    session.places.keep_free_until(free_until)
     session.places.update(session=None)
     session.cancelled_at, session.cancel_reason = timezone.now(), reason
     session.sequence, session.version = session.sequence + 1, session.version + 1
     session.save()
-    free_until = max(course.free_until, last_day_to_cancel(course))
-    if not course.sessions.open().exists():  # there is nothing to decide between
-        free_until = max(free_until, dates.in_london(session.starts_at).date())
-    course.places.filter(pk__in=[place.pk for place in taken]).keep_free_until(free_until)
     _record(f"cancelled the session of “{course}” on {dates.moment(session.starts_at)}: {reason}", course, by=by)
     emails.session_cancelled(session, taken, free_until=None if invoice_of(course) else free_until, by=by)
     rooms.release(session, reason="The session is cancelled", by=by)

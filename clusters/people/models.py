@@ -114,7 +114,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         again = Q(reminded_at__gt=F("offered_at"), reminded_at__lte=now - 2 * A_WEEK)
         first = Q(offered_at__lte=now - A_WEEK) & (Q(reminded_at=None) | Q(reminded_at__lt=F("offered_at")))
         begins = Q(starts_on__lte=timezone.localdate(), reminded_at__date__lt=F("starts_on") - A_WEEK)
-        is_due = (first | again) & Q(offered_at__gt=now - TIME_TO_ACCEPT) | begins
+        is_due = (first | again) & Q(offered_at__gt=now - TIME_TO_ACCEPT) | begins & Q(offered_at__lte=now - A_WEEK)
         return self.unanswered().filter(is_due, is_in_time(), group__closed_at=None)
 
     def unanswered_heads_of(self, authority, *, but=None):
@@ -344,7 +344,8 @@ class Post(Dated, models.Model):
 
     @property
     def last_day_to_accept(self):
-        return self.latest_start + TIME_TO_ACCEPT - timedelta(days=1)
+        since = self.latest_start if self.school_id else timezone.localdate(self.offered_at)
+        return since + TIME_TO_ACCEPT - timedelta(days=1)
 
     @property
     def latest_start(self):

@@ -5,7 +5,7 @@ from django import forms
 from common.forms import PoundsField, ReasonField, VatField
 from ledger import totals
 from ledger.corrections.actions import ShareNow, shares_now, totals_now
-from ledger.forms import SharesForm, Split, key_of, members_and
+from ledger.shares.table import SharesForm, Split, key_of, members_and
 
 
 class CorrectionForm(SharesForm, forms.Form):

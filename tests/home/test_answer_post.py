@@ -65,7 +65,7 @@ def test_whoever_declined_sees_no_contacts(cast, sign_in, offered):
 
 def test_an_answer_that_comes_too_late_says_why(cast, sign_in, offered):
     client = sign_in(cast.governor)
-    Post.objects.filter(pk=offered.pk).update(offered_at="2026-01-01T09:00Z", starts_on="2026-01-01")
+    Post.objects.filter(pk=offered.pk).update(offered_at="2026-01-01T09:00Z")
     assert "This invitation expired on" in text(send(client, offered.answer_url))
 
     Post.objects.filter(pk=offered.pk).update(ends_on=timezone.localdate())

@@ -5,9 +5,9 @@ from datetime import timedelta
 from django.utils import timezone
 
 from ledger.corrections import actions as corrections
-from ledger.forms import key_of
 from ledger.models import SharedInvoice
 from ledger.shares import actions as shares
+from ledger.shares.table import key_of
 from outbox.models import Email
 from tests.ledger.pages import of, page, share_of
 from tests.pages import press, submit, words

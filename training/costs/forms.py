@@ -5,7 +5,7 @@ from django.utils import timezone
 
 from common.forms import Choice, DateField, PoundsField, VatField
 from common.validators import refuse_unlikely
-from ledger.forms import MOST_VAT
+from ledger.shares.table import MOST_VAT
 from training.costs.actions import ATTENDED, BOOKED
 
 

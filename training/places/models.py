@@ -146,10 +146,9 @@ class PlaceQuerySet(ScopedQuerySet):
         return ahead.only("course__title", "course__confirmed_at", *of_session, *names)
 
     def keep_free_until(self, day):
-        """Let these be cancelled free until `day` at least, whatever their course says. One that was kept beyond its
-        own free days has let a late school off for good."""
-        self.exclude(also_free_until__gte=timezone.localdate()).update(instead_of=None)
-        self.exclude(also_free_until__gte=day).update(also_free_until=day)
+        """Let these be cancelled free until `day` at least, whatever their course says. If they are, no school that
+        cancelled late pays again."""
+        self.exclude(also_free_until__gte=day).update(also_free_until=day, instead_of=None)
 
     def to_fill_in(self):
         """Places on courses without a person or a session: of confirmed courses until the session starts, and of others

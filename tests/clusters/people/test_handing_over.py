@@ -113,7 +113,7 @@ def test_it_is_offered_to_one_person_at_a_time_until_the_offer_expires(cast, org
     with pytest.raises(ValidationError, match="This is already being handed over"):
         actions.hand_over(organising, cast.sbm, by=cast.organiser)
 
-    Post.objects.filter(pk=offered.pk).update(offered_at="2026-01-01T09:00Z", starts_on="2026-01-01")
+    Post.objects.filter(pk=offered.pk).update(offered_at="2026-01-01T09:00Z")
     assert actions.hand_over(organising, cast.sbm, by=cast.organiser)
 
 
