@@ -1,8 +1,7 @@
 """The history of groups, schools and authorities. A database trigger keeps its lines from being changed or deleted."""
 
-from django.utils.text import Truncator
-
 from clusters.models import HistoryLine
+from common.wording import cut
 from outbox.models import label_of
 
 LONGEST = HistoryLine._meta.get_field("text").max_length
@@ -15,7 +14,7 @@ def record(text, *, by, group=None, school=None, authority=None, about=None):
     Everyone at the place and the council's officers read it, for good. So leave out what the row's own page keeps
     from some of them, such as what a school owes, or why someone can't come."""
     line = HistoryLine(actor=by, about=label_of(about), group=group, school=school, authority=authority)
-    line.text = Truncator(text).chars(LONGEST)
+    line.text = cut(text, LONGEST)
     if by:
         line.actor_name = str(by)
     line.save()

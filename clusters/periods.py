@@ -22,13 +22,6 @@ OVERLAPS = RangeOperators.OVERLAPS
 EQUAL = RangeOperators.EQUAL
 
 
-def is_in_time():
-    """The condition that a post can still be accepted: it was offered lately, or is at a school and begins so late.
-    Schools appoint before the summer for September."""
-    begins_late = Q(school__isnull=False, starts_on__gt=timezone.localdate() - TIME_TO_ACCEPT)
-    return Q(offered_at__gt=timezone.now() - TIME_TO_ACCEPT) | begins_late
-
-
 def ends_after_it_starts(name):
     """The constraint that a period does not end before it starts."""
     return models.CheckConstraint(

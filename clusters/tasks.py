@@ -64,6 +64,9 @@ def ask_for_interests(after=0):
 
 @shared_task(expires=3600)
 def remind_invited(after=0):
-    """Remind people who haven't answered an invitation, at hours when someone may work there."""
+    """Remind people who haven't answered an invitation, at hours when someone may work there, and tell of those that
+    have expired by their first day."""
     if tasks.is_daytime():
+        if not after:
+            tasks.for_each(joining.expired_before_first_day().for_guard(), joining.tell_of_expired)
         tasks.in_batches(Post.objects.to_remind().for_guard(), joining.remind, task=remind_invited, after=after)

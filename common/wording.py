@@ -112,6 +112,11 @@ class _Gaps(dict):
         return ""
 
 
+def cut(text, longest):
+    """`text` as it fits into a column of `longest` characters. Django's Truncator doesn't count some accents."""
+    return text if len(text) <= longest else f"{text[: longest - 1]}…"
+
+
 def comparable(text):
     """`text` without what people type differently: capitals, spaces and punctuation. Phones type ’ for '."""
     text = re.sub(r"[’‘'`.]", "", text.casefold().replace("&", " and "))

@@ -1,6 +1,7 @@
 """What can be done with meetings. Answers, attendance and calendar addresses have actions of their own."""
 
 import copy
+import re
 from datetime import date, timedelta
 
 from django.core.exceptions import ValidationError
@@ -14,6 +15,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes, simple_fields
+from common.wording import cut
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
@@ -47,15 +49,19 @@ def repeat_for(groups, meeting, *, by):
     _refuse_unless_open(meeting)
     agenda = [f"{item} {item.minutes} min" if item.minutes else str(item) for item in meeting.agenda.accepted()]
     same = {name: getattr(meeting, name) for name in ("starts_at", "ends_at", *simple_fields(Meeting))}
-    booked = []
+    booked, elsewhere = [], cut(meeting.where, Meeting._meta.get_field("place").max_length)
     for group in sorted(groups, key=lambda group: group.pk):
         is_host_in_it = meeting.host_school in members.member_schools(group)
-        where = (
-            {"host_school": meeting.host_school, "place": meeting.place} if is_host_in_it else {"place": meeting.where}
-        )
-        title = meeting.title.replace(str(meeting.group), str(group))  # of a title such as "North cluster meeting"
+        where = {"host_school": meeting.host_school, "place": meeting.place} if is_host_in_it else {"place": elsewhere}
+        title = _title_for(group, meeting)
         booked.append(schedule(Meeting(group=group, title=title, **same, **where), agenda=agenda, by=by))
     return booked
+
+
+def _title_for(group, meeting):
+    """ "South cluster meeting" for "North cluster meeting"."""
+    title = re.sub(rf"(?<!\w){re.escape(str(meeting.group))}(?!\w)", lambda _: str(group), meeting.title)
+    return cut(title, Meeting._meta.get_field("title").max_length)
 
 
 def put_in_diary(meeting, *, agenda=(), said=None, by):

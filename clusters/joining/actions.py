@@ -4,6 +4,7 @@ from datetime import datetime, time
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import F
 from django.utils import timezone
 
 from accounts import actions as accounts
@@ -11,6 +12,8 @@ from clusters import members
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.people import emails
+from clusters.people.models import A_WEEK
+from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
@@ -38,14 +41,35 @@ def remind(post):
         return  # it couldn't be accepted
     if members.why_not_in_force(post):
         line = f"{post.offered_by} can no longer make {post.holder} {post.title}. Invite them again if that’s right"
-        to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if members.may_give(each, post)]
-        outbox.tell(line, to=to, about=post.place, must_act=True)
+        _tell_who_could_invite(line, post)
     else:
         person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)
         _, token = accounts.invite(
             person.email, person.name, purpose=post.title, about=post, until=until, by=post.offered_by
         )
         emails.invitation(post, token=token, by=post.offered_by, is_reminder=True)
+
+
+def expired_before_first_day():
+    """Offers at schools that expired before their posts began in the last week, as those for September do in August,
+    and of which nobody has been told."""
+    today = timezone.localdate()
+    offers = Post.objects.offered().filter(school__isnull=False, starts_on__range=(today - A_WEEK, today))
+    return offers.filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT).exclude(reminded_at__date__gte=F("starts_on"))
+
+
+@transaction.atomic
+def tell_of_expired(post):
+    """Tell those who can invite the person of `post` again, once. The portal doesn't do it: after so long, someone else
+    may have got the job."""
+    if expired_before_first_day().filter(pk=post.pk).update(reminded_at=timezone.now()) and not post.place.is_closed:
+        line = f"{post.holder} was to be {post.title} from {dates.day(post.starts_on)}, but didn’t accept in time"
+        _tell_who_could_invite(f"{line}. Invite them again if that’s still right", post)
+
+
+def _tell_who_could_invite(line, post):
+    to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if members.may_give(each, post)]
+    outbox.tell(line, to=to, about=post.place, must_act=True)
 
 
 def remind_all(authority, *, by):

@@ -14,8 +14,8 @@ from accounts import actions as accounts
 from clusters import history, members
 from clusters.models import Group, LocalAuthority, Post
 from clusters.people import emails
-from clusters.periods import TIME_TO_ACCEPT, is_in_time
-from clusters.permissions.table import ACCOUNTABLE, SOLE, Job, Permission
+from clusters.periods import TIME_TO_ACCEPT
+from clusters.permissions.table import ACCOUNTABLE, Job, Permission
 from common import constraints, dates
 from outbox import actions as outbox
 from outbox.models import label_of
@@ -71,7 +71,7 @@ def hand_over(post, to, *, note="", by):
     """
     post = Post.objects.locked(post)
     _refuse_unless_passes(post, to)
-    expired = post.successors.offered().exclude(is_in_time())
+    expired = post.successors.offered().filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT)
     expired.update(ends_on=timezone.localdate())
     offered = _offer(Post(user=to, group=post.group, job=post.job, replaces=post, note=note), by=by)
     if by != post.user:
@@ -279,9 +279,8 @@ def _stop(post, ends_on, *, keeps_successor=False, by):
 
 
 def _offers_that_end_with(post):
-    """What the person of `post` offered others at the same place rested on their word. It stands while they stay,
-    if that is over four weeks or they stay in charge there. An offer to take over from them goes with the post that
-    it's for."""
+    """What the person of `post` offered others at the same place rested on their word. It stands if it expires before
+    they leave, or if they stay in charge there. An offer to take over from them goes with the post that it's for."""
     place = {"school": post.school, "group": post.group, "authority": post.authority}
     expiry = timezone.localdate() + TIME_TO_ACCEPT
     in_charge = Post.objects.on(expiry).accepted().filter(user=post.user, job__in=IN_CHARGE, **place)
@@ -307,12 +306,8 @@ def is_last_organiser(post):
 
 
 def is_overtaken(post):
-    """Whether someone else has become head teacher since `post` was offered, so that it can't be accepted. An officer
-    may have meant two to share it, but not by an old offer, of this or any other job that one person has."""
-    others = _heads_in_the_way(post, by=post.offered_by)
-    if post.job in SOLE and post.offered_at <= timezone.now() - TIME_TO_ACCEPT:
-        others = Post.objects.accepted().filter(Q(ends_on=None) | Q(ends_on__gt=post.starts_on)).beside(post)
-    return others.filter(accepted_at__gte=post.offered_at).exists()
+    """Whether someone else has become head teacher since `post` was offered, so that it can't be accepted."""
+    return _heads_in_the_way(post, by=post.offered_by).filter(accepted_at__gte=post.offered_at).exists()
 
 
 def _heads_in_the_way(post, *, by):

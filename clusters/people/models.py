@@ -11,16 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import Invitation
-from clusters.periods import (
-    EQUAL,
-    OVERLAPS,
-    PERIOD,
-    TIME_TO_ACCEPT,
-    Dated,
-    DatedQuerySet,
-    ends_after_it_starts,
-    is_in_time,
-)
+from clusters.periods import EQUAL, OVERLAPS, PERIOD, TIME_TO_ACCEPT, Dated, DatedQuerySet, ends_after_it_starts
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import (
@@ -86,8 +77,8 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(over, accepted_at=None, offered_at__gt=since)
 
     def not_expired(self):
-        """Those that their person can still accept."""
-        return self.offered().filter(is_in_time())
+        """Those offered so lately that their person can still accept them."""
+        return self.offered().filter(offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
 
     def leading_a_school(self):
         """Those whose people lead a school today, and can leave a note for the next person."""
@@ -108,14 +99,11 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.offered().exclude(user__joined_at__isnull=False, user__is_active=False).exclude(Exists(withdrawn))
 
     def to_remind(self):
-        """Offers that nobody answered for a week, and two weeks after a first reminder; and on the first day of a post
-        that was offered long before, such as over the summer."""
+        """Offers that nobody answered for a week, and two weeks after a first reminder."""
         now = timezone.now()
         again = Q(reminded_at__gt=F("offered_at"), reminded_at__lte=now - 2 * A_WEEK)
         first = Q(offered_at__lte=now - A_WEEK) & (Q(reminded_at=None) | Q(reminded_at__lt=F("offered_at")))
-        begins = Q(starts_on__lte=timezone.localdate(), reminded_at__date__lt=F("starts_on") - A_WEEK)
-        is_due = (first | again) & Q(offered_at__gt=now - TIME_TO_ACCEPT) | begins & Q(offered_at__lte=now - A_WEEK)
-        return self.unanswered().filter(is_due, is_in_time(), group__closed_at=None)
+        return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT, group__closed_at=None)
 
     def unanswered_heads_of(self, authority, *, but=None):
         """Those who were invited to lead a school of `authority` and got no email about it in the last day, `but` one
@@ -344,8 +332,7 @@ class Post(Dated, models.Model):
 
     @property
     def last_day_to_accept(self):
-        since = self.latest_start if self.school_id else timezone.localdate(self.offered_at)
-        return since + TIME_TO_ACCEPT - timedelta(days=1)
+        return timezone.localdate(self.offered_at + TIME_TO_ACCEPT - timedelta(days=1))
 
     @property
     def latest_start(self):

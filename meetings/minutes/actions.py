@@ -82,7 +82,7 @@ def write(meeting, notes, *, unanswered=(), by):
     typed = {pk: texts for pk, texts in notes.items() if texts[0] != texts[1]}
     if not typed:
         return False
-    if any(len(text) > LONGEST_NOTE for texts in typed.values() for text in texts):
+    if any(len(text) > LONGEST_NOTE for _, text in typed.values()):
         raise ValidationError(f"A note can have {LONGEST_NOTE:,} characters. Shorten it, or put the rest into a paper.")
     meeting = lock_minutes(meeting, by=by)
     for item in meeting.agenda.accepted().filter(pk__in=typed).select_related("note"):

@@ -98,7 +98,7 @@ class AgreeForm(forms.Form):
 class ConfidentialForm(SharedForm, forms.ModelForm):
     """`people` may be made readers. `before` is the text that the page showed, so that nobody overwrites another."""
 
-    before = forms.CharField(required=False, max_length=20_000, widget=forms.HiddenInput, strip=False)
+    before = forms.CharField(required=False, widget=forms.HiddenInput, strip=False)
 
     class Meta:
         model = ConfidentialPart

@@ -16,6 +16,7 @@ from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes
 from common.money import pounds
+from common.wording import cut
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
 from outbox import actions as outbox
@@ -243,7 +244,7 @@ def invoice(contract):
         managers = [contract.recorded_by] if is_there else members.budget_holders([contract.payer])
     shared = SharedInvoice(
         group=contract.group,
-        title=f"{contract.title}, {dates.short_day(since)} to {dates.short_day(after - DAY)}"[:150],
+        title=f"{cut(contract.title, 110)}, {dates.short_day(since)} to {dates.short_day(after - DAY)}",
         supplier=contract.supplier,
         net_pence=total[0],
         vat_pence=total[1],

@@ -6,11 +6,14 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
+from clusters import history
 from clusters.models import Qualification, School
 from clusters.schools.forms import NameForm
 from ledger import trail
+from meetings import actions as meetings
 from partnerships.plans.actions import enter
 from partnerships.plans.needs import Needs
+from tests import factories
 from tests.ledger.conftest import seven
 from tests.pages import press, words
 from training.qualifications import actions as qualifications
@@ -73,3 +76,18 @@ def test_one_need_typed_in_two_ways_counts_as_one(cast):
     enter(cast.brook_lane, ["Pupils’ voice"], year=2026, by=cast.organiser)
 
     assert Needs(cast.cluster, 2026).called("pupils’ voice").in_plans == 2
+
+
+def test_a_long_line_of_history_with_a_yoruba_name_is_cut_to_fit(cast):
+    line = history.record(f"thanked Mrs Adébáyọ̀ {'very ' * 90}much", by=cast.member, group=cast.cluster)
+
+    assert (len(line.text), line.text[-1]) == (400, "…")
+
+
+def test_a_meeting_for_another_group_gets_its_name_but_not_within_words(cast):
+    north, south = (factories.cluster(name, area=cast.ashworth) for name in ("North", "South"))
+    meeting = factories.meeting(north, cast.organiser, None, title="North meets Northgate", place="Town hall")
+
+    (repeated,) = meetings.repeat_for([south], north.meetings.get(pk=meeting.pk), by=cast.organiser)
+
+    assert repeated.title == "South meets Northgate"

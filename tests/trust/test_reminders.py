@@ -3,11 +3,10 @@
 from datetime import date
 
 import pytest
-from django.core.exceptions import ValidationError
 
 import clusters.tasks
 import funding.tasks
-from clusters.models import Post, School
+from clusters.models import School
 from clusters.people import actions as people
 from funding.models import Round
 from funding.rounds import actions as rounds
@@ -94,40 +93,18 @@ def test_whoever_stopped_the_summary_is_emailed_what_they_must_act_on(cast, emai
     assert (len(emails_to(cast.sbm)), len(news_to(cast.sbm))) == (0, 2)
 
 
-def test_an_invitation_for_september_lasts_the_summer(cast, now):
+def test_the_officer_hears_on_its_first_day_that_an_invitation_expired_in_the_summer(cast, now, news_to):
     now.move_to("2027-07-22T10:00Z")
-    school, head = factories.school("Hill Top", area=cast.ashworth), factories.person()
-    post = people.offer(
-        school, job="head", email=head.email, name=head.name, starts_on=date(2027, 9, 1), by=cast.officer
+    school = factories.school("Hill Top", area=cast.ashworth)
+    people.offer(
+        school, job="head", email="ann@hilltop.example", name="Ann Lee", starts_on=date(2027, 9, 1), by=cast.officer
     )
+    heard = []
 
-    for day in ("07-29T11", "08-12T12", "08-27T12", "09-01T09", "09-02T09"):
+    for day in ("07-29T11", "08-12T12", "08-31T12", "09-01T09", "09-02T09"):
         now.move_to(f"2027-{day}:00Z")
         clusters.tasks.remind_invited()
+        heard.append(len(news_to(cast.officer)))
 
-    days = [f"{email.created_at:%d %B}" for email in Email.objects.filter(address=head.email).order_by("pk")]
-    assert days == ["22 July", "29 July", "12 August", "01 September"]
-    assert people.accept(post, by=head).accepted_at
-
-
-def test_an_old_invitation_ends_once_someone_else_has_the_job(cast, now):
-    now.move_to("2027-05-04T10:00Z")
-    school, first, second = factories.school("Hill Top", area=cast.ashworth), factories.person(), factories.person()
-    said = {"job": "head", "name": "", "starts_on": date(2027, 9, 1), "by": cast.officer}
-    unanswered = people.offer(school, email=first.email, **said)
-    now.move_to("2027-06-15T10:00Z")
-    people.accept(people.offer(school, email=second.email, **said), by=second)
-    now.move_to("2027-09-01T09:00Z")
-
-    with pytest.raises(ValidationError, match="Someone else is now"):
-        people.accept(unanswered, by=first)
-
-
-def test_an_invitation_to_a_role_in_a_group_still_lasts_four_weeks(cast, now):
-    said = {"job": "organiser", "email": cast.member.email, "name": "", "starts_on": date(2027, 9, 1)}
-    post = people.offer(cast.cluster, **said, by=cast.officer)
-
-    now.move_to("2026-12-22T09:00Z")
-
-    assert post.has_expired
-    assert not Post.objects.not_expired()
+    assert heard == [0, 0, 0, 1, 1]
+    assert "Ann Lee was to be head teacher at Hill Top from Wednesday 1 September 2027" in news_to(cast.officer)[0]
