@@ -54,13 +54,8 @@ def rules_changed(budget, before, rules, *, by):
 def to_be_sent(budget, pence, *, by):
     """Whoever holds the money, and whoever records that it has gone."""
     line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid"
-    outbox.tell(
-        line,
-        to=[*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)],
-        about=budget,
-        must_act=True,
-        by=by,
-    )
+    to = [*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)]
+    outbox.tell(line, to=to, about=budget, must_act=True, by=by)
 
 
 def _who_holds(budget):

@@ -229,13 +229,14 @@ def answer_post(request, post):
     if post.school:
         officers = ", and the governance officers," if post.has_term else ""
         happens.append(f"The people who lead {post.school} or manage its budget{officers} can see your qualifications")
+    why_lapsed = not post.problem and members.why_not_in_force(post)
     return form_page(
         request,
         None,
         lambda _: posts.accept(post, by=request.user),
         title=post.question,
         lead=f"{offered_by} as {post.title}, from {dates.day(post.starts_on)}.",
-        warnings=[] if post.problem else list(filter(None, [members.why_not_in_force(post)])),
+        warnings=[why_lapsed] if why_lapsed else [],
         happens=happens,
         refusal=post.problem,
         button="Accept",

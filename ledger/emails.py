@@ -26,9 +26,8 @@ def nobody_issues(invoice):
     group = invoice.group
     line = "Its schools are sharing a cost, and nobody can issue the recharges. Invite an organiser"
     url = reverse("clusters:invite_to_group", args=[group.slug])
-    outbox.tell(
-        line, to=people_with(WHO_MAY[Permission.GROUP_INVITE_PEOPLE], on=group), about=group, url=url, must_act=True
-    )
+    to = people_with(WHO_MAY[Permission.GROUP_INVITE_PEOPLE], on=group)
+    outbox.tell(line, to=to, about=group, url=url, must_act=True)
 
 
 def withdrawn(invoice, *, by):

@@ -16,13 +16,8 @@ def planned(budget, days, *, by):
 
 def changed(budget, days, *, closes_earlier, by):
     """The same people. If it `closes_earlier`, schools have less time to ask."""
-    outbox.tell(
-        f"Changed: a panel meets on {days}",
-        to=members.who_is_told(budget.group),
-        about=budget,
-        must_act=closes_earlier,
-        by=by,
-    )
+    to = members.who_is_told(budget.group)
+    outbox.tell(f"Changed: a panel meets on {days}", to=to, about=budget, must_act=closes_earlier, by=by)
 
 
 def removed(budget, day, *, by):

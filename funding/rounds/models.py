@@ -89,9 +89,9 @@ class Round(models.Model):
     @property
     def last_day_to_ask(self):
         """`closes_on`, unless its meeting has moved to before that. Needs `meeting`."""
-        return (
-            min(self.closes_on, self.meets_on) if self.meeting and not self.meeting.was_called_off else self.closes_on
-        )
+        if self.meeting and not self.meeting.was_called_off:
+            return min(self.closes_on, self.meets_on)
+        return self.closes_on
 
     @property
     def is_open(self):

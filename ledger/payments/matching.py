@@ -24,8 +24,9 @@ ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "co
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""
 PHASES = {"high", "infant", "junior", "nursery", "primary"}
-FAITHS = {"catholic": "rc", "rc": "rc", "ce": "ce", "cofe": "ce", "england": "ce"}
 """Those of them that tell two schools of one name apart."""
+FAITHS = {"catholic": "rc", "rc": "rc", "ce": "ce", "cofe": "ce", "england": "ce"}
+"""These do too, and are written in several ways."""
 
 
 @dataclass(frozen=True)

@@ -52,9 +52,8 @@ def match(request):
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
         payments = matching.payments_near(lines, recharges)
         matches = matching.match(lines, recharges.unrecorded().for_paying(), own=own, payments=payments)
-        tell_apart(
-            party for each in matches for party in (each.recharge.payer, each.recharge.payee) if is_member(party)
-        )
+        parties = [party for each in matches for party in (each.recharge.payer, each.recharge.payee)]
+        tell_apart(filter(is_member, parties))
         others = len(set(lines) - {each.line for each in matches})
     return render(request, "ledger/payments/match.html", {"form": form, "matches": matches, "others": others})
 

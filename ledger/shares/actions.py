@@ -49,7 +49,7 @@ def query(share, *, reason, by):
 
 
 @transaction.atomic
-def reply(share, *, text, seen="", by):
+def reply(share, *, text, seen=None, by):
     """Answer the question of the school about its `share`, which can then agree. Raises ValidationError without a text,
     and if there is no question any more, or another than at version `seen`."""
     share = _locked(share)

@@ -60,15 +60,15 @@ def agree(request, share):
 @requires(Permission.INVOICE_CHANGE, on=SharedInvoice)
 def reply(request, invoice):
     """Answer a school's question. Where that was replaced meanwhile, the page says the new one."""
-    seen = request.POST.get("seen", "")
+
+    def act(form):
+        said = form.cleaned_data
+        return actions.reply(said["share"], text=said["reply"], seen=request.POST.get("seen"), by=request.user).invoice
+
     return form_page(
         request,
         ReplyForm(request.POST or None, invoice=invoice, initial={"share": request.GET.get("share")}),
-        lambda form: (
-            actions.reply(
-                form.cleaned_data["share"], text=form.cleaned_data["reply"], seen=seen, by=request.user
-            ).invoice
-        ),
+        act,
         title="Answer a question",
         button="Send the answer",
         refusal=invoice.why_closed,

@@ -69,9 +69,8 @@ def corrected(decision, before, schools, *, by):
 
 def was_there(meeting, school, *, by):
     """The people of `school`, in their summary: it was marked as there after the minutes went out."""
-    outbox.tell(
-        _was_there(school), to=_schools_by_person(invited_to(meeting), [school]), about=meeting, must_act=True, by=by
-    )
+    to = _schools_by_person(invited_to(meeting), [school])
+    outbox.tell(_was_there(school), to=to, about=meeting, must_act=True, by=by)
 
 
 def take_back_was_there(meeting, school):

@@ -262,13 +262,8 @@ def agree(minutes, *, at, by):
         raise ValidationError("Send the minutes out before they are agreed.")
     if minutes.corrections.open().exists():
         raise ValidationError("Someone has suggested a correction. Answer that first.")
-    at = Meeting.objects.locked(at)  # so that nobody records meanwhile that it didn't take place
-    if (
-        at.cancelled_at
-        or not at.has_begun
-        or at.group_id != minutes.meeting.group_id
-        or at.starts_at <= minutes.meeting.starts_at
-    ):
+    Meeting.objects.locked(at)  # so that nobody records meanwhile that it didn't take place
+    if not Meeting.objects.begun_after(minutes.meeting).filter(pk=at.pk).exists():
         raise ValidationError("Minutes are agreed at a later meeting of the same group.")
     minutes.agreed_at, minutes.agreed_by, minutes.agreed_in = timezone.now(), by, at
     minutes.save()

@@ -27,10 +27,8 @@ A_YEAR = timedelta(days=366)
 @requires(Permission.MEETING_SCHEDULE, on=Group)
 def book_series(request, group):
     """Show the dates of a pattern, which were left out and why; then book a meeting on each."""
-    schools, last = (
-        list(members.member_schools(group)),
-        Meeting.objects.of_group(group).not_cancelled().latest_first().first(),
-    )
+    schools = list(members.member_schools(group))
+    last = Meeting.objects.of_group(group).not_cancelled().latest_first().first()
     terms, ahead = list(group.authority.terms.all()), list(group.authority.terms.not_over())
     this_year = [term for term in ahead if term.school_year == ahead[0].school_year]
     initial = {

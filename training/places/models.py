@@ -24,7 +24,7 @@ IS_NAMED = Q(person__isnull=False) | ~Q(typed_name="")
 
 
 def last_day_to_cancel(course):
-    """Until when schools can cancel free after news of today. Nobody's holidays count, but it ends with the last
+    """Until when schools can cancel free after news of today. Holidays don't count, but it ends with the last
     session: a place that is in none could otherwise be cancelled after the course."""
     days = [school_day_for_all(timezone.localdate(), DAYS_TO_CANCEL, group=group) for group in course.groups]
     last = course.sessions.open().order_by("starts_at").last()
@@ -146,8 +146,8 @@ class PlaceQuerySet(ScopedQuerySet):
         return ahead.only("course__title", "course__confirmed_at", *of_session, *names)
 
     def keep_free_until(self, day):
-        """Let these be cancelled free until `day` at least, whatever their course says. If they are, no school that
-        cancelled late pays again."""
+        """Let these be cancelled free until `day` at least, whatever their course says. A school that cancelled late
+        and was let off doesn't pay again because of these days."""
         self.exclude(also_free_until__gte=day).update(also_free_until=day, instead_of=None)
 
     def to_fill_in(self):
