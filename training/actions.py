@@ -171,11 +171,12 @@ def confirm(course, *, by):
     course.save()
     places.put_into_only_session(course)
     _record(f"confirmed “{course}”", course, by=by)
-    last_day = last_day_to_cancel(course)
-    if _is_short(course) and _can_still_cancel(course):
+    is_short, free_until = _is_short(course), None
+    if is_short and _can_still_cancel(course):
+        last_day = last_day_to_cancel(course)
         course.places.held().keep_free_until(last_day)
-    free_until = max(course.free_until, last_day) if gives_time_to_cancel(course) else None
-    emails.confirmed(course, is_short=_is_short(course), free_until=free_until, by=by)
+        free_until = max(course.free_until, last_day) if gives_time_to_cancel(course) else None
+    emails.confirmed(course, is_short=is_short, free_until=free_until, by=by)
     return course
 
 

@@ -309,11 +309,9 @@ def change_session(request, session):
 
 
 def _frees_places(when, course):
-    return (
-        []
-        if invoice_of(course)
-        else [f"{when}, schools get 3 school days to cancel for free, until their session starts"]
-    )
+    if invoice_of(course):
+        return []
+    return [f"{when}, schools get 3 school days to cancel for free, until their session starts"]
 
 
 def _closed_schools(form):
