@@ -270,6 +270,7 @@ class PutInForm(forms.Form):
     )
     starts_on = DateField(
         label="When do they join the group?",
+        help_text="Until that day they aren’t invited to its meetings, even to later ones",
         called="the start date",
         initial=timezone.localdate,
         validators=[refuse_unlikely],

@@ -68,5 +68,5 @@ def remind_invited(after=0):
     have expired by their first day."""
     if tasks.is_daytime():
         if not after:
-            tasks.for_each(joining.expired_before_first_day().for_guard(), joining.tell_of_expired)
+            tasks.for_each(Post.objects.expired_by_first_week().for_guard(), joining.tell_of_expired)
         tasks.in_batches(Post.objects.to_remind().for_guard(), joining.remind, task=remind_invited, after=after)

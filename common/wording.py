@@ -4,6 +4,7 @@ import re
 
 from django.core.exceptions import ValidationError
 
+TITLES = {"Dr", "Mr", "Mrs", "Ms", "Miss", "Prof", "Professor", "Revd", "Rev", "Fr", "Father", "Sister", "Sir", "Dame"}
 LABELS = {
     "Authenticator code": "Code from your authenticator app",
     "Confirmation code": "Code",
@@ -126,3 +127,8 @@ def comparable(text):
 def short_school_name(name):
     """ "Moss Bank" for "Moss Bank Primary School"."""
     return name.removesuffix(" School").removesuffix(" Primary")
+
+
+def names_of(person):
+    """["Ann", "Tate"] for Mrs Ann Tate."""
+    return [name for name in str(person).split() if name.rstrip(".") not in TITLES]

@@ -125,12 +125,13 @@ def replace(request, document):
 @requires(Permission.DOCUMENT_MANAGE, on=Document)
 def change(request, document):
     """Change a document's title, kind or readers."""
+    newest = document.versions.first()
     return form_page(
         request,
         ChangeForm(request.POST or None, instance=document),
         lambda form: actions.change(form.instance, by=request.user),
         title=f"Change {document}",
-        lead="Nobody gets an email. Once it’s public, anyone can download it.",
+        lead=f"Nobody gets an email. If it’s public, anyone can save version {newest.number} ({newest.file_name}).",
         back=_list(document.group),
         back_name="Documents",
     )

@@ -9,7 +9,7 @@ from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
 from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
-from funding.models import Budget, FundingRequest, PanelMember
+from funding.models import Budget, FundingRequest, PanelMember, Round
 from funding.panel.seats import why_not_answered_by
 from ledger.models import Recharge
 
@@ -74,11 +74,14 @@ def _to_answer(user, requests):
 
 
 def _to_plan(user):
-    """Money for which schools can't ask yet."""
+    """Money for which schools can't ask yet, and panels whose meeting was cancelled."""
     groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
     for budget in Budget.objects.current().without_panel(groups) if groups else ():
         url = reverse("funding:plan_rounds", args=[budget.pk])
         yield ToDo("Plan when the panel meets", str(budget), "Plan", url, about=budget.group)
+    for panel in Round.objects.without_a_day(groups) if groups else ():
+        url = reverse("funding:change_round", args=[panel.pk])
+        yield ToDo("Choose a new day for the panel", str(panel.budget), "Choose", url, about=panel.budget.group)
 
 
 def _to_pay(user):

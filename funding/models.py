@@ -174,6 +174,12 @@ class Budget(models.Model):
     def get_absolute_url(self):
         return reverse("funding:budget", args=[self.pk])
 
+    def or_following(self):
+        """Where schools can ask now: here or, once it has ended, in the group's latest budget; None if nowhere."""
+        if not self.why_closed:
+            return self
+        return None if self.group.is_closed else Budget.objects.of_group(self.group).current().order_by("pk").last()
+
     @property
     def is_current(self):
         return self.first_day <= timezone.localdate() <= self.last_day

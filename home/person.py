@@ -16,7 +16,7 @@ from clusters.models import Group, Post
 from clusters.permissions.roles import roles_for, roles_of
 from clusters.permissions.table import WHO_MAY, Permission, Role
 from common import dates, todo
-from common.wording import listed
+from common.wording import listed, names_of
 from home import area
 from meetings.calendars import month
 from meetings.models import Decision
@@ -122,9 +122,10 @@ def _weeks_ahead(user, diary=()):
 
 
 def greeting(user):
-    """ "Good morning, Ruth"."""
-    hour = dates.in_london(timezone.now()).hour
-    return f"Good {'morning' if hour < 12 else 'afternoon' if hour < 18 else 'evening'}, {str(user).split()[0]}"
+    """ "Good morning, Ruth", or "Good morning, Mrs Tate" where no first name is known."""
+    hour, names = dates.in_london(timezone.now()).hour, names_of(user)
+    name = names[0] if len(names) > 1 and len(names[0].rstrip(".")) > 1 else user
+    return f"Good {'morning' if hour < 12 else 'afternoon' if hour < 18 else 'evening'}, {name}"
 
 
 def to_do_parts(user):

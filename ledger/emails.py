@@ -86,7 +86,8 @@ def _no_longer_shares(school, invoice):
 
 def issued(invoice, shares, recharges, *, by):
     """Each school that shares the invoice, or is paid for it, learns what it does next."""
-    _send("issued", invoice, _by_school(shares, recharges), by=by)
+    is_backdated = invoice.posting_on != timezone.localdate()
+    _send("issued", invoice, _by_school(shares, recharges), by=by, is_backdated=is_backdated)
 
 
 def cancelled(invoice, mirror, shares, recharges, *, by):

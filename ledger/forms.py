@@ -66,6 +66,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
             setattr(kwargs["instance"], name, getattr(like, name))
         super().__init__(*args, **kwargs)
         ask_which_decision(self, decisions)
+        if like:
+            self.fields["file"].help_text = "If the cancelled one had a file, attach it again. The schools can open it"
         if not self.instance.is_fee:
             self.fields["from_fund"].queryset = self.instance.group.funds.for_listing()
         invoice, self.parts, self.payers, self.rows = self.instance, {}, {}, []

@@ -30,7 +30,7 @@ from ledger.shares.models import with_silence
 from ledger.vat import cost_of
 from meetings.models import Decision
 
-HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice date", "Issued on"]
+HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice date", "Posting date"]
 HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
 HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 
@@ -86,6 +86,7 @@ def _rows(group):
     invoices = SharedInvoice.objects.of_group(group).for_listing().select_related(*joined).order_by("-pk")
     for invoice in with_status(invoices):
         earlier = invoice.cancels or invoice.corrects
+        amounts = [exports.amount(pence) for pence in (invoice.net_pence, invoice.vat_pence, invoice.gross_pence)]
         yield [
             invoice.number,
             earlier and earlier.number,
@@ -96,7 +97,7 @@ def _rows(group):
             invoice.cfr_code,
             invoice.supplier,
             invoice.invoice_reference,
-            *map(exports.amount, (invoice.net_pence, invoice.vat_pence, invoice.gross_pence)),
+            *([None] * 3 if invoice.withdrawn_at else amounts),  # so that the columns add up
             invoice.get_split_display(),
             str(invoice.decision or ""),
             str(invoice.drafted_by),

@@ -49,7 +49,7 @@ def repeat_for(groups, meeting, *, by):
     _refuse_unless_open(meeting)
     agenda = [f"{item} {item.minutes} min" if item.minutes else str(item) for item in meeting.agenda.accepted()]
     same = {name: getattr(meeting, name) for name in ("starts_at", "ends_at", *simple_fields(Meeting))}
-    booked, elsewhere = [], cut(meeting.where, Meeting._meta.get_field("place").max_length)
+    booked, elsewhere = [], cut(meeting.where_with_postcode, Meeting._meta.get_field("place").max_length)
     for group in sorted(groups, key=lambda group: group.pk):
         is_host_in_it = meeting.host_school in members.member_schools(group)
         where = {"host_school": meeting.host_school, "place": meeting.place} if is_host_in_it else {"place": elsewhere}
@@ -163,7 +163,7 @@ def record_not_held(meeting, *, reason, moves_agenda=False, by):
     why = f": {reason}" if reason else ""
     text = f"recorded that “{meeting}” of {dates.moment(meeting.starts_at)} didn’t take place{why}"
     _record(text, meeting, by=by)
-    emails.not_held(meeting, text, by=by)
+    emails.not_held(meeting, text, moves_agenda=moves_agenda, by=by)
     return meeting
 
 

@@ -36,9 +36,13 @@ def cancelled(meeting, *, moves_agenda=False, by):
     _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
 
 
-def not_held(meeting, what, *, by):
-    """Everyone who was invited, in their summary: they know better if it did take place."""
-    outbox.tell(f"{by} {what}", to=invited_to(meeting).people, about=meeting, by=by)
+def not_held(meeting, what, *, moves_agenda, by):
+    """Everyone who was invited, in their summary: they know better if it did take place. Before its end, people may be
+    on their way, so they get an email."""
+    if meeting.is_over:
+        outbox.tell(f"{by} {what}", to=invited_to(meeting).people, about=meeting, must_act=True, by=by)
+    else:
+        cancelled(meeting, moves_agenda=moves_agenda, by=by)
 
 
 def please_answer(meeting, *, to, once, by=None):

@@ -107,7 +107,7 @@ def not_held(request, meeting):
             "You can’t undo this",
         ],
         told=invited_to(meeting).people,
-        in_summary=True,
+        in_summary=meeting.is_over,
         refusal=actions.why_it_counts_as_held(meeting),
         button="Record that it didn’t take place",
         stops=True,

@@ -33,13 +33,18 @@ FIGURES = forms.NumberInput({"class": "govuk-input--width-4"})
 
 
 def ask_which_priority(form):
-    """Offer the shared priorities of the course's group, if it has any this school year, and the one that the course is
-    for already."""
+    """Offer the shared priorities of the course's group, if it has any this school year or next, and the one that the
+    course is for already."""
     course, priorities = form.instance, form.instance.group.priorities.in_order()
-    priorities = priorities.of_year(year_of()) | priorities.filter(pk=course.priority_id)
+    priorities = priorities.filter(Q(year__gte=year_of()) | Q(pk=course.priority_id))
+    form.fields["priority"].label_from_instance = _with_year
     form.fields["priority"].queryset, form.fields["priority"].empty_label = priorities, "None"
     if not priorities:
         del form.fields["priority"]
+
+
+def _with_year(priority):
+    return str(priority) if priority.year == year_of() else f"{priority} ({priority.school_year})"
 
 
 class CourseForm(forms.ModelForm):

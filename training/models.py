@@ -51,6 +51,10 @@ class CourseQuerySet(ScopedQuerySet):
         related = ("group", "commissioned_by", "decision__meeting__group")
         return super().for_guard().select_related(*related).with_numbers().with_paid()
 
+    def terms_of(self, award):
+        """{field: value} of how the latest of them that gives `award` is passed and renewed; empty if none does."""
+        return self.filter(award__iexact=award).order_by("pk").values("renew_after_months", "pass_mark").last() or {}
+
     def for_page(self):
         """With all its places, by school."""
         rows = self.select_related("group", "commissioned_by", "event").with_paid()

@@ -43,6 +43,8 @@ CHANGES_AWARDS = (
     "If it’s only for later sessions, add a new course instead."
 )
 
+NEVER_ENDS = "Enter after how many months the qualification must be renewed. Without that, it never ends."
+
 
 @signed_in
 def list_(request):
@@ -119,18 +121,21 @@ def detail(request, course):
 @requires(Permission.COURSE_COMMISSION, on=Group)
 def commission(request, group):
     """Describe a course. Nobody is told before it is open for places."""
+    initial = {name: request.GET.get(name) for name in ("decision", "award", "maximum", "places_per_school")}
+    initial |= group.courses.terms_of(initial["award"]) if initial["award"] else {}
     return form_page(
         request,
         CourseForm(
             request.POST or None,
             instance=Course(group=group, title=request.GET.get("title", "")[:150]),
-            initial={name: request.GET.get(name) for name in ("decision", "award", "maximum", "places_per_school")},
+            initial=initial,
             decisions=Decision.objects.recent_for(request.user, group),
         ),
         lambda form: actions.commission(form.instance, by=request.user),
         title="Commission a course",
         adds="a course",
         lead="Nobody is told yet. You add the sessions next, and then open the course for places.",
+        warnings=[NEVER_ENDS] if initial["award"] and not initial.get("renew_after_months") else [],
         button="Save the course",
         done="The course is saved. Add its sessions, then open it for places.",
         back=group,

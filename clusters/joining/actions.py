@@ -4,7 +4,7 @@ from datetime import datetime, time
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import F
+from django.urls import reverse
 from django.utils import timezone
 
 from accounts import actions as accounts
@@ -12,10 +12,8 @@ from clusters import members
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.people import emails
-from clusters.people.models import A_WEEK
-from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
-from clusters.permissions.table import WHO_MAY, Permission
+from clusters.permissions.table import LEADERS, WHO_MAY, Permission
 from common import dates
 from outbox import actions as outbox
 
@@ -50,26 +48,25 @@ def remind(post):
         emails.invitation(post, token=token, by=post.offered_by, is_reminder=True)
 
 
-def expired_before_first_day():
-    """Offers at schools that expired before their posts began in the last week, as those for September do in August,
-    and of which nobody has been told."""
-    today = timezone.localdate()
-    offers = Post.objects.offered().filter(school__isnull=False, starts_on__range=(today - A_WEEK, today))
-    return offers.filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT).exclude(reminded_at__date__gte=F("starts_on"))
-
-
 @transaction.atomic
 def tell_of_expired(post):
-    """Tell those who can invite the person of `post` again, once. The portal doesn't do it: after so long, someone else
-    may have got the job."""
-    if expired_before_first_day().filter(pk=post.pk).update(reminded_at=timezone.now()) and not post.place.is_closed:
+    """Tell whoever invited the person of `post` and those who can do it again, once. The portal doesn't do it: after so
+    long, someone else may have got the job."""
+    if Post.objects.expired_by_first_week().filter(pk=post.pk).update(reminded_at=timezone.now()):
         line = f"{post.holder} was to be {post.title} from {dates.day(post.starts_on)}, but didn’t accept in time"
-        _tell_who_could_invite(f"{line}. Invite them again if that’s still right", post)
+        _tell_who_could_invite(f"{line}. If that’s still right, they must be invited again", post)
 
 
 def _tell_who_could_invite(line, post):
-    to = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if members.may_give(each, post)]
-    outbox.tell(line, to=to, about=post.place, must_act=True)
+    """Officers hear of a school's other staff only if they invited them, or nobody there can."""
+    if post.place.is_closed:
+        return
+    could = {*people_with(WHO_MAY[Permission.POST_CHANGE], on=post), post.offered_by}
+    to = {each for each in could if each and members.may_give(each, post)}
+    if post.school and post.job not in LEADERS:
+        to = to & {*members.budget_holders([post.school]), post.offered_by} or to
+    url = reverse("clusters:people", args=[post.school_id]) if post.school else ""
+    outbox.tell(line, to=to, about=post.place, url=url, must_act=True)
 
 
 def remind_all(authority, *, by):

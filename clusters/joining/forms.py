@@ -51,8 +51,8 @@ class InvitationsForm(ListForm):
             )
 
     def clean(self):
-        """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, and the
-        schools where it is `filled` by someone else."""
+        """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
+        schools where it is `filled` by someone else, and who else is `invited` to it."""
         cleaned, found, self.left_out = super().clean(), {}, []
         for person in self.people:
             school, email = self.school_of(person), cleaned.get(f"email-{person.number}", person.email)
@@ -61,19 +61,18 @@ class InvitationsForm(ListForm):
                 self.left_out.append(person.called)
                 continue
             found[school, job, email] = person.name
-        taken = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
-        taken = set(taken.values_list("school", "job", "user__email"))
+        posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
+        taken = set(posts.values_list("school", "job", "user__email"))
         self.known = [name or email for (school, job, email), name in found.items() if (school.pk, job, email) in taken]
         self.invitations = [
             {"place": school, "job": job, "email": email, "name": name}
             for (school, job, email), name in found.items()
             if (school.pk, job, email) not in taken
         ]
-        filled = {(school, job) for school, job, _ in taken if job in SOLE}
-        self.filled = sorted(
-            {str(each["place"]) for each in self.invitations if (each["place"].pk, each["job"]) in filled}
-        )
         sole = Counter((each["place"], each["job"]) for each in self.invitations if each["job"] in SOLE)
+        others = [post for post in posts.select_related("school", "user") if (post.school, post.job) in sole]
+        self.filled = sorted({str(post.school) for post in others if post.accepted_at})
+        self.invited = sorted(f"{post.user.email} ({post.school})" for post in others if not post.accepted_at)
         self.doubled = sorted({str(school) for (school, _), times in sole.items() if times > 1})
         if not self.invitations and not self.errors:
             known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"

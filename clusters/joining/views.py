@@ -59,6 +59,11 @@ def _check(form):
             )
     if form.filled:
         warnings.append(f"Someone else has this role, and keeps it until you remove them, at {listed(form.filled)}")
+    if form.invited:
+        warnings.append(
+            f"An invitation to the same role has gone to {listed(form.invited)}. If that’s wrong, withdraw it on the "
+            "school’s page"
+        )
     if form.doubled:
         warnings.append(f"The list gives two people a role that usually one has, at {listed(form.doubled)}")
     send = f"Send {count(len(invitations), 'invitation')}"

@@ -35,7 +35,7 @@ class ListForm(forms.Form):
     )
 
     def __init__(self, data=None, files=None, *, authority):
-        self.people, self.unreadable = [], None
+        self.people, self.unreadable, self.is_in_doubt = [], None, False
         if data is not None:
             try:
                 data, rows = _rows(data, files)
@@ -49,7 +49,8 @@ class ListForm(forms.Form):
     def _read(self, rows):
         kinds, has_headings = people.kinds_of(rows, self.HEADINGS, self.CONTENT)
         asked_first = list(self.fields)
-        self._keep_columns_with(kinds)
+        are_shown = self._keep_columns_with(kinds)
+        self.is_in_doubt = has_headings and not are_shown and people.is_in_doubt(rows[0], self.HEADINGS)
         for number, kind in enumerate(kinds):
             example = next((row[number] for row in rows[has_headings:] if len(row) > number and row[number]), "")
             name = f"column-{number}"
@@ -67,13 +68,16 @@ class ListForm(forms.Form):
                 self._keep_answers_with(person, questions)
 
     def _keep_columns_with(self, kinds):
-        """Forget what was chosen for each column if the list now seems to have other `kinds` of them."""
+        """Forget what was chosen for each column if the list now seems to have other `kinds` of them. Returns whether
+        these columns were shown before."""
         recognised = ",".join(kinds)
+        are_shown = self.data.get("recognised") == recognised
         if self.data.get("recognised", recognised) != recognised:
             for name in [name for name in self.data if name.startswith("column-")]:
                 del self.data[name]
         self.data["recognised"] = recognised
         self.fields["recognised"] = forms.CharField(required=False, widget=forms.HiddenInput)
+        return are_shown
 
     def _keep_answers_with(self, person, questions):
         """Answers go by the row's number. Forget them if that row is now someone else."""
@@ -115,6 +119,8 @@ class ListForm(forms.Form):
             self.add_error("text", "Paste a list, or choose a file")
         elif len(self.people) > self.MOST:
             self.add_error("text", f"Send {self.MOST} rows or fewer at a time")
+        elif self.is_in_doubt:
+            self.add_error(None, "Your list has several columns of names or email addresses. Check which are used")
         for school in {self.school_of(person) for person in self.people} - {None}:
             if school.authority_id != self.authority.pk:
                 self.add_error("text", f"{school} isn’t a school of {self.authority}. Delete that line")

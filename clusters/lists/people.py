@@ -85,6 +85,12 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     return kinds, False
 
 
+def is_in_doubt(first_row, headings=HEADINGS):
+    """Whether two headings are of a name, or two of an email address: the office's may stand before the head's."""
+    named = [_by_heading(cell, headings) for cell in first_row]
+    return named.count("name") > 1 or named.count("email") > 1
+
+
 def _by_heading(cell, headings):
     words = cell.lower()
     return next((kind for kind, pattern in headings.items() if re.search(rf"\b({pattern})\b", words)), "")

@@ -20,6 +20,7 @@ from clusters.permissions.table import (
     GOVERNORS,
     GROUP_JOBS,
     OVERSEERS,
+    SOLE,
     Job,
     Permission,
     job_name,
@@ -105,12 +106,26 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         first = Q(offered_at__lte=now - A_WEEK) & (Q(reminded_at=None) | Q(reminded_at__lt=F("offered_at")))
         return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT, group__closed_at=None)
 
+    def not_replaced(self):
+        """Without offers of a job that usually one person has, where someone else has accepted it since."""
+        since = Post.objects.not_ended().accepted().filter(accepted_at__gte=OuterRef("offered_at"))
+        return self.filter(~Q(job__in=SOLE) | ~Exists(since.filter(school=OuterRef("school"), job=OuterRef("job"))))
+
+    def expired_by_first_week(self):
+        """Offers at schools whose posts began in the last week and that have expired, as those for September do in
+        August, of which nobody has been told."""
+        today = timezone.localdate()
+        offers = self.unanswered().not_replaced().filter(school__isnull=False, starts_on__range=(today - A_WEEK, today))
+        offers = offers.filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT)
+        return offers.exclude(reminded_at__date__gte=F("starts_on"))
+
     def unanswered_heads_of(self, authority, *, but=None):
         """Those who were invited to lead a school of `authority` and got no email about it in the last day, `but` one
         person."""
         lately = timezone.now() - timedelta(days=1)
         schools = {"school__authority": authority, "school__kind": "school"}
-        posts = self.unanswered().filter(job=Job.HEAD, offered_at__lt=lately, **schools).exclude(user=but)
+        posts = self.unanswered().not_replaced().exclude(user=but)
+        posts = posts.filter(job=Job.HEAD, offered_at__lt=lately, **schools)
         return posts.exclude(reminded_at__gte=lately).select_related("school", "user").order_by("school__name", "pk")
 
     def unanswered_in_groups_of(self, authority, since):

@@ -97,14 +97,17 @@ def _invite(request, place, jobs, **page):
     )
 
 
+def _who_shares(post, day):
+    """A sentence on who else has the job of `post` after `day`, if usually one person has it."""
+    others = Post.objects.not_ended().beside(post) if post.job in SOLE else []
+    names = " and ".join(other.holder for other in others if not other.ends_on or other.ends_on > day)
+    return f"{names} will have this role too, until you remove them." if names else ""
+
+
 def _check(place, invitation):
     """What the page says before an invitation is sent."""
     job, name, category = invitation["job"], invitation["name"], invitation.get("category")
-    others = Post.objects.not_ended().beside(Post.at(place, job=job)) if job in SOLE else []
-    names = " and ".join(
-        other.holder for other in others if not other.ends_on or other.ends_on > invitation["starts_on"]
-    )
-    shared = f"{names} will have this role too, until you remove them." if names else ""
+    shared = _who_shares(Post.at(place, job=job), invitation["starts_on"])
     return {
         "title": "Check the invitation",
         "lead": f"{_whose_address(place, invitation)} {shared}".strip(),
@@ -172,7 +175,7 @@ def invite_again(request, post):
         None,
         lambda _: actions.resend(post, by=request.user),
         title=f"Invite {post.holder} again",
-        lead=f"They were last invited on {dates.moment(post.offered_at)}.",
+        lead=f"They were last invited on {dates.moment(post.offered_at)}. {_who_shares(post, post.starts_on)}".strip(),
         happens=[
             f"A new email goes to {post.user.email}, and the link in the earlier one stops working",
             "If the address is wrong, withdraw the invitation and invite them at the right one",

@@ -17,11 +17,11 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import mark_safe
 
 from common import dates
+from common.wording import names_of
 
 register = template.Library()
 
 HUES = ["blue", "ochre", "clay", "green", "rose", "indigo", "gold", "plum", "teal"]
-TITLES = {"Dr", "Mr", "Mrs", "Ms", "Miss", "Prof", "Professor", "Revd", "Rev", "Fr", "Father", "Sister", "Sir", "Dame"}
 LANDSCAPES = ["brook", "field", "lark", "moss", "flame", "roofs", "gorse", "star", "book", "moor"]
 SAYS = {
     "yes": ("Yes", "check"),
@@ -122,7 +122,7 @@ def pins(schools):
 def face(person, size="", school=None):
     """A person: a circle with their initials, in the same colour on every page. Someone of whom only the name is known
     wears the colour of their `school`. `size`: "s" or "l"."""
-    names = [name for name in str(person).split() if name.rstrip(".") not in TITLES] or ["?"]
+    names = names_of(person) or ["?"]
     initials = names[0][0] + (names[-1][0] if len(names) > 1 else "")
     hue = HUES[(getattr(person, "pk", None) or (_number_of(school) if school else len(names[-1]))) % len(HUES)]
     html = '<span class="{} hue-{}" aria-hidden="true">{}</span>'

@@ -55,6 +55,7 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     is_new, was_urgent = request.sent_at is None, request.is_urgent
     if sends and is_new and not request.panel_asks and request.budget.why_closed:
         raise ValidationError(request.budget.why_closed)
+    request.cant_wait = is_urgent and is_new and not sends
     if sends or request.sent_at:
         _check(request, lines)
         _choose_round(request, is_urgent=is_urgent)
@@ -172,10 +173,10 @@ def send_back(request, *, question, by):
         raise ValidationError(request.why_closed)
     if request.sent_at is None:
         return request  # a second press
-    was_urgent = request.is_urgent
+    request.cant_wait = request.is_urgent
     request.panel_asks, request.sent_at, request.round = question, None, None
     constraints.save(request)
     request.votes.filter(interest="").delete()
     history.record(f"sent a request back to {request.school}", by=by, group=request.budget.group, about=request)
-    emails.sent_back(request, was_urgent=was_urgent, by=by)
+    emails.sent_back(request, was_urgent=request.cant_wait, by=by)
     return request

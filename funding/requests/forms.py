@@ -66,7 +66,7 @@ class RequestForm(forms.ModelForm):
             self.fields[name].choices = [("", "Choose one"), *choices.choices]
         self.initial["own_share_pence"] = instance.own_share_pence or None
         self.fields["partners"].queryset = others
-        self.initial["is_urgent"] = instance.is_urgent
+        self.initial["is_urgent"] = instance.is_urgent or instance.cant_wait
         if not budget.reserve_pence:
             del self.fields["is_urgent"]
         self.questions = list(Question.objects.of_authority(budget.group.authority))

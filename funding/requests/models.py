@@ -182,6 +182,9 @@ class FundingRequest(models.Model):
     asked_pence = models.BigIntegerField(default=0, editable=False)
     drafted_by = models.ForeignKey(PERSON, on_delete=models.PROTECT, related_name="+", editable=False)
     sent_at = models.DateTimeField(null=True, blank=True, editable=False)
+    cant_wait = models.BooleanField(
+        default=False, db_default=False, editable=False, help_text="What the school ticked, kept until it is sent"
+    )
     position = models.PositiveSmallIntegerField(default=LAST, editable=False)
     panel_asks = models.TextField(max_length=1000, blank=True, validators=[refuse_identifiers])
     outcome = models.CharField(max_length=10, choices=Outcome, blank=True, editable=False)

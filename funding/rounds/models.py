@@ -29,6 +29,11 @@ class RoundQuerySet(ScopedQuerySet):
         closed = self.filter(closes_on__lt=today, panel_on__gte=today, told_at=None, budget__group__closed_at=None)
         return closed.to_meet().filter(requests__isnull=False).distinct()
 
+    def without_a_day(self, groups):
+        """Those of open `groups` whose meeting was cancelled, with requests that wait for them."""
+        rows = self.filter(budget__group__in=groups, budget__group__closed_at=None, meeting__cancelled_at__isnull=False)
+        return rows.with_undecided().filter(has_undecided=True).select_related("budget__group").order_by("pk")
+
     def for_listing(self):
         return self.select_related("meeting").order_by("panel_on", "pk")
 

@@ -3,9 +3,11 @@
 from dataclasses import dataclass
 
 from clusters.models import School
+from clusters.schools.models import tell_apart
 from common.exports import amount
 from ledger.codes import AAR_CODES
 from ledger.finance.models import OwnCode
+from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
 from ledger.recharges.models import Recharge
 from ledger.vat import is_maintained
@@ -159,6 +161,7 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     recharges = list(recharges)
     earlier = earlier_of(recharges)
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
+    tell_apart(row.other for row in rows if is_member(row.other))  # Xero finds its contacts by name
     if layout == "xero":
         rows = [row for row in rows if row.is_creditor and row.recharge.payable_pence > 0]
     known = columns_for(school)

@@ -15,10 +15,10 @@ GOES_BACK = "The minus sign means that the money goes back the other way."
 SETTLED_ELSEWHERE = "Settled with other recharges"
 
 
-def settled_elsewhere(recharge):
+def _settled_elsewhere(recharge):
     """The line, in pence, that makes a journal sheet add up to what was paid of it and what is left. It's needed where
-    one credit came off several recharges."""
-    if recharge.route != Recharge.Route.JOURNAL or not (recharge.left_pence or recharge.is_paid):
+    one credit came off several recharges, and where it was cancelled."""
+    if recharge.route != Recharge.Route.JOURNAL or (recharge.included_in_id and not recharge.left_pence):
         return 0
     paid = Recharge.objects.with_paid().get(pk=recharge.pk).paid_pence
     return recharge.left_pence + paid - sum(each.payable_pence for each in [recharge, *recharge.others_in_total()])
@@ -44,7 +44,7 @@ def draw(recharge):
     if not is_journal:
         amounts.append((f"VAT at {rate}%" if (rate := _vat_rate(recharge)) else "VAT", recharge.vat_pence))
     included = recharge.others_in_total()
-    elsewhere = settled_elsewhere(recharge)
+    elsewhere = _settled_elsewhere(recharge)
     total = sum(each.payable_pence for each in [recharge, *included]) + elsewhere
     amounts += [(f"From {each.reference}", each.payable_pence) for each in included]
     amounts += [(SETTLED_ELSEWHERE, elsewhere)] if elsewhere else []
@@ -59,6 +59,8 @@ def draw(recharge):
         ("Decision", str(invoice.decision or "")),
     ]
     notes = [GOES_BACK if is_journal and total < 0 else "", _what_is_left(recharge, total)]
+    if is_journal and recharge.to_confirm_pence:
+        notes.append(f"{pounds(abs(recharge.to_confirm_pence))} is recorded as paid, and waits to be confirmed.")
     notes.append(recharge.payee_has_closed)
     notes += [_how_to_move(recharge)] if is_journal else [*_how_to_pay(recharge), _how_to_reclaim(recharge)]
     # An invoice comes from whoever is owed, but a journal moves money to them.
@@ -107,7 +109,9 @@ def _how_to_move(journal):
 def _how_to_pay(recharge):
     if is_member(recharge.creditor):
         finance = FinanceSettings.of_school(recharge.creditor)
-        return [finance.pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
+        is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
+        pay_to = finance.pay_to or (f"Ask {recharge.creditor} how to pay." if is_to_pay else "")
+        return [pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
     if recharge.payable_pence < 0 or (recharge.invoice.cancels_id and not recharge.left_pence):
         return []
     group = recharge.invoice.group

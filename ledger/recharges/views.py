@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.functional import cached_property
-from django.utils.text import capfirst
+from django.utils.text import capfirst, slugify
 
 from clusters import members
 from clusters.models import Group, School
@@ -168,7 +168,8 @@ def _who_is_reminded(recharges):
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk")
-    return render(request, "ledger/recharges/detail.html", {"recharge": recharge, "payments": rows})
+    context = {"recharge": recharge, "payments": rows, "schools": _whose_books(recharge, request.user)}
+    return render(request, "ledger/recharges/detail.html", context)
 
 
 @requires(Permission.RECHARGE_VIEW, on=Recharge)
@@ -184,13 +185,16 @@ def recharge_pdf(request, recharge):
 
 @requires(Permission.RECHARGE_VIEW, on=Recharge)
 def recharge_csv(request, recharge):
-    """The recharge as a journal of the reader's school; for others, of the school that pays."""
+    """The recharge as a line in the journal of ?school=. Finance systems add up what is loaded, so it never changes:
+    what is credited or paid with it has a file of its own."""
+    school = members.one_of(_whose_books(recharge, request.user), request.GET.get("school"))
+    is_own = request.user.has_perm(Permission.STATEMENT_VIEW, school)
+    rows = Recharge.objects.for_statement().these([recharge.pk])
+    header, rows = file_of(school, rows, layout="journal", has_own_codes=is_own)
+    return csv_response(f"{recharge.reference}-{slugify(school.short_name)}", header, rows)
+
+
+def _whose_books(recharge, user):
+    """Those of its two schools whose statement `user` reads; for everyone else, the first."""
     schools = [school for school in (recharge.debtor_school, recharge.creditor_school) if school]
-    own = [school for school in schools if request.user.has_perm(Permission.STATEMENT_VIEW, school)]
-    rows = Recharge.objects.for_statement().these([each.pk for each in (recharge, *recharge.others_in_total())])
-    if pence := document.settled_elsewhere(recharge):
-        rest = Recharge.objects.for_statement().get(pk=recharge.pk)  # not saved: one more line under its reference
-        rest.net_pence, rest.invoice.title = pence, document.SETTLED_ELSEWHERE
-        rows = [*rows, rest]
-    header, rows = file_of((own or schools)[0], rows, layout="journal", has_own_codes=bool(own))
-    return csv_response(recharge.reference, header, rows)
+    return [school for school in schools if user.has_perm(Permission.STATEMENT_VIEW, school)] or schools[:1]

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters import history, members
+from clusters.models import Group
 from clusters.permissions.people import people_with
 from clusters.permissions.table import GROUP_ROLES
 from common import dates
@@ -82,7 +83,7 @@ def write(meeting, notes, *, unanswered=(), by):
     typed = {pk: texts for pk, texts in notes.items() if texts[0] != texts[1]}
     if not typed:
         return False
-    if any(len(text) > LONGEST_NOTE for _, text in typed.values()):
+    if any(len(text.replace("\r\n", "\n")) > LONGEST_NOTE for _, text in typed.values()):
         raise ValidationError(f"A note can have {LONGEST_NOTE:,} characters. Shorten it, or put the rest into a paper.")
     meeting = lock_minutes(meeting, by=by)
     for item in meeting.agenda.accepted().filter(pk__in=typed).select_related("note"):
@@ -275,6 +276,7 @@ def agree(minutes, *, at, by):
 def share_with_governors(meeting, pdf, *, by):
     """Keep `pdf`, the minutes of `meeting`, among the documents of its group, where the governors of its schools can
     read it, and tell them; return the Document. What was shared earlier becomes its first version."""
+    Group.objects.lock_open(meeting.group)
     upload = uploads.check(ContentFile(pdf, f"minutes-{dates.in_london(meeting.starts_at).date()}.pdf"))
     if document := shared_copy_of(meeting):
         documents.replace(document, upload, seen=document.versions.first().number, is_quiet=True, by=by)
@@ -282,20 +284,26 @@ def share_with_governors(meeting, pdf, *, by):
             document.reach = Document.Reach.GOVERNORS
             documents.change(document, by=by)
     else:
-        document = Document(group=meeting.group, title=_title(meeting), kind=Document.Kind.MINUTES, reach="governors")
+        is_taken = meeting.group.documents.not_withdrawn().filter(title=_title(meeting)).exists()
+        title = _title(meeting, when=dates.moment if is_taken else dates.day)
+        document = Document(group=meeting.group, title=title, kind=Document.Kind.MINUTES, reach="governors")
         documents.add(document, upload, is_quiet=True, by=by)
+    Minutes.objects.filter(meeting=meeting).update(shared_as=document)
     line = f"{by} shared these minutes with the governors of {meeting.group}"
     outbox.tell(line, to=members.governors_near(meeting.group), about=document, by=by)
     return document
 
 
 def shared_copy_of(meeting):
-    """The Document in which governors read its minutes, or None."""
-    return meeting.group.documents.not_withdrawn().filter(title=_title(meeting)).first()
+    """The Document in which governors read its minutes, or None. One from before 1.19.0 is known by its title."""
+    copies = Minutes.objects.filter(meeting__group=meeting.group, shared_as__isnull=False).values("shared_as")
+    kept = meeting.group.documents.not_withdrawn()
+    own = kept.filter(pk__in=copies.filter(meeting=meeting)).first()
+    return own or kept.filter(title=_title(meeting)).exclude(pk__in=copies).first()
 
 
-def _title(meeting):
-    return f"Minutes of {dates.day(meeting.starts_at)}: {meeting}"[: Document._meta.get_field("title").max_length]
+def _title(meeting, when=dates.day):
+    return f"Minutes of {when(meeting.starts_at)}: {meeting}"[: Document._meta.get_field("title").max_length]
 
 
 def _record(text, minutes, *, by):

@@ -39,7 +39,7 @@ WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 def write(request, meeting):
     """Write the minutes while the meeting runs, or afterwards. Whatever is pressed, the notes are saved as well; a
     script also sends them alone, as they are typed."""
-    if why_not_written(meeting):
+    if why_not_written(meeting) and not writing.is_typed(request.POST):  # what was typed is shown with the refusal
         return redirect(meeting)
     minutes = getattr(meeting, "minutes", None)
     line, refusal, notes = None, "", {}

@@ -111,6 +111,11 @@ def notes_in(sent):
     }
 
 
+def is_typed(sent):
+    """Whether a page `sent` a note that isn't as it was shown."""
+    return any(shown != text for shown, text in notes_in(sent).values())
+
+
 def unanswered_in(sent):
     """(id of the agenda item, text) of notes that the page sent before, where no answer has reached it since."""
     return {(pk, text.replace("\r\n", "\n")) for pk in notes_in(sent) for text in sent.getlist(f"sent-{pk}") if text}

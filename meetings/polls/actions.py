@@ -11,7 +11,7 @@ from clusters.models import Group
 from clusters.permissions.roles import roles_of
 from common import dates
 from common.facts import simple_fields
-from common.wording import listed
+from common.wording import cut, listed
 from meetings import actions as meetings
 from meetings.answers.models import FRESH
 from meetings.models import Answer, Meeting, Poll, PollAnswer, PollDate
@@ -217,7 +217,8 @@ def choose(date, *, reason="", by):
         **poll.facts,
     )
     if has_lost_host(poll):
-        meeting.place, meeting.host_school = meeting.where[: Meeting._meta.get_field("place").max_length], None
+        meeting.place = cut(meeting.where_with_postcode, Meeting._meta.get_field("place").max_length)
+        meeting.host_school = None
     poll.chosen_by, poll.reason = by, reason
     meeting.poll = poll
     outbox.withdraw(about=poll)

@@ -127,8 +127,9 @@ def collect(partnership, *, year, seen_pence, by, decision=None):
 
 
 def _invoice(fee, bill, decision, *, by):
-    """The invoice of `fee` into the partnership's first fund, which is opened if there is none."""
-    fund = fee.group.funds.order_by("pk").first()
+    """The invoice of `fee` into the partnership's first fund, which is opened if there is none. One that holds money
+    to award isn't the partnership's own."""
+    fund = fee.group.funds.filter(budget=None).order_by("pk").first()
     starts_on = date(fee.year, 9, 1)
     return SharedInvoice(
         delivered_on=starts_on if starts_on > timezone.localdate() else None,  # so it counts in the year it is for

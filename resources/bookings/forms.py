@@ -1,6 +1,7 @@
 """The forms of bookings."""
 
 from itertools import pairwise
+from urllib.parse import urlencode
 
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
@@ -75,6 +76,12 @@ class BookingForm(SlotForm):
         """The Slots that are chosen, as far as they can be read."""
         booking = self.instance
         return self.ticked or ([times.Slot(booking.starts_at, booking.ends_at)] if booking.starts_at else [])
+
+    @property
+    def the_rest(self):
+        """What was entered besides the time, for the address of another time."""
+        names = ("school", "purpose", "decision", "until_day", "until_month", "until_year")
+        return urlencode({name: self.data[name] for name in names if self.data.get(name)})
 
     def clean(self):
         cleaned = self.cleaned_data

@@ -166,4 +166,4 @@ def test_the_pages_take_few_queries(cast, organiser, documents, rows):
 
     assert queries(organiser, documents) == 6
     assert queries(organiser, f"{documents}new/") == 4
-    assert [queries(organiser, page(name, document)) for name in ("replace", "change", "document")] == [5, 3, 4]
+    assert [queries(organiser, page(name, document)) for name in ("replace", "change", "document")] == [5, 4, 4]

@@ -1,7 +1,6 @@
 """Corrections, credits and small amounts one after the other, and schools that close with money open."""
 
 from datetime import timedelta
-from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -17,7 +16,7 @@ from ledger.payments.actions import confirm_several, record, undo
 from tests import factories
 from tests.ledger.pages import of, row_of
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
-from tests.ledger.recharges.test_sheets_and_reminders import journal, small_amounts_wait
+from tests.ledger.recharges.test_sheets_and_reminders import small_amounts_wait
 from tests.ledger.test_histories import Run
 from tests.pages import confirm, submit, words
 
@@ -96,7 +95,7 @@ def test_a_wrong_payment_of_a_small_amount_on_a_cancelled_recharge_can_be_undone
 
 
 @pytest.mark.parametrize("paid_pence", [0, 1_000])
-def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(seven, sign_in, paid_pence):
+def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(seven, paid_pence):
     invoice = for_one_school(seven, 10_000)
     if paid_pence:
         payment = record(of(invoice, seven.schools[1]), pence=paid_pence, reference="J1", by=seven.organiser)
@@ -105,13 +104,8 @@ def test_a_journal_moves_what_is_left_where_one_credit_came_off_two_recharges(se
     corrected(seven, invoice, 4_000)
     (left,) = Recharge.objects.unpaid()
 
-    rows = journal(sign_in(seven.heads[1]), left)
-
     assert left.left_pence == 4_000 - paid_pence
-    assert sum(Decimal(row["Debit"] or 0) - Decimal(row["Credit"] or 0) for row in rows) * 100 == left.left_pence
     assert f"To be moved {left.left}" in on_paper(left)
-    seven.pay(left)
-    assert journal(sign_in(seven.heads[1]), left) == rows
 
 
 def test_no_correction_asks_a_closed_school_to_pay(seven, steward):

@@ -3,13 +3,14 @@
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from meetings import actions
 from meetings.minutes import actions as minutes
 from meetings.models import Meeting, Minutes
-from tests.pages import submit, text, words
+from tests.pages import press, submit, text, words
 from tests.together import at_once
 
 
@@ -55,3 +56,22 @@ def test_it_cant_get_minutes_at_the_same_moment(cast, begun):
     )
 
     assert Minutes.objects.exists() == Meeting.objects.not_cancelled().exists()
+
+
+@pytest.mark.parametrize(("at", "emails"), [("13:31", 1), ("16:00", 0)])
+def test_those_who_may_be_on_their_way_get_an_email(cast, meeting, emails_to, at, emails):
+    with time_machine.travel(f"2027-01-14T{at}Z"):
+        actions.record_not_held(meeting, reason="Flood", by=cast.organiser)
+
+    assert sum("Flood" in email.text for email in emails_to(cast.member)) == emails
+
+
+def test_notes_that_were_typed_meanwhile_are_shown_again(cast, begun, sign_in):
+    client = sign_in(cast.organiser)
+    page = client.get(reverse("meetings:write_minutes", args=[begun.pk]))
+    actions.record_not_held(begun, reason="", by=cast.officer)
+
+    shown = text(press(client, page, **{f"note-{begun.agenda.first().pk}": "Zebra crossing", "do": "save"}))
+
+    assert "Zebra crossing" in shown
+    assert "Not saved" in shown

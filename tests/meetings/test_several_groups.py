@@ -24,7 +24,7 @@ def test_several_governor_groups_meet_at_the_same_time_and_place(cast, sign_in, 
     meeting.refresh_from_db()
     booked = Meeting.objects.exclude(pk=meeting.pk).order_by("group__name")
     assert [(each.title, each.starts_at, each.where) for each in booked] == [
-        ("South governors meeting", meeting.starts_at, "Moss Bank Primary School"),
+        ("South governors meeting", meeting.starts_at, f"Moss Bank Primary School, {cast.moss_bank.postcode}"),
         ("West governors meeting", meeting.starts_at, "Moss Bank Primary School"),
     ]
     assert [(item.text, item.minutes) for each in booked for item in each.agenda.all()] == [("Safeguarding", 20)] * 2

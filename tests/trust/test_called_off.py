@@ -59,3 +59,4 @@ def test_a_panel_whose_meeting_didnt_take_place_can_get_a_new_day(cast, now, sig
     assert "The panel’s meeting was cancelled" in words(sign_in(cast.member).get(request.get_absolute_url()))
     page = text(sign_in(cast.organiser).get(money.budget.get_absolute_url()))
     assert reverse("funding:change_round", args=[money.round.pk]) in page
+    assert "Choose a new day for the panel" in words(sign_in(cast.organiser).get(reverse("to_do")))

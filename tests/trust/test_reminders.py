@@ -3,10 +3,11 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 import clusters.tasks
 import funding.tasks
-from clusters.models import School
+from clusters.models import Post, School
 from clusters.people import actions as people
 from funding.models import Round
 from funding.rounds import actions as rounds
@@ -108,3 +109,51 @@ def test_the_officer_hears_on_its_first_day_that_an_invitation_expired_in_the_su
 
     assert heard == [0, 0, 0, 1, 1]
     assert "Ann Lee was to be head teacher at Hill Top from Wednesday 1 September 2027" in news_to(cast.officer)[0]
+
+
+@pytest.fixture
+def for_september(cast, now):
+    """Invites someone in July, for a post from September."""
+    now.move_to("2027-07-01T10:00Z")
+
+    def offer(email, *, job="head", by=cast.officer):
+        return people.offer(cast.moss_bank, job=job, email=email, name="Ann Lee", starts_on=date(2027, 9, 1), by=by)
+
+    return offer
+
+
+def september_comes(now):
+    now.move_to("2027-09-01T09:00Z")
+    clusters.tasks.remind_invited()
+
+
+def test_nobody_is_prompted_to_invite_someone_who_was_replaced(cast, now, for_september, news_to, sign_in):
+    first, second = for_september("ann@moss.example"), factories.person(name="Bo Chan")
+    now.move_to("2027-07-05T10:00Z")
+    people.accept(for_september(second.email), by=second)
+
+    september_comes(now)
+
+    assert not [line for line in news_to(cast.officer) if "didn’t accept" in line]
+    assert not Post.objects.unanswered_heads_of(cast.ashworth)
+    page = words(sign_in(cast.officer).get(reverse("clusters:invite_again", args=[first.pk])))
+    assert "Bo Chan will have this role too" in page
+
+
+def test_only_the_school_hears_that_a_teachers_invitation_expired(cast, now, for_september, news_to):
+    for_september("ann@moss.example", job="teacher", by=cast.member)
+
+    september_comes(now)
+
+    assert [len(news_to(each)) for each in (cast.member, cast.officer)] == [1, 0]
+
+
+def test_the_chair_of_governors_hears_that_the_next_heads_invitation_expired(cast, now, for_september, news_to):
+    chair = factories.person()
+    factories.post(chair, cast.moss_bank, "chair_of_governors")
+    cast.member.posts.update(ends_on=date(2027, 9, 1))
+    for_september("ann@moss.example", by=chair)
+
+    september_comes(now)
+
+    assert [len(news_to(each)) for each in (chair, cast.officer)] == [1, 1]

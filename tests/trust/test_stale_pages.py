@@ -110,3 +110,13 @@ def test_an_answer_doesnt_go_to_another_question(seven, sign_in, now):
     )
 
     assert "now asks: “May we pay nothing?”" in words(response)
+
+
+def test_a_version_that_was_uploaded_meanwhile_isnt_made_public(cast, sign_in):
+    document, organiser = factories.document(cast.cluster, cast.organiser), sign_in(cast.organiser)
+    form = organiser.get(reverse("documents:change", args=[document.pk]))
+    document.versions.update(number=2)
+
+    assert "This has changed" in words(press(organiser, form, reach="public"))
+    document.refresh_from_db()
+    assert not document.is_public

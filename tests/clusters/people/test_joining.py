@@ -134,7 +134,7 @@ def test_an_invitation_that_cannot_be_used_says_why(client, link, moments, says)
 def test_an_invitation_that_ran_out_names_whom_to_ask(client, link):
     spoil(expires_at=timezone.now() - timedelta(days=1))
 
-    assert "Ask Governance officer, Ashworth to send you a new one." in client.get(link, follow=True).content.decode()
+    assert "ask Governance officer, Ashworth to send you a new one." in client.get(link, follow=True).content.decode()
 
 
 def test_an_unknown_link_says_what_to_do(client, db):

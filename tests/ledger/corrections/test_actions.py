@@ -4,7 +4,6 @@ from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.urls import reverse
 
 from accounts.models import User
 from ledger import actions
@@ -170,14 +169,6 @@ def test_a_credit_lowers_what_is_unpaid_while_a_payment_waits_to_be_confirmed(se
     recharge.refresh_from_db()
     credit = change.recharges.get(debtor_school=seven.schools[1])
     assert (recharge.unrecorded_pence, credit.left_pence, credit.included_in) == (5_625, 0, recharge)
-
-
-def test_the_journal_of_a_recharge_has_the_credit_that_was_deducted(seven, invoice, late, changed, sign_in):
-    credit = changed(invoice, {**seven.parts, late: 2}).recharges.get(debtor_school=seven.schools[1])
-
-    file = sign_in(seven.heads[1]).get(reverse("ledger:recharge_csv", args=[credit.included_in_id]))
-
-    assert credit.reference in file.getvalue().decode()
 
 
 def test_the_statement_adds_up_when_a_credit_that_was_partly_deducted_is_cancelled(seven, invoice, changed):

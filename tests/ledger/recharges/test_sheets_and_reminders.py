@@ -3,7 +3,6 @@
 import csv
 import io
 import re
-from decimal import Decimal
 
 import pytest
 from django.urls import reverse
@@ -30,7 +29,7 @@ def journal(client, recharge):
 
 
 @pytest.mark.parametrize("type_", ["Community school", "Academy converter"])
-def test_two_small_amounts_in_a_row_are_both_on_the_next_sheet_and_in_its_file(seven, sign_in, type_):
+def test_two_small_amounts_in_a_row_are_both_on_the_next_sheet(seven, type_):
     School.objects.filter(pk=seven.schools[1].pk).update(type=type_)
     small_amounts_wait(seven)
     for _ in range(2):
@@ -38,9 +37,7 @@ def test_two_small_amounts_in_a_row_are_both_on_the_next_sheet_and_in_its_file(s
     last = of(seven.issued(net_pence=70_000, vat_pence=0), seven.schools[1])
     assert last.left_pence == 10_400
 
-    in_file = sum(Decimal(row["Debit"]) for row in journal(sign_in(seven.heads[1]), last))
-
-    assert in_file == 104
+    assert "£104.00" in on_paper(last)
     assert "left to pay" not in on_paper(last)
 
 
@@ -102,7 +99,7 @@ def test_the_page_says_so_where_nobody_can_be_reminded(seven, sign_in, payer):
 
 def test_the_school_that_is_paid_gets_a_credit_for_its_finance_system(seven, sign_in):
     recharge, client = of(seven.issued(), seven.schools[1]), sign_in(seven.heads[0])
-    assert "for your finance system" in words(client.get(recharge.get_absolute_url()))
+    assert "For the finance system of School 101" in words(client.get(recharge.get_absolute_url()))
 
     (row,) = journal(client, recharge)
 

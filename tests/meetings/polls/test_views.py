@@ -237,7 +237,7 @@ def test_a_date_can_be_chosen_after_the_host_has_left(cast, draft, times, sign_i
     press(client, shown)
 
     assert "Ferndale Primary School has left the group" in text(shown)
-    assert Meeting.objects.get().place.endswith("Ferndale Primary School")
+    assert Meeting.objects.get().place == f"Hall, Ferndale Primary School, {cast.ferndale.postcode}"
 
 
 def test_all_suit_says_nothing_of_a_date_that_was_added_since(cast, poll, sign_in):

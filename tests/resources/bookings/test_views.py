@@ -134,7 +134,7 @@ def test_instead_of_a_taken_time_the_nearest_are_offered_with_all_that_was_typed
     shown = text(send(sign_in(third), booking.resource.get_absolute_url(), **TYPED))
 
     assert "That slot has just been taken." in shown
-    assert 'href="?date=2027-01-14&amp;start=12:30pm&amp;end=2:30pm&amp;purpose=Trip%20%26%20more"' in shown
+    assert 'href="?date=2027-01-14&amp;start=12:30pm&amp;end=2:30pm&amp;purpose=Trip+%26+more"' in shown
 
 
 def test_the_owner_decides_once_and_rejects_with_a_reason(cast, booking, sign_in):
