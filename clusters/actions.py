@@ -75,6 +75,8 @@ def change(group, *, seen, by):
     ]
     if not changed:
         return group
+    if set(group.seats) - set(stored.seats):
+        group.seats_added_on = timezone.localdate()
     constraints.save(group)
     history.record(f"changed the group’s {', '.join(changed)}", by=by, group=group, about=group)
     if news := _news_for_members(group, stored):

@@ -365,12 +365,14 @@ def groups_that_tell(users):
 
 
 def groups_joined_since(day):
-    """The groups that a person or a school came into on `day` or later, also as officer of a new council."""
+    """The groups that a person or a school came into on `day` or later, also as officer of a new council or because
+    their job got a seat."""
     since = Q(starts_on__gte=day) | Q(accepted_at__date__gte=day)
     schools = Membership.objects.current().filter(since | Q(added_at__date__gte=day))
     of_people = groups_that_tell(Post.objects.current().filter(since).values("user"))
     councils = ReorganisationPart.objects.filter(reorganisation__done_at__date__gte=day).values("authority")
-    return Group.objects.filter(Q(pk__in=of_people) | Q(pk__in=schools.values("group")) | Q(authority__in=councils))
+    of_places = Q(pk__in=schools.values("group")) | Q(authority__in=councils)
+    return Group.objects.filter(Q(pk__in=of_people) | Q(seats_added_on__gte=day) | of_places)
 
 
 def job_titles(people, schools=()):

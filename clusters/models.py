@@ -173,6 +173,7 @@ class Group(models.Model):
         default=list,
         help_text="The posts whose holders sit in this group",
     )
+    seats_added_on = models.DateField(null=True, blank=True, editable=False)
     profile = models.CharField("rules it follows", max_length=20, choices=Profile, default=Profile.INFORMAL)
     managed_by = models.ForeignKey("self", on_delete=models.SET_NULL, null=True, blank=True, related_name="manages")
     phase = models.CharField(max_length=10, choices=Phase, blank=True, help_text="Of a cluster")

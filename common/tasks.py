@@ -2,6 +2,7 @@
 
 import logging
 import time
+from datetime import timedelta
 
 from celery import shared_task
 from celery.signals import worker_ready
@@ -14,6 +15,9 @@ WORKER_SEEN = "worker-seen"
 BATCH_ROWS, BATCH_SECONDS = 500, 5
 BATCH_IS_LOST_AFTER = 120
 """Seconds. Then the task may begin again."""
+
+A_LONG_WEEKEND = timedelta(days=4)
+"""For how long the worker may be away before someone who has joined is missed."""
 
 
 def is_daytime():

@@ -4,7 +4,8 @@ import re
 
 from django.core.exceptions import ValidationError
 
-TITLES = {"Dr", "Mr", "Mrs", "Ms", "Miss", "Prof", "Professor", "Revd", "Rev", "Fr", "Father", "Sister", "Sir", "Dame"}
+TITLES = {"mr", "mrs", "ms", "miss", "mx", "dr", "prof", "professor", "cllr", "councillor", "sir", "dame"}
+TITLES |= {"revd", "rev", "fr", "father", "sister"}
 LABELS = {
     "Authenticator code": "Code from your authenticator app",
     "Confirmation code": "Code",
@@ -131,4 +132,9 @@ def short_school_name(name):
 
 def names_of(person):
     """["Ann", "Tate"] for Mrs Ann Tate."""
-    return [name for name in str(person).split() if name.rstrip(".") not in TITLES]
+    return [name for name in str(person).split() if name.rstrip(".").lower() not in TITLES]
+
+
+def has_last_name(person, name):
+    """Whether the last name of `person` is part of `name`."""
+    return bool(set(person.name.lower().split()[-1:]) & set(name.lower().split()))

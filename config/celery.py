@@ -30,6 +30,7 @@ app.conf.beat_schedule = {
     "outbox-summaries": {"task": "outbox.tasks.summaries", "schedule": 300},
     "partnerships-audits": {"task": "partnerships.tasks.remind_and_close_audits", "schedule": 600},
     "ledger-late": {"task": "ledger.tasks.remind_of_late_payments", "schedule": 3600},
+    "ledger-newcomers": {"task": "ledger.tasks.ask_newcomers", "schedule": 3600},
     "ledger-shares": {"task": "ledger.tasks.remind_of_shares", "schedule": 3600},
     "meetings-newcomers": {"task": "meetings.tasks.invite_newcomers", "schedule": 3600},
     "meetings-polls": {"task": "meetings.tasks.follow_polls", "schedule": 600},
@@ -43,7 +44,9 @@ app.conf.beat_schedule = {
     "resources-cover": {"task": "resources.tasks.widen_cover", "schedule": 300},
     "resources-contracts": {"task": "resources.tasks.remind_of_contracts", "schedule": 3600},
     "resources-leavers": {"task": "resources.tasks.withdraw_cover_of_leavers", "schedule": 3600},
+    "resources-papers": {"task": "resources.tasks.remind_of_papers", "schedule": 3600},
     "resources-staff": {"task": "resources.tasks.charge_for_shared_staff", "schedule": 3600},
     "training-clear-places": {"task": "training.tasks.clear_places", "schedule": 3600},
+    "training-newcomers": {"task": "training.tasks.ask_newcomers", "schedule": 3600},
     "training-remind": {"task": "training.tasks.remind", "schedule": 600},
 }

@@ -33,7 +33,7 @@ def _panels(user):
     """Panels that ask the person to join, and requests on which they haven't voted."""
     seats = list(PanelMember.objects.of_person(user))
     for member in seats:
-        if not member.accepted_at:
+        if not (member.accepted_at or member.budget.why_closed):
             text, group = f"Will you join the panel for {member.budget}?", member.budget.group
             yield ToDo(text, str(group), "Answer", member.get_absolute_url(), about=group)
     budgets = {member.budget_id: member for member in seats if member.accepted_at}
@@ -76,7 +76,7 @@ def _to_answer(user, requests):
 def _to_plan(user):
     """Money for which schools can't ask yet, and panels whose meeting was cancelled."""
     groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
-    for budget in Budget.objects.current().without_panel(groups) if groups else ():
+    for budget in Budget.objects.not_ended().without_panel(groups) if groups else ():
         url = reverse("funding:plan_rounds", args=[budget.pk])
         yield ToDo("Plan when the panel meets", str(budget), "Plan", url, about=budget.group)
     for panel in Round.objects.without_a_day(groups) if groups else ():

@@ -75,6 +75,9 @@ class BudgetQuerySet(ScopedQuerySet):
     def current(self):
         return self.filter(first_day__lte=timezone.localdate(), last_day__gte=timezone.localdate())
 
+    def not_ended(self):
+        return self.filter(last_day__gte=timezone.localdate())
+
     def without_panel(self, groups):
         """Those of open `groups` for which no panel is planned, though they hold more than a reserve."""
         rows = self.filter(group__in=groups, group__closed_at=None, amount_pence__gt=F("reserve_pence"), rounds=None)
@@ -174,11 +177,11 @@ class Budget(models.Model):
     def get_absolute_url(self):
         return reverse("funding:budget", args=[self.pk])
 
-    def or_following(self):
-        """Where schools can ask now: here or, once it has ended, in the group's latest budget; None if nowhere."""
+    def open_to_requests(self):
+        """The budgets in which schools can ask now: this one or, once it has ended, those of its group that haven't."""
         if not self.why_closed:
-            return self
-        return None if self.group.is_closed else Budget.objects.of_group(self.group).current().order_by("pk").last()
+            return [self]
+        return [] if self.group.is_closed else Budget.objects.of_group(self.group).not_ended().order_by("name", "pk")
 
     @property
     def is_current(self):

@@ -139,7 +139,7 @@ def give(request, authority):
         check=lambda form: {
             "title": f"{short_pounds(sum(each.amount_pence for each in form.budgets))} for "
             f"{count(len(form.budgets), 'cluster')}",
-            "lead": "",
+            "lead": f"From {dates.day(form.cleaned_data['first_day'])} to {dates.day(form.cleaned_data['last_day'])}.",
             "warnings": [*_missing_figures(form), *_without_organiser(form.cleaned_data["groups"])],
             "rows": [(each.group, f"{each.amount}\n{each.how_worked_out}") for each in form.budgets],
             "happens": [

@@ -20,24 +20,25 @@ from training.models import Feedback, Place, Session
 TERMS = ["Autumn", "Spring", "Summer"]
 
 
-def page_of(group, user, chosen=""):
+def page_of(group, user, *, year="", chosen=""):
     """All that the template needs. `chosen` is the number of the priority whose story is told; the first by default."""
-    year = years.year_of()
+    year = years.shown(year)
+    is_this_year = year == years.year_of()
     needs = Needs(group, year)
     sessions = _sessions(needs.priorities)
     priority = next((each for each in needs.priorities if str(each.pk) == chosen), None) or next(
         iter(needs.priorities), None
     )
-    now = _term_of(timezone.localdate())
     return {
         "group": group,
         "school_year": years.label(year),
         "needs": needs,
-        "own": members.schools_answered_for(user, group),
+        "own": members.schools_answered_for(user, group) if is_this_year else [],
         "terms": TERMS,
-        "now": now,
+        "now": _term_of(timezone.localdate()) if is_this_year else None,
+        "years": years.picks(year),
         "rows": [(each, _by_term(sessions[each.pk])) for each in needs.priorities],
-        "picks": [(each, f"?priority={each.pk}#changed", each == priority) for each in needs.priorities],
+        "picks": [(each, f"?year={year}&priority={each.pk}#changed", each == priority) for each in needs.priorities],
         "priority": priority,
         "story": priority and _story(priority, needs, sessions[priority.pk], user),
     }

@@ -167,8 +167,9 @@ def _who_can_see(user, group):
 
 @requires(Permission.PARTNERSHIP_VIEW, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
 def plan(request, group):
-    """What a group's schools need this school year, what they do about it, and what has changed."""
-    return render(request, "home/plan.html", plans.page_of(group, request.user, request.GET.get("priority", "")))
+    """What a group's schools need in a school year, what they do about it, and what has changed."""
+    page = plans.page_of(group, request.user, year=request.GET.get("year"), chosen=request.GET.get("priority", ""))
+    return render(request, "home/plan.html", page)
 
 
 @requires(Permission.PARTNERSHIP_VIEW, on=Group, may_see=Permission.PARTNERSHIP_VIEW)

@@ -11,14 +11,15 @@ from ledger.recharges.calculation import next_steps
 from outbox import actions as outbox
 
 
-def asked(invoice, shares, recharges, *, only, by, before=None, why="", once=""):
+def asked(invoice, shares, recharges, *, only, by, before=None, why="", once="", but=()):
     """The schools of the shares `only` agree theirs, or ask a question. `recharges` are what would be owed. `why` they
-    are asked again: "Changed", from the shares `before` ({school: share}), or "Reminder"."""
+    are asked again: "Changed", from the shares `before` ({school: share}), or "Reminder". The people with the ids
+    `but` get nothing."""
     asked = [share.school for share in only if share.needs_agreement]
     told = {school: own for school, own in _by_school(shares, recharges).items() if school in asked}
     for school in told:
         told[school]["before"] = (before or {}).get(school)
-    _send("asked", invoice, told, by=by, once=once, why=why)
+    _send("asked", invoice, told, by=by, once=once, why=why, but=but)
 
 
 def nobody_issues(invoice):
@@ -124,7 +125,7 @@ def _part(share, shares):
     return f"{share.weight.normalize():,f} of {sum(each.weight for each in shares).normalize():,f}"
 
 
-def _send(template, invoice, told, *, by, **context):
+def _send(template, invoice, told, *, by, but=(), **context):
     """One email to each head teacher and business manager, about all their schools in `told`."""
     own = {}
     for school, leaders in members.budget_holders_by_school(told):
@@ -132,7 +133,7 @@ def _send(template, invoice, told, *, by, **context):
             own.setdefault(person, []).append(told[school])
     outbox.send(
         f"ledger/emails/{template}",
-        to=own,
+        to=[person for person in own if person.pk not in but],
         about=invoice,
         by=by,
         include_by=True,

@@ -127,7 +127,7 @@ class Overview:
             return "Not asked yet", "none"
         if share.email_is_lost and not may_answer:
             return "No reply: our email didn’t reach its current leaders in time", "away"
-        if self.invoice.is_past_answers and share.school_id not in self._with_leaders:
+        if not may_answer and share.school_id not in self._with_leaders:
             return "No reply: nobody there can answer", "away"
         return ("Your turn", "wait") if may_answer else ("No reply yet", "none")
 

@@ -5,11 +5,12 @@ from datetime import timedelta
 from celery import shared_task
 from django.utils import timezone
 
+from clusters import members
 from clusters.models import School
 from common import tasks
 from ledger.models import Recharge, SharedInvoice
 from ledger.recharges import actions
-from ledger.shares.actions import remind_in_time
+from ledger.shares import actions as shares
 
 REMIND_AHEAD = timedelta(days=3)
 
@@ -20,7 +21,16 @@ def remind_of_shares(after=0):
     today = timezone.localdate()
     if tasks.is_daytime() and today.weekday() < 5:
         near = SharedInvoice.objects.asked().filter(answer_by__range=(today, today + REMIND_AHEAD))
-        tasks.in_batches(near.filter(reminded_at=None), remind_in_time, task=remind_of_shares, after=after)
+        tasks.in_batches(near.filter(reminded_at=None), shares.remind_in_time, task=remind_of_shares, after=after)
+
+
+@shared_task(expires=3600)
+def ask_newcomers(after=0):
+    """Ask whoever has come to lead a school in the last few days about the shares that wait for it."""
+    if tasks.is_daytime():
+        groups = members.groups_joined_since(timezone.localdate() - tasks.A_LONG_WEEKEND)
+        waiting = SharedInvoice.objects.asked().filter(group__in=groups)
+        tasks.in_batches(waiting, shares.ask_newcomers, task=ask_newcomers, after=after)
 
 
 @shared_task

@@ -204,6 +204,10 @@ class Meeting(models.Model):
     note_taker = models.ForeignKey(
         settings.AUTH_USER_MODEL, on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="+"
     )
+    shared_minutes = models.ForeignKey(
+        "documents.Document", on_delete=models.SET_NULL, null=True, blank=True, editable=False, related_name="+"
+    )
+    """The copy that governors read. It's kept here because agreed minutes never change."""
     series = models.ForeignKey(Series, on_delete=models.PROTECT, null=True, editable=False, related_name="meetings")
     uid = models.UUIDField(default=uuid.uuid4, unique=True, editable=False)
     sequence = models.PositiveIntegerField(default=0, editable=False)

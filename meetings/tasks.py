@@ -2,7 +2,6 @@
 
 import logging
 import time
-from datetime import timedelta
 from imaplib import IMAP4
 from itertools import takewhile
 
@@ -23,9 +22,6 @@ from outbox.models import Hold
 
 logger = logging.getLogger(__name__)
 
-A_LONG_WEEKEND = timedelta(days=4)
-"""For how long the worker may be away before someone is missed."""
-
 
 @shared_task
 def remind(after=0):
@@ -37,7 +33,7 @@ def remind(after=0):
 def invite_newcomers(after=0):
     """Invite to the meetings ahead whoever came into their groups in the last few days, and ask them about polls.
     Whoever has a new email address is invited to the meetings again."""
-    since = timezone.localdate() - A_LONG_WEEKEND
+    since = timezone.localdate() - tasks.A_LONG_WEEKEND
     groups = members.groups_joined_since(since)
     if not after:
         tasks.for_each(Poll.objects.open().filter(group__in=groups), polls.ask_newcomers)

@@ -99,3 +99,10 @@ def _refuse_closed(resource):
 
 def _record(text, resource, *, by):
     history.record(text, by=by, school=resource.owner, about=resource)
+
+
+@transaction.atomic
+def remind_to_renew(gate):
+    """Tell the school that lends, once, that nobody can book beyond the last day of `gate`."""
+    to, once = members.budget_holders([gate.resource.owner]), f"{gate.kind} until {gate.valid_until}"
+    outbox.send("resources/emails/runs_out", to=to, about=gate.resource, once=once, gate=gate, resource=gate.resource)

@@ -212,6 +212,14 @@ class Resource(Priced):
         return is_open and not self.withdrawn_at and not self.expired_on(day)
 
 
+class GateQuerySet(models.QuerySet):
+    def running_out(self):
+        """Those of what is shared whose last day is within 30 days."""
+        today = timezone.localdate()
+        soon = self.filter(valid_until__range=(today, today + timedelta(days=30)), resource__withdrawn_at=None)
+        return soon.select_related("resource__owner")
+
+
 class Gate(models.Model):
     """A paper without which a resource may not be used, such as an insurance: nobody books beyond its last day."""
 
@@ -226,6 +234,8 @@ class Gate(models.Model):
     resource = models.ForeignKey(Resource, on_delete=models.CASCADE, related_name="gates")
     kind = models.CharField(max_length=10, choices=Kind)
     valid_until = models.DateField(help_text="The last day it’s valid")
+
+    objects = GateQuerySet.as_manager()
 
     class Meta:
         ordering = ["kind"]

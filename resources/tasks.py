@@ -4,11 +4,11 @@ from celery import shared_task
 
 from clusters.models import School
 from common import tasks
-from resources.actions import take_out_of_former_groups, withdraw_with_school
+from resources.actions import remind_to_renew, take_out_of_former_groups, withdraw_with_school
 from resources.bookings import actions as bookings
 from resources.contracts import actions
 from resources.cover import actions as cover
-from resources.models import Booking, Contract, ContractMember, CoverRequest, Resource, SharedPerson
+from resources.models import Booking, Contract, ContractMember, CoverRequest, Gate, Resource, SharedPerson
 from resources.staff import actions as staff
 from resources.uses.actions import charge
 
@@ -18,6 +18,13 @@ def remind_of_contracts():
     """Remind people of days to give notice and of renewals, from 7am on."""
     if tasks.is_daytime():
         tasks.for_each(Contract.objects.to_remind_of(), actions.remind)
+
+
+@shared_task(expires=3600)
+def remind_of_papers(after=0):
+    """Remind schools that the insurance or permit of what they lend runs out."""
+    if tasks.is_daytime():
+        tasks.in_batches(Gate.objects.running_out(), remind_to_renew, task=remind_of_papers, after=after)
 
 
 @shared_task(expires=3600)

@@ -223,6 +223,14 @@ def remind_to_decide(course):
 
 
 @transaction.atomic
+def ask_newcomers(course):
+    """Tell those who came into its groups, or joined the portal, after `course` was opened for places."""
+    course = Course.objects.select_for_update(no_key=True).get(pk=course.pk)
+    if not course.cancelled_at:
+        emails.opened_before(course)
+
+
+@transaction.atomic
 def add_session(session, *, by):
     """Add `session` to its course, and tell schools whose places are in no session yet.
 

@@ -8,6 +8,7 @@ from clusters.permissions.table import Role
 from common import calendars
 from common.facts import facts
 from outbox import actions as outbox
+from outbox.models import Email
 from training.helpers.emails import who_books
 from training.places.emails import cancelled_since_shared, event_of, events_of, invite, uninvite, who_asked
 
@@ -18,6 +19,16 @@ def opened(course, groups=None, *, by):
     sessions = course.sessions.for_listing()
     _send("opened", course, leaders, by=by, sessions=sessions)
     _send("opened", course, others, by=by, sessions=sessions, books_own=True)
+
+
+def opened_before(course):
+    """The same for those who have had no email about it and don't run it."""
+    know = set(Email.objects.about(course).values_list("recipient", flat=True))
+    know |= {person.pk for person in course.organisers()}
+    sessions = course.sessions.for_listing()
+    for people, books_own in zip(told_of_opening(course.groups), (False, True), strict=True):
+        if new := [person for person in people if person.pk not in know]:
+            _send("opened", course, new, by=None, once="joined", sessions=sessions, books_own=books_own)
 
 
 def told_of_opening(groups):

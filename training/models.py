@@ -51,7 +51,7 @@ class CourseQuerySet(ScopedQuerySet):
         related = ("group", "commissioned_by", "decision__meeting__group")
         return super().for_guard().select_related(*related).with_numbers().with_paid()
 
-    def terms_of(self, award):
+    def rules_for(self, award):
         """{field: value} of how the latest of them that gives `award` is passed and renewed; empty if none does."""
         return self.filter(award__iexact=award).order_by("pk").values("renew_after_months", "pass_mark").last() or {}
 
@@ -116,6 +116,12 @@ class CourseQuerySet(ScopedQuerySet):
         """Those that can still be cancelled, events too."""
         begun = Session.objects.not_cancelled().begun().filter(course=OuterRef("pk"))
         return self.filter(~Exists(begun), cancelled_at=None).order_by("pk")
+
+    def open_in(self, groups):
+        """Courses for any of `groups` that are open for places, haven't begun and aren't overdue for a decision."""
+        invited = Course.other_groups.through.objects.filter(group__in=groups).values("course")
+        rows = self.any_of(Q(group__in=groups), Q(pk__in=invited)).filter(opened_at__isnull=False, event=None)
+        return rows.filter(Q(confirmed_at__isnull=False) | Q(decide_on__gte=timezone.localdate())).not_begun()
 
     def past(self):
         """The latest first; among them those that were cancelled without a session. Needs `with_numbers()`."""

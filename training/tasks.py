@@ -1,7 +1,9 @@
 """Scheduled tasks of training: each looks for what is due and calls an action that claims it."""
 
 from celery import shared_task
+from django.utils import timezone
 
+from clusters import members
 from common import tasks
 from training import actions
 from training.feedback import actions as feedback
@@ -18,6 +20,14 @@ def remind():
         tasks.for_each(RenewalReminder.objects.due(), qualifications.remind)
         tasks.for_each(Session.objects.to_ask_how_it_was(), feedback.ask_how_it_was)
         tasks.for_each(Session.objects.to_ask_what_changed(), feedback.ask_what_changed)
+
+
+@shared_task(expires=3600)
+def ask_newcomers(after=0):
+    """Tell whoever came into a group in the last few days of its courses that are open for places."""
+    if tasks.is_daytime():
+        groups = members.groups_joined_since(timezone.localdate() - tasks.A_LONG_WEEKEND)
+        tasks.in_batches(Course.objects.open_in(groups), actions.ask_newcomers, task=ask_newcomers, after=after)
 
 
 @shared_task(expires=3600)

@@ -122,7 +122,7 @@ def detail(request, course):
 def commission(request, group):
     """Describe a course. Nobody is told before it is open for places."""
     initial = {name: request.GET.get(name) for name in ("decision", "award", "maximum", "places_per_school")}
-    initial |= group.courses.terms_of(initial["award"]) if initial["award"] else {}
+    initial |= group.courses.rules_for(initial["award"].replace("\0", "")) if initial["award"] else {}
     return form_page(
         request,
         CourseForm(

@@ -54,7 +54,7 @@ class GovernorsForm(ListForm):
     }
     HEADINGS = {
         "by": r"awarded by|provider|trainer",
-        "category": r"type|category|appointed by|appointing body",
+        "category": r"(?<!school )type(?! of school)|category|appointed by|appointing body",
         "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid until)",
         "awarded": r"awarded|completed|attended|(course|training|certificate) date|^date$",
         "certificate": r"certificate|qualification|course|training",
@@ -81,7 +81,7 @@ class GovernorsForm(ListForm):
         schools, same = [person.line.school] if person.line.school else person.line.candidates, []
         for key in filter(None, (person.email, comparable(person.name))):
             same = [post for post in self.known.get(key, []) if not schools or post.school in schools]
-            if len(same) == 1 and (key == person.email or not _may_be_namesake(person)):
+            if len(same) == 1 and not _may_be_another(person, by_email=key == person.email):
                 self.chosen[person.number] = same[0]
                 return
         if not same:
@@ -186,9 +186,10 @@ def _new_in(post, category, days):
     return new
 
 
-def _may_be_namesake(person):
-    """Whether a row has no school that we know, and says more than the name that fits."""
-    says_more = person.email or any(person.said.get(kind) for kind in ("school", "urn", "number"))
+def _may_be_another(person, *, by_email):
+    """Whether a row has no school that we know, and says more than the name or address that fits: it may be about a
+    namesake, or about the same person at another school."""
+    says_more = (person.email and not by_email) or any(person.said.get(kind) for kind in ("school", "urn", "number"))
     return bool(says_more) and not (person.line.school or person.line.candidates)
 
 

@@ -13,7 +13,7 @@ from clusters.models import Post
 from clusters.people import actions as people
 from clusters.people import emails
 from clusters.permissions.people import people_with
-from clusters.permissions.table import LEADERS, WHO_MAY, Permission
+from clusters.permissions.table import OVERSEERS, WHO_MAY, Permission
 from common import dates
 from outbox import actions as outbox
 
@@ -58,13 +58,12 @@ def tell_of_expired(post):
 
 
 def _tell_who_could_invite(line, post):
-    """Officers hear of a school's other staff only if they invited them, or nobody there can."""
+    """Officers hear of a role at a school only if they offered it, or nobody there can."""
     if post.place.is_closed:
         return
-    could = {*people_with(WHO_MAY[Permission.POST_CHANGE], on=post), post.offered_by}
-    to = {each for each in could if each and members.may_give(each, post)}
-    if post.school and post.job not in LEADERS:
-        to = to & {*members.budget_holders([post.school]), post.offered_by} or to
+    could = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)]
+    there = set(could) & set(members.budget_holders([post.school])) if post.school and post.job not in OVERSEERS else ()
+    to = [each for each in {*(there or could), post.offered_by} if each and members.may_give(each, post)]
     url = reverse("clusters:people", args=[post.school_id]) if post.school else ""
     outbox.tell(line, to=to, about=post.place, url=url, must_act=True)
 

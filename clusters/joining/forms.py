@@ -8,6 +8,7 @@ from clusters.forms import LEAVE_OUT
 from clusters.lists.forms import ListForm
 from clusters.models import Post
 from clusters.permissions.table import SOLE, Job, job_name
+from common.wording import has_last_name
 
 
 class InvitationsForm(ListForm):
@@ -50,6 +51,13 @@ class InvitationsForm(ListForm):
                 help_text=f"Your list says “{person.email}”. Leave it empty to leave them out",
             )
 
+    def others_accounts(self):
+        """(name in the list, user) where an address such as head@ still belongs to someone else at that school."""
+        names = {(each["place"].pk, each["email"]): each["name"] for each in self.invitations if each["name"]}
+        posts = Post.objects.accepted().filter(school__in=[pk for pk, _ in names]).select_related("user")
+        found = {names.get((post.school_id, post.user.email)): post.user for post in posts}
+        return [(name, user) for name, user in found.items() if name and not has_last_name(user, name)]
+
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
         schools where it is `filled` by someone else, and who else is `invited` to it."""
@@ -73,6 +81,7 @@ class InvitationsForm(ListForm):
         others = [post for post in posts.select_related("school", "user") if (post.school, post.job) in sole]
         self.filled = sorted({str(post.school) for post in others if post.accepted_at})
         self.invited = sorted(f"{post.user.email} ({post.school})" for post in others if not post.accepted_at)
+        self.no_role = [person.called for person in self.people if person.said.get("job") == ""]
         self.doubled = sorted({str(school) for (school, _), times in sole.items() if times > 1})
         if not self.invitations and not self.errors:
             known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"

@@ -59,6 +59,11 @@ def _check(form):
             )
     if form.filled:
         warnings.append(f"Someone else has this role, and keeps it until you remove them, at {listed(form.filled)}")
+    for name, user in form.others_accounts():
+        warnings.append(f"{user} signs in with {user.email}, so the role of {name} would go to their account")
+    if form.no_role:
+        role = lower_first(job_name(form.usual_job))
+        warnings.append(f"The list gives no role for {listed(form.no_role)}, so they’re invited as {role}")
     if form.invited:
         warnings.append(
             f"An invitation to the same role has gone to {listed(form.invited)}. If that’s wrong, withdraw it on the "

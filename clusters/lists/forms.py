@@ -120,7 +120,7 @@ class ListForm(forms.Form):
         elif len(self.people) > self.MOST:
             self.add_error("text", f"Send {self.MOST} rows or fewer at a time")
         elif self.is_in_doubt:
-            self.add_error(None, "Your list has several columns of names or email addresses. Check which are used")
+            self.add_error(None, "Your list has several columns of one kind. Check below which are used")
         for school in {self.school_of(person) for person in self.people} - {None}:
             if school.authority_id != self.authority.pk:
                 self.add_error("text", f"{school} isn’t a school of {self.authority}. Delete that line")

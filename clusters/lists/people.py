@@ -74,6 +74,8 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     columns = [[row[number].strip() if number < len(row) else "" for row in rows] for number in range(width)]
     named = [_by_heading(cells[0], headings) for cells in columns]
     if sum(map(bool, named)) > 1 and not any("@" in cells[0] for cells in columns):
+        # "Title" may mean Mr or Mrs, or a job.
+        named = [kind or _job_if_any(cells[1:]) for kind, cells in zip(named, columns, strict=True)]
         # Of two forenames, or a school's name and type, the first counts.
         return [kind if kind not in named[:number] else "" for number, kind in enumerate(named)], True
     kinds = [_by_content([cell for cell in cells if cell], content) for cells in columns]
@@ -86,9 +88,10 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
 
 
 def is_in_doubt(first_row, headings=HEADINGS):
-    """Whether two headings are of a name, or two of an email address: the office's may stand before the head's."""
+    """Whether two headings are of one kind, and it matters which counts: the office's address may stand before the
+    head's."""
     named = [_by_heading(cell, headings) for cell in first_row]
-    return named.count("name") > 1 or named.count("email") > 1
+    return any(named.count(kind) > 1 for kind in ("name", "email", "category", "certificate"))
 
 
 def _by_heading(cell, headings):
@@ -102,9 +105,12 @@ def _by_content(cells, content):
     for kind, pattern in content.items():
         if sum(bool(re.fullmatch(pattern, cell)) for cell in cells) > len(cells) / 2:
             return kind
-    if sum(cell.lower() in JOBS for cell in cells) > len(cells) / 2:
-        return "job"
-    return "school" if sum(bool(SCHOOLS.search(cell)) for cell in cells) > len(cells) / 3 else "name"
+    is_school = sum(bool(SCHOOLS.search(cell)) for cell in cells) > len(cells) / 3
+    return _job_if_any(cells) or ("school" if is_school else "name")
+
+
+def _job_if_any(cells):
+    return "job" if sum(cell.lower() in JOBS for cell in cells) > len(cells) / 2 else ""
 
 
 def people_of(rows, kinds, authority, job):

@@ -34,6 +34,7 @@ from clusters.permissions.table import (
 from common import dates
 from common.guards import public
 from common.pages import form_page
+from common.wording import has_last_name
 
 OPENED = "invitation"
 """Under this name a session keeps which invitation was opened."""
@@ -130,7 +131,7 @@ def _check(place, invitation):
 def _whose_address(place, invitation):
     """Warn that an address such as head@ still belongs to someone else who has or had a role at `place`."""
     post, name = place.posts.accepted().at_address(invitation["email"]).first(), invitation["name"]
-    if not post or set(post.user.name.lower().split()[-1:]) & set(name.lower().split()):  # the same last name
+    if not post or has_last_name(post.user, name):
         return ""
     return (
         f"{post.user} signs in with {post.user.email}, so the role would go to their account. "

@@ -32,6 +32,10 @@ class QualificationQuerySet(models.QuerySet):
         """Those that schools entered."""
         return self.filter(source="")
 
+    def kept_by_schools(self):
+        """Those, and all of people without an account."""
+        return self.filter(Q(source="") | Q(user=None))
+
     def in_force(self, day=None):
         """Those that need no renewal before `day` (today)."""
         return self.filter(Q(renew_by__isnull=True) | Q(renew_by__gt=day or timezone.localdate()))

@@ -64,7 +64,7 @@ def request(request, asks):
     if asks.decided_at or asks.reason:  # the reason stays while it is decided again
         context["instalments"] = instalments = list(asks.instalments.for_listing())
         context["has_unpaid"] = not all(each.is_paid for each in instalments)
-        context["next_budget"] = is_in_group and asks.budget.or_following()
+        context["budgets"] = asks.budget.open_to_requests() if is_in_group else []
         context["review"] = getattr(asks, "review", None)
         context["disagreement"] = getattr(asks, "disagreement", None)
     return render(request, "funding/panel/request.html", context)

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
@@ -55,7 +56,9 @@ def ask(request, budget):
     if copied := request.GET.get("copy"):
         seen = FundingRequest.objects.where(request.user, may=Permission.FUNDING_VIEW)
         theirs = seen.of_schools(first) | seen.of_schools(own).written_by(request.user)
-        earlier = get_object_or_404(theirs.sent().for_guard(), pk=id_in(copied))
+        earlier = get_object_or_404(theirs.for_guard(), pk=id_in(copied))
+        if not (earlier.sent_at or request.user.has_perm(Permission.FUNDING_WRITE, earlier)):
+            raise Http404
         lines, partners = list(earlier.lines.all()), earlier.partners.all()
         for name in RequestForm.Meta.fields:
             if name != "partners":
@@ -83,6 +86,7 @@ def write(request, asks):
         lines=list(asks.lines.all()),
         title=str(asks),
         schools=[],
+        budgets=asks.budget.open_to_requests() if asks.budget.why_closed and not asks.sent_at else [],
         refusal=asks.why_closed,
         shows=(
             _checksum(asks),

@@ -1,5 +1,6 @@
 """Correct an issued invoice."""
 
+from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.money import pounds
@@ -42,6 +43,7 @@ def _differences_to_check(form):
     lines.sort(key=lambda line: (line.school.is_partner, line.school.name))
     before = {line.school: form.before.get(line.school, actions.ShareNow(line.school)).cost for line in lines}
     net, vat = form.totals
+    pay_more = [line.school for line in lines if cost_of(line) > 0]
     return {
         "title": "Check each difference",
         "lead": "",
@@ -56,6 +58,7 @@ def _differences_to_check(form):
             "Each school pays or gets back only the difference",
             "Schools that would pay more are asked to agree. The others are told when you issue the correction",
             "Until then you can withdraw it",
+            *members.not_signed_up(members.budget_holders_by_school(pay_more)),
         ],
         "button": "Save the correction",
     }

@@ -168,7 +168,12 @@ def _who_is_reminded(recharges):
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk")
-    context = {"recharge": recharge, "payments": rows, "schools": _whose_books(recharge, request.user)}
+    context = {
+        "recharge": recharge,
+        "payments": rows,
+        "included": recharge.includes.for_listing(),
+        "schools": _whose_books(recharge, request.user),
+    }
     return render(request, "ledger/recharges/detail.html", context)
 
 
@@ -196,5 +201,5 @@ def recharge_csv(request, recharge):
 
 def _whose_books(recharge, user):
     """Those of its two schools whose statement `user` reads; for everyone else, the first."""
-    schools = [school for school in (recharge.debtor_school, recharge.creditor_school) if school]
+    schools = tell_apart(school for school in (recharge.debtor_school, recharge.creditor_school) if school)
     return [school for school in schools if user.has_perm(Permission.STATEMENT_VIEW, school)] or schools[:1]

@@ -13,7 +13,7 @@ from ledger.models import Agreement, Share, SharedInvoice
 from ledger.parties import speaks_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import emails
-from ledger.shares.models import with_silence
+from ledger.shares.models import ASKING, with_silence
 from outbox.models import Email
 
 CHANGED = "This was changed since you opened the page. Check it, then answer."
@@ -91,6 +91,18 @@ def remind_in_time(invoice):
         invoice.reminded_at = timezone.now()
         invoice.save(update_fields=["reminded_at"])
         _ask_again(invoice, by=None)
+
+
+@transaction.atomic
+def ask_newcomers(invoice):
+    """Ask those who have come to lead a school since it was asked to agree its share of `invoice`. As with a reminder,
+    their silence doesn't count."""
+    invoice = SharedInvoice.objects.locked(invoice)
+    were_asked = set(Email.objects.about(invoice).filter(template=ASKING).values_list("recipient", flat=True))
+    shares = with_silence(invoice.shares.with_answers())
+    waiting = [share for share in shares if share.awaits_school]
+    if invoice.is_asked and waiting and not invoice.why_closed:
+        asked(invoice, shares, new_recharges(invoice, shares), only=waiting, once="joined", but=were_asked, by=None)
 
 
 def _today():

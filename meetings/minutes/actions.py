@@ -277,6 +277,7 @@ def share_with_governors(meeting, pdf, *, by):
     """Keep `pdf`, the minutes of `meeting`, among the documents of its group, where the governors of its schools can
     read it, and tell them; return the Document. What was shared earlier becomes its first version."""
     Group.objects.lock_open(meeting.group)
+    meeting = Meeting.objects.locked(meeting)
     upload = uploads.check(ContentFile(pdf, f"minutes-{dates.in_london(meeting.starts_at).date()}.pdf"))
     if document := shared_copy_of(meeting):
         documents.replace(document, upload, seen=document.versions.first().number, is_quiet=True, by=by)
@@ -288,18 +289,20 @@ def share_with_governors(meeting, pdf, *, by):
         title = _title(meeting, when=dates.moment if is_taken else dates.day)
         document = Document(group=meeting.group, title=title, kind=Document.Kind.MINUTES, reach="governors")
         documents.add(document, upload, is_quiet=True, by=by)
-    Minutes.objects.filter(meeting=meeting).update(shared_as=document)
+    meeting.shared_minutes = document
+    meeting.save(update_fields=["shared_minutes"])
     line = f"{by} shared these minutes with the governors of {meeting.group}"
     outbox.tell(line, to=members.governors_near(meeting.group), about=document, by=by)
     return document
 
 
 def shared_copy_of(meeting):
-    """The Document in which governors read its minutes, or None. One from before 1.19.0 is known by its title."""
-    copies = Minutes.objects.filter(meeting__group=meeting.group, shared_as__isnull=False).values("shared_as")
+    """The Document in which governors read its minutes, or None. One that no meeting names is known by its title."""
     kept = meeting.group.documents.not_withdrawn()
-    own = kept.filter(pk__in=copies.filter(meeting=meeting)).first()
-    return own or kept.filter(title=_title(meeting)).exclude(pk__in=copies).first()
+    if meeting.shared_minutes_id:
+        return kept.filter(pk=meeting.shared_minutes_id).first()
+    named = Meeting.objects.filter(group=meeting.group, shared_minutes__isnull=False).values("shared_minutes")
+    return kept.filter(title=_title(meeting)).exclude(pk__in=named).first()
 
 
 def _title(meeting, when=dates.day):

@@ -34,10 +34,6 @@ class Minutes(models.Model):
     agreed_in = models.ForeignKey(
         "meetings.Meeting", on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="+"
     )
-    shared_as = models.ForeignKey(
-        "documents.Document", on_delete=models.SET_NULL, null=True, blank=True, editable=False, related_name="+"
-    )
-    """The copy that governors read."""
 
     objects = MinutesQuerySet.as_manager()
 

@@ -113,6 +113,7 @@ def send(request, meeting):
             f"People can send corrections until {dates.near_day(last_day)}",
             "Schools that weren’t there can object to the decisions",
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
+            *members.not_signed_up((row.school, row.person) for row in rows_of(meeting)),
         ],
         told=emails.who_is_told(meeting),
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],

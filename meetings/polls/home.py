@@ -36,7 +36,7 @@ def cards_for(user):
                 yield from _card(poll, dates[poll.pk], school, schools[school])
         is_theirs = poll.asked_by_id == user.pk or poll.closes_at < timezone.now() - TIME_TO_CHOOSE
         if is_theirs and (poll.told_at or not poll.is_open) and user.has_perm(Permission.MEETING_MOVE, poll):
-            detail = "Everyone has answered" if poll.is_open else "Replies have closed"
+            detail = "Everyone who was asked has answered" if poll.is_open else "Replies have closed"
             since = poll.told_at or poll.closes_at
             yield ToDo(poll.title, detail, "Choose a date", poll.get_absolute_url(), about=poll.group, since=since)
 

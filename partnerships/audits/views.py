@@ -54,7 +54,10 @@ def open_audit(request, group):
         AuditForm(request.POST or None, instance=audit),
         lambda form: actions.open_audit(form.instance, form.cleaned_data["themes"], by=request.user),
         title="Ask the schools what they need",
-        happens=["You can’t change the themes once the schools are asked"],
+        happens=[
+            "You can’t change the themes once the schools are asked",
+            *members.not_signed_up(members.budget_holders_by_school(members.member_schools(group))),
+        ],
         told=told,
         button="Ask the schools",
         done=f"The audit of need is open{', and we’re asking the schools' if told else ''}.",

@@ -85,6 +85,7 @@ def _check(partnership, form):
         "The money counts in the partnership’s fund once the recharges are issued",
         "To undo it, cancel the invoice",
     ]
+    happens += [f"{each}: nobody’s fee is issued until they agree" for each in members.not_signed_up(told.items())]
     if bill.left_out:
         names, amount = listed([str(member) for member in bill.left_out]), pounds(bill.scheme.partner_pence)
         each = "each of them" if len(bill.left_out) > 1 else "it"

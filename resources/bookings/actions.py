@@ -48,9 +48,11 @@ def _refuse_if_nobody_approves(booking):
 
 
 def _group_of(booking):
-    """A group of both schools with which the resource is shared today, if there is one."""
+    """A group of both schools with which the resource is shared today, if there is one: the one that `booking` is
+    for already, or else a cluster if it can be."""
     resource = booking.resource
-    return groups_of(booking.school).filter(resources=resource, pk__in=groups_of(resource.owner)).first()
+    groups = groups_of(booking.school).filter(resources=resource, pk__in=groups_of(resource.owner))
+    return min(groups, key=lambda group: (group.pk != booking.group_id, group.kind), default=None)
 
 
 @transaction.atomic

@@ -21,19 +21,23 @@ MOST = 10
 @transaction.atomic
 def hold(room, thing, *, schools, by):
     """Book `room` for the time of `thing`, on each of its days, in place of any that it holds. Return the first
-    booking. The caller has locked `thing`, so that nobody moves it meanwhile. Raises what booking it does.
-
-    If `by` books for several schools, the host comes first, and then the other `schools` that take part."""
-    own = sorted(schools_that_book(by, room), key=lambda school: (school != thing.host_school, school not in schools))
+    booking. The caller has locked `thing`, so that nobody moves it meanwhile. Raises what booking it does."""
+    own = payers(room, thing, schools=schools, by=by)
     release(thing, reason="Another room was chosen", by=by)
     school = room.owner if room.owner in own else own[0]
     bookings = [_book(room, school, thing, times, by=by) for times in thing.times]
     return bookings[0]
 
 
+def payers(room, thing, *, schools, by):
+    """The schools for which `by` can book `room`: the host first, and then the other `schools` that take part."""
+    return sorted(schools_that_book(by, room), key=lambda school: (school != thing.host_school, school not in schools))
+
+
 def _book(room, school, thing, times, *, by):
     booking = Booking(resource=room, school=school, purpose=str(thing)[:200], held_for=label_of(thing))
     booking.starts_at, booking.ends_at = times
+    booking.group = thing.group if isinstance(thing, Meeting) else thing.course.group
     return actions.book(booking, by=by)
 
 

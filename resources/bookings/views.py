@@ -109,6 +109,8 @@ def room_page(request, thing, act, *, schools, refusal):
     """Choose a room for `thing`, and call `act(room)`."""
     free, held = rooms.rooms_for(thing, schools, request.user), Booking.objects.held_for(thing).first()
     has = f"{held.resource} is currently booked for it. That booking will be cancelled." if held else ""
+    priced = next((room for room in free if room.rate_pence), None)
+    payers = rooms.payers(priced, thing, schools=schools, by=request.user)[:1] if priced else []
     return form_page(
         request,
         RoomForm(request.POST or None, rooms=free),
@@ -116,6 +118,7 @@ def room_page(request, thing, act, *, schools, refusal):
         title="Book a room for it",
         lead=f"{thing.when}. {has}".strip(),
         happens=[
+            *(f"If another school charges for the room, {school} pays" for school in payers),
             "If you move or cancel it, the room moves or is cancelled too",
             "If this changes the room or the school, everyone invited is told where to come",
             "If a meeting moves to another school, the schools answer again",

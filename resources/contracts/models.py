@@ -187,6 +187,11 @@ class Contract(Dated, models.Model):
         return reverse("resources:contract", args=[self.pk])
 
     @property
+    def has_notice_ahead(self):
+        """Whether its last day to give notice is still to come."""
+        return bool(self.notice_on) and self.notice_on >= timezone.localdate() and not self.is_over
+
+    @property
     def usual_price(self):
         vat = f" plus {self.vat_percent}% VAT" if self.vat_percent else ""
         return (

@@ -55,13 +55,19 @@ def could_help(cover):
 
 def asked(cover, schools=None):
     """Those of `schools`, by default all that `could_help`, that are asked: the nearest, and after an hour all. Among
-    those that are as many miles away, whoever gave the least for what they got until then comes first."""
+    those that are as many miles away, whoever gave the least for what they got until then comes first. Those where
+    nobody has signed up come last."""
     schools = could_help(cover) if schools is None else schools
     if cover.widened_at or len(schools) <= AT_FIRST:
         return schools
     before = CoverRequest.objects.of_group(cover.group).filter(agreed_at__lt=cover.asked_at)
     given, received = before.hours()
-    return sorted(schools, key=lambda each: (_miles(cover.school, each), given[each.pk] - received[each.pk]))[:AT_FIRST]
+    led = members.with_budget_holders(schools)
+
+    def turn(school):
+        return school.pk not in led, _miles(cover.school, school), given[school.pk] - received[school.pk]
+
+    return sorted(schools, key=turn)[:AT_FIRST]
 
 
 def _miles(school, other):

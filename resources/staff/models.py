@@ -45,6 +45,12 @@ class SharedPersonQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those who are or will be shared in `group`, by what they do."""
         return self.not_ended().filter(group=group).select_related("employer").order_by("job_title", "pk")
 
+    def ended_in(self, group):
+        """Those who were shared in `group` until a day in the last year, the latest first."""
+        today = timezone.localdate()
+        rows = self.filter(group=group, ends_on__range=(today - 53 * WEEK, today))
+        return rows.select_related("employer").order_by("-ends_on", "pk")
+
     def of_person(self, user):
         return self.filter(person=user)
 

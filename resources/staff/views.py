@@ -32,7 +32,12 @@ FREE_DAYS = "Holidays, closed days and days when they’re away cost nothing"
 def shared_staff(request, group):
     """What kinds of people the schools of a group share. Who it is only those read who share them."""
     staff = SharedPerson.objects.of_group(group)
-    context = {"group": group, "staff": staff, "own": staff.where(request.user, may=Permission.STAFF_VIEW).in_bulk()}
+    context = {
+        "group": group,
+        "staff": staff,
+        "own": staff.where(request.user, may=Permission.STAFF_VIEW).in_bulk(),
+        "ended": SharedPerson.objects.ended_in(group).where(request.user, may=Permission.STAFF_VIEW),
+    }
     return render(request, "resources/staff/list.html", context)
 
 

@@ -14,6 +14,7 @@ from funding.models import Budget
 from funding.requests import actions as requests
 from meetings import actions as meetings
 from meetings.minutes import actions as minutes
+from meetings.models import Meeting
 from partnerships.fees import actions as fees
 from partnerships.models import FeeScheme, Priority
 from resources.bookings import actions as bookings
@@ -91,7 +92,7 @@ def test_a_school_asks_again_in_the_next_years_budget(cast, sign_in, now):
     request, day = money.award(money.request(), by=cast.organiser), money.budget.last_day + timedelta(days=1)
     now.move_to(f"{day}T12:00Z")
     client = sign_in(cast.member)
-    assert "Ask again" not in words(client.get(request.get_absolute_url()))
+    assert "with a copy" not in words(client.get(request.get_absolute_url()))
     following = Budget(group=cast.cluster, name="Next", first_day=day, last_day=day + timedelta(300), amount_pence=100)
     funding.set_up(following, by=cast.organiser)
 
@@ -143,7 +144,7 @@ def test_two_meetings_of_one_day_and_title_share_their_own_minutes(cast, sign_in
     for meeting in (first, second, first):
         submit(sign_in(cast.organiser), "meetings:share_minutes", meeting.pk)
 
-    assert [minutes.shared_copy_of(each).versions.count() for each in (first, second)] == [2, 1]
+    assert [each.shared_minutes.versions.count() for each in Meeting.objects.order_by("pk")] == [2, 1]
 
 
 def test_shared_minutes_that_were_renamed_are_still_replaced(cast, sign_in, held):
@@ -154,3 +155,16 @@ def test_shared_minutes_that_were_renamed_are_still_replaced(cast, sign_in, held
     submit(sign_in(cast.organiser), "meetings:share_minutes", meeting.pk)
 
     assert Document.objects.get().versions.count() == 2
+
+
+@pytest.mark.parametrize("times_before", [0, 1])
+def test_agreed_minutes_can_be_shared(cast, sign_in, held, times_before):
+    meeting, client = held(), sign_in(cast.organiser)
+    for _ in range(times_before):
+        submit(client, "meetings:share_minutes", meeting.pk)
+    later = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-11-19")
+    minutes.agree(meeting.minutes, at=later, by=cast.organiser)
+
+    submit(client, "meetings:share_minutes", meeting.pk)
+
+    assert Document.objects.get().versions.count() == times_before + 1

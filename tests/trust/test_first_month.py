@@ -55,7 +55,7 @@ def test_the_officer_says_which_of_two_email_addresses_is_the_heads(cast, sign_i
     rows = "School\tSchool email\tHead\tHead email\nAbbey Road\toffice@a.example\tJane Smith\tjane@a.example"
 
     asked = pasted(client, cast.ashworth, rows)
-    assert "several columns of names or email addresses" in words(asked)
+    assert "several columns of one kind" in words(asked)
     press(client, press(client, asked, **{"column-1": "", "column-3": "email"}), "save")
 
     assert Post.objects.offered().get().user.email == "jane@a.example"

@@ -157,3 +157,25 @@ def test_the_chair_of_governors_hears_that_the_next_heads_invitation_expired(cas
     september_comes(now)
 
     assert [len(news_to(each)) for each in (chair, cast.officer)] == [1, 1]
+
+
+def test_the_officer_hears_of_a_governors_invitation_that_only_they_can_send_again(cast, now, news_to):
+    chair = factories.person()
+    factories.post(chair, cast.moss_bank, "chair_of_governors")
+    people.offer(cast.moss_bank, job="governor", email="ann@moss.example", name="Ann Lee", by=chair)
+    chair.posts.update(ends_on=date(2026, 11, 25))
+    now.move_to("2026-12-01T10:00Z")
+
+    clusters.tasks.remind_invited()
+
+    assert [len(news_to(each)) for each in (cast.member, cast.officer)] == [0, 1]
+
+
+def test_two_head_teachers_who_were_invited_together_dont_replace_each_other(cast, now, for_september, news_to):
+    for_september("ann@moss.example")
+    second = factories.person()
+    people.accept(for_september(second.email), by=second)
+
+    september_comes(now)
+
+    assert [line for line in news_to(cast.officer) if "didn’t accept" in line]

@@ -151,12 +151,14 @@ class PlaceQuerySet(ScopedQuerySet):
         self.exclude(also_free_until__gte=day).update(also_free_until=day, instead_of=None)
 
     def to_fill_in(self):
-        """Places on courses without a person or a session: of confirmed courses until the session starts, and of others
+        """Places on courses without a person or a session: of confirmed courses until it is too late, and of others
         for as long as a school that waited may cancel free."""
         rows = self.held().filter(~IS_NAMED | Q(session=None), course__cancelled_at=None, course__event=None)
         confirmed = Q(course__confirmed_at__isnull=False)
         just_moved_up = Q(reserved_at__gt=F("asked_at")) & Q(also_free_until__gte=timezone.localdate())
-        return rows.filter(confirmed | just_moved_up & ~IS_NAMED).exclude(session__starts_at__lte=timezone.now())
+        rows = rows.filter(confirmed | just_moved_up & ~IS_NAMED).exclude(session__starts_at__lte=timezone.now())
+        begun = Q(course__sessions__starts_at__lte=timezone.now())
+        return rows.exclude(begun & ~Q(course__sessions__starts_at__gt=timezone.now()))
 
 
 class Place(models.Model):

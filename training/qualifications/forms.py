@@ -1,5 +1,6 @@
 """What people achieved on a course, and what a school enters about the qualifications of its staff."""
 
+import re
 from itertools import dropwhile
 
 from django import forms
@@ -107,6 +108,8 @@ class ResultsForm(forms.Form):
             by_name.setdefault(comparable(place.name_alone), []).append(place)
         for line in rows_of(self.cleaned_data["pasted"]):
             name, *said = list(dropwhile(lambda cell: not cell, map(str.strip, line))) or [""]
+            if name.casefold() == "name" and re.search(r"out of (?!100\b)\d", " ".join(said), re.IGNORECASE):
+                raise ValidationError("The results must be in per cent. Work them out, and delete the heading")
             if name.casefold() in ("", "name"):
                 continue  # an empty line, or the heading
             if comparable(name) not in by_name:
@@ -127,7 +130,9 @@ class ResultsForm(forms.Form):
             if not result.isdecimal() or len(result) > 3 or int(result) > 100:
                 raise ValidationError(f"The result of {name} must be a number from 0 to 100, such as 72")
             new["result"] = int(result)
-        number = next(filter(None, said), "")
+        number, *more = [*filter(None, said)] or [""]
+        if more:
+            raise ValidationError(f"The line of {name} says more than we can read. Delete the other columns")
         return new | ({"number": number[:60]} if number else {})
 
     @property

@@ -69,8 +69,9 @@ def record_qualification(request, school):
 
 @signed_in
 def correct_qualification(request, pk):
-    """Correct or delete what a school entered, for those who may enter it there."""
-    entered = get_object_or_404(Qualification.objects.by_hand().select_related("user", "school"), pk=pk)
+    """Correct or delete what a school entered, for those who may enter it there. One from a course can only be deleted,
+    and only if its holder has no account: nothing else says that they have left."""
+    entered = get_object_or_404(Qualification.objects.kept_by_schools().select_related("user", "school"), pk=pk)
     schools = [each for each in entered.corrected_by() if request.user.has_perm(Permission.QUALIFICATION_RECORD, each)]
     if not schools:
         raise Http404
@@ -78,6 +79,20 @@ def correct_qualification(request, pk):
     def delete(_):
         actions.remove(entered, school=schools[0], by=request.user)
 
+    if entered.source:
+        return form_page(
+            request,
+            None,
+            delete,
+            title=f"Delete “{entered.title}” of {entered.holder}?",
+            lead="Do this if they have left your school, or have renewed it with an account of their own.",
+            happens=["Its certificate is deleted too, and nobody is reminded to renew it", "You can’t undo this"],
+            button="Delete it",
+            stops=True,
+            done="The qualification has been deleted.",
+            back=reverse("training:qualifications", args=[schools[0].pk]),
+            back_name="Staff qualifications",
+        )
     return _entry(
         request,
         entered,

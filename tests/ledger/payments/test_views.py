@@ -70,7 +70,7 @@ def test_queries_of_a_payment(seven, sign_in, recharges):
     recharge, client = payments[0].recharge, sign_in(seven.heads[1])
 
     pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[0])]
-    assert [queries(client, url) for url in pages] == [4, 3, 4]
+    assert [queries(client, url) for url in pages] == [5, 3, 4]
     assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 4
 
 

@@ -106,7 +106,7 @@ def test_the_pages_take_few_queries(cast, sign_in, lead, page, open_audit, run_o
     member = sign_in(cast.member)
 
     assert queries(member, page("answer_audit", audit)) == 6
-    assert [queries(lead, page(name)) for name in ("audits", "open_audit")] == [4, 4]
+    assert [queries(lead, page(name)) for name in ("audits", "open_audit")] == [4, 6]
     assert queries(lead, page("close_audit", audit)) == 4
     assert queries(lead, page("audit", run_out(audit))) == 8
 

@@ -23,6 +23,7 @@ def partnership(cast):
     schools = []
     for number in range(AT_FIRST):
         schools.append(factories.school(easting=cast.moss_bank.easting + 1700 * number))
+        factories.post(factories.person(), schools[-1])
     for school in (cast.moss_bank, cast.brook_lane):
         type(school).objects.filter(pk=school.pk).update(northing=400_000, easting=370_000)
     type(cast.moss_bank).objects.filter(pk__in=[school.pk for school in schools]).update(northing=400_000)
@@ -67,6 +68,13 @@ def test_the_nearest_schools_are_asked_first(cast, need, partnership):
     assert asked(need(qualification="", group=town)) == schools
 
 
+def test_a_school_where_nobody_has_signed_up_takes_nobodys_turn(cast, need, partnership):
+    town, schools = partnership
+    schools[0].posts.all().delete()
+
+    assert asked(need(qualification="", group=town)) == [*schools[1:], cast.brook_lane]
+
+
 def test_among_neighbours_whoever_gave_least_is_asked_first(cast, need, partnership, now):
     town, schools = partnership
     type(schools[0]).objects.filter(pk__in=[school.pk for school in [*schools, cast.brook_lane]]).update(easting=None)
@@ -86,7 +94,7 @@ def test_the_others_follow_after_an_hour_or_one_press(cast, need, partnership, n
     tasks.widen_cover()
     assert not Email.objects.to(cast.lender).exists()
 
-    assert queries(sign_in(cast.sbm), page("ask_cover", town)) == 11
+    assert queries(sign_in(cast.sbm), page("ask_cover", town)) == 12
     shown = sign_in(cast.sbm).get(pressed.get_absolute_url())
     assert "After an hour, but not before 7am, we ask the other 2 too." in text(shown)
     sign_in(cast.sbm).post(page("widen_cover", pressed))

@@ -151,7 +151,7 @@ def test_the_pages_take_few_queries(cast, therapist, add, sign_in, count):
     client.get("/")
     pages = [page(name, therapist) for name in ("shared_person", "add_weekly_time", "ask_to_share", "be_away")]
 
-    assert [queries(client, url) for url in [page("shared_staff", cast.cluster), *pages]] == [5, 10, 7, 7, 6]
+    assert [queries(client, url) for url in [page("shared_staff", cast.cluster), *pages]] == [6, 10, 7, 7, 6]
 
 
 def test_only_schools_that_agreed_know_and_say_when_someone_is_away(cast, add, agree, therapist, sign_in, third):

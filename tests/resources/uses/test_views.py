@@ -73,7 +73,7 @@ def test_others_in_the_group_do_not_see_it_from_the_request(cast, covered, charg
 
 def test_the_pages_take_few_queries(cast, used, covered, charged, sign_in):
     client = sign_in(cast.sbm)
-    assert [queries(client, page("booking", used)), queries(client, charged.get_absolute_url())] == [10, 4]
+    assert [queries(client, page("booking", used)), queries(client, charged.get_absolute_url())] == [10, 5]
 
 
 def test_far_more_than_was_planned_is_asked_about_and_the_other_school_sees_the_cost(cast, used, sign_in):
