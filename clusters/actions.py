@@ -89,6 +89,8 @@ def change(group, *, seen, by):
 def _news_for_members(group, before):
     if set(group.seats) - set(before.seats):
         return f"added members, who can read its earlier meetings and documents too. Now: {group.seats_in_text}"
+    if group.profile != before.profile:
+        return f"changed the rules that it follows. Now: {group.get_profile_display()}"
     return "changed the constitution" if group.constitution != before.constitution else ""
 
 

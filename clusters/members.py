@@ -365,10 +365,11 @@ def groups_that_tell(users):
 
 
 def groups_joined_since(day):
-    """The groups that a person or a school came into on `day` or later, also as officer of a new council or because
-    their job got a seat."""
+    """The groups that a person or a school came into on `day` or later, also as officer of a new council, as a
+    school's business manager, or because their job got a seat."""
     since = Q(starts_on__gte=day) | Q(accepted_at__date__gte=day)
-    schools = Membership.objects.current().filter(since | Q(added_at__date__gte=day))
+    newly_led = Post.objects.current().filter(since, job__in=BUDGET_HOLDERS).values("school")
+    schools = Membership.objects.current().any_of(since | Q(added_at__date__gte=day), Q(school__in=newly_led))
     of_people = groups_that_tell(Post.objects.current().filter(since).values("user"))
     councils = ReorganisationPart.objects.filter(reorganisation__done_at__date__gte=day).values("authority")
     of_places = Q(pk__in=schools.values("group")) | Q(authority__in=councils)

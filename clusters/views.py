@@ -25,6 +25,11 @@ from common.money import short_pounds
 from common.pages import form_page
 from common.pagination import newest_first
 
+STILL_AWARDS = (
+    "Before you turn off “Money to award”, decide all requests and pay all awards. Afterwards they’re on nobody’s list "
+    "of things to do"
+)
+
 
 @requires(Permission.GROUP_SEE_HISTORY, on=Group)
 def group_history(request, group):
@@ -92,6 +97,7 @@ def features(request, group):
         FeaturesForm(request.POST or None, group=group),
         lambda form: actions.use(group, form.cleaned_data["features"], by=request.user),
         title=f"What {group} uses",
+        warnings=[STILL_AWARDS] if Group.Feature.FUNDING in group.features else [],
         refusal=group.why_closed,
         back=group,
     )

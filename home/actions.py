@@ -6,6 +6,7 @@ from clusters import actions as groups
 from home.rooms import actions as rooms
 from meetings.invited import who_runs
 from meetings.models import Meeting
+from meetings.polls import actions as polls
 from meetings.terms import actions as terms
 from outbox import actions as outbox
 from resources.bookings import actions as bookings
@@ -19,9 +20,12 @@ from training.models import Event
 
 @transaction.atomic
 def close_group(group, *, reason, by):
-    """Close `group`. Cancel its meetings, courses and events that have not begun, and requests for cover that nobody
-    has accepted. Raises ValidationError if it is closed already."""
+    """Close `group`. Cancel its meetings, courses and events that have not begun, its polls, and requests for cover
+    that nobody has accepted. Raises ValidationError if it is closed already."""
     cover.cancel_with_group(group, by=by)
+    for poll in group.polls.undecided():
+        polls.cancel(poll, by=by)
+        outbox.take_back_all(about=poll)  # members read that the group has closed, and can't open the poll
     group = groups.close(group, reason=reason, by=by)
     why = f"{group} has closed"  # `reason` is for its members, and outsiders read these
     for meeting in Meeting.objects.of_group(group).open():

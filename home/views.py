@@ -262,14 +262,19 @@ def answer_post(request, post):
 def close_group(request, group):
     """Close a group, which cancels its meetings and training."""
     ahead, cover = Meeting.objects.of_group(group).open(), CoverRequest.objects.of_group(group).open().for_listing()
-    courses = group.courses.not_begun()
+    courses, polls = group.courses.not_begun(), group.polls.undecided()
     return form_page(
         request,
         ClosingForm(request.POST or None),
         lambda form: actions.close_group(group, **form.cleaned_data, by=request.user),
         title=f"Close {group}",
+        warnings=[
+            "First send out the last minutes, let the days to object pass, and decide any requests for money",
+            "Afterwards only its organisers and business managers can share a cost or issue recharges",
+        ],
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
+            *[f"It stops looking for a date for “{poll}”" for poll in polls],
             *[f"{course} is cancelled" for course in courses],
             *(["If a course’s cost is already shared, schools still owe it"] if courses else []),
             *[f"{each.school}’s request for cover is cancelled: {each}" for each in cover],

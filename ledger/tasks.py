@@ -13,6 +13,8 @@ from ledger.recharges import actions
 from ledger.shares import actions as shares
 
 REMIND_AHEAD = timedelta(days=3)
+HALF_A_YEAR = timedelta(weeks=26)
+"""Emails say who was asked, and old ones are deleted."""
 
 
 @shared_task
@@ -29,7 +31,7 @@ def ask_newcomers(after=0):
     """Ask whoever has come to lead a school in the last few days about the shares that wait for it."""
     if tasks.is_daytime():
         groups = members.groups_joined_since(timezone.localdate() - tasks.A_LONG_WEEKEND)
-        waiting = SharedInvoice.objects.asked().filter(group__in=groups)
+        waiting = SharedInvoice.objects.asked().filter(group__in=groups, asked_at__gt=timezone.now() - HALF_A_YEAR)
         tasks.in_batches(waiting, shares.ask_newcomers, task=ask_newcomers, after=after)
 
 

@@ -240,17 +240,22 @@ def _by_answer(meeting):
 @transaction.atomic
 def invite_newcomers(meeting):
     """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. Those
-    who have come back since, now answer for another school, or have another email address, are invited again."""
+    who have come back since, missed a change, now answer for another school, or have another email address, are
+    invited again."""
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return
     sent = Email.objects.about(*meeting.invited_by).filter(template__in=emails.WITH_CALENDAR_ENTRY)
+    changes = sent.filter(template="meetings/emails/changed")
+    changed_on = changes.aggregate(day=Max("created_at__date"))["day"] or date.min
     sent = sent.filter(address=F("recipient__email")).order_by().values_list("recipient")
     told_on = dict(sent.annotate(day=Max("created_at__date")))
     invited = invited_to(meeting)
     since = seated_since(meeting.group, invited)
     newcomers = [
-        user for user in invited.people if user.pk not in told_on or told_on[user.pk] < since.get(user.pk, date.min)
+        user
+        for user in invited.people
+        if user.pk not in told_on or told_on[user.pk] < max(changed_on, since.get(user.pk, date.min))
     ]
     if newcomers:
         is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)

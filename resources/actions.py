@@ -103,6 +103,8 @@ def _record(text, resource, *, by):
 
 @transaction.atomic
 def remind_to_renew(gate):
-    """Tell the school that lends, once, that nobody can book beyond the last day of `gate`."""
-    to, once = members.budget_holders([gate.resource.owner]), f"{gate.kind} until {gate.valid_until}"
-    outbox.send("resources/emails/runs_out", to=to, about=gate.resource, once=once, gate=gate, resource=gate.resource)
+    """Tell the school that lends that nobody can book beyond the last day of `gate`: once for all papers of a day."""
+    resource, day = gate.resource, gate.valid_until
+    said = {"resource": resource, "last_day": day, "gates": resource.gates.filter(valid_until=day)}
+    to = members.budget_holders([resource.owner])
+    outbox.send("resources/emails/runs_out", to=to, about=resource, once=f"until {day}", **said)

@@ -166,6 +166,7 @@ def withdraw(request, resource):
         lambda form: actions.withdraw(resource, **form.cleaned_data, by=request.user),
         title=f"Stop sharing {resource}",
         happens=[f"{each.school}’s booking is cancelled: {each.when}" for each in bookings] or ["Nobody has booked it"],
+        lead="You can’t undo this. To lend it again, add it as a new one.",
         button="Stop sharing it",
         stops=True,
         refusal=resource.why_closed,

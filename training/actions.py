@@ -224,10 +224,10 @@ def remind_to_decide(course):
 
 @transaction.atomic
 def ask_newcomers(course):
-    """Tell those who came into its groups, or joined the portal, after `course` was opened for places."""
+    """Tell those who came into its groups, or joined the portal, after `course` was opened, unless it's full."""
     course = Course.objects.select_for_update(no_key=True).get(pk=course.pk)
-    if not course.cancelled_at:
-        emails.opened_before(course)
+    if not course.cancelled_at and course.places.held().count() < course.maximum:
+        emails.tell_newcomers(course)
 
 
 @transaction.atomic

@@ -21,10 +21,12 @@ def opened(course, groups=None, *, by):
     _send("opened", course, others, by=by, sessions=sessions, books_own=True)
 
 
-def opened_before(course):
-    """The same for those who have had no email about it and don't run it."""
+def tell_newcomers(course):
+    """The same for those who have had no email about it, don't run it, and aren't at a school that has places."""
+    places = course.places.not_cancelled()
     know = set(Email.objects.about(course).values_list("recipient", flat=True))
-    know |= {person.pk for person in course.organisers()}
+    know |= {person.pk for person in [*course.organisers(), *_who_books_for(places)]}
+    know |= set(places.values_list("person", flat=True))
     sessions = course.sessions.for_listing()
     for people, books_own in zip(told_of_opening(course.groups), (False, True), strict=True):
         if new := [person for person in people if person.pk not in know]:
@@ -33,6 +35,7 @@ def opened_before(course):
 
 def told_of_opening(groups):
     """(who reserves places for a school in any of `groups`, who only books their own)."""
+    groups = [group for group in groups if not group.is_closed]
     leaders = members.budget_holders(members.schools_in(groups))
     seated = dict.fromkeys(person for group in groups for person in people_with({Role.MEMBER}, on=group))
     return leaders, [person for person in seated if person not in leaders]

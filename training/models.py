@@ -121,7 +121,8 @@ class CourseQuerySet(ScopedQuerySet):
         """Courses for any of `groups` that are open for places, haven't begun and aren't overdue for a decision."""
         invited = Course.other_groups.through.objects.filter(group__in=groups).values("course")
         rows = self.any_of(Q(group__in=groups), Q(pk__in=invited)).filter(opened_at__isnull=False, event=None)
-        return rows.filter(Q(confirmed_at__isnull=False) | Q(decide_on__gte=timezone.localdate())).not_begun()
+        is_going_on = Q(confirmed_at__isnull=False) | Q(decide_on__gte=timezone.localdate())
+        return rows.filter(is_going_on, group__closed_at=None).not_begun()
 
     def past(self):
         """The latest first; among them those that were cancelled without a session. Needs `with_numbers()`."""

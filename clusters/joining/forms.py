@@ -81,7 +81,8 @@ class InvitationsForm(ListForm):
         others = [post for post in posts.select_related("school", "user") if (post.school, post.job) in sole]
         self.filled = sorted({str(post.school) for post in others if post.accepted_at})
         self.invited = sorted(f"{post.user.email} ({post.school})" for post in others if not post.accepted_at)
-        self.no_role = [person.called for person in self.people if person.said.get("job") == ""]
+        emails = {each["email"] for each in self.invitations}
+        self.no_role = [each.called for each in self.people if each.said.get("job") == "" and each.email in emails]
         self.doubled = sorted({str(school) for (school, _), times in sole.items() if times > 1})
         if not self.invitations and not self.errors:
             known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"

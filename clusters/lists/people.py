@@ -74,8 +74,9 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     columns = [[row[number].strip() if number < len(row) else "" for row in rows] for number in range(width)]
     named = [_by_heading(cells[0], headings) for cells in columns]
     if sum(map(bool, named)) > 1 and not any("@" in cells[0] for cells in columns):
-        # "Title" may mean Mr or Mrs, or a job.
-        named = [kind or _job_if_any(cells[1:]) for kind, cells in zip(named, columns, strict=True)]
+        for number, (heading, *cells) in enumerate(columns):
+            if heading.lower() == "title" and "job" not in named:  # it may mean Mr or Mrs, or a job
+                named[number] = _job_if_any(cells)
         # Of two forenames, or a school's name and type, the first counts.
         return [kind if kind not in named[:number] else "" for number, kind in enumerate(named)], True
     kinds = [_by_content([cell for cell in cells if cell], content) for cells in columns]
@@ -115,7 +116,8 @@ def _job_if_any(cells):
 
 def people_of(rows, kinds, authority, job):
     """The Person of each row that says anything, with `job` where no column says another."""
-    cells = [dict(zip(kinds, (" ".join(cell.split()) for cell in row), strict=False)) for row in rows]
+    empty = dict.fromkeys(kinds, "")  # a row may end early
+    cells = [empty | dict(zip(kinds, (" ".join(cell.split()) for cell in row), strict=False)) for row in rows]
     schools = School.objects.of_authority(authority).open()
     urns = dict(schools.exclude(establishment_number="").values_list("establishment_number", "urn"))
     own_numbers = set(schools.filter(urn=None).values_list("register_number", flat=True))

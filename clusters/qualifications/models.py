@@ -28,12 +28,8 @@ class QualificationQuerySet(models.QuerySet):
         ids = Qualification.objects.order_by().values("pk")  # an OR of subqueries would read everyone's
         return self.filter(pk__in=ids.filter(user__in=users).union(ids.filter(user=None, school__in=schools)))
 
-    def by_hand(self):
-        """Those that schools entered."""
-        return self.filter(source="")
-
     def kept_by_schools(self):
-        """Those, and all of people without an account."""
+        """Those that schools entered, and all of people without an account."""
         return self.filter(Q(source="") | Q(user=None))
 
     def in_force(self, day=None):

@@ -279,6 +279,9 @@ def _move(part, authority):
     # Each council numbers its own schools. The next register file brings a new number.
     taken = part.authority.schools.values("establishment_number")
     moving.filter(establishment_number__in=taken).update(establishment_number="")
+    # Two councils may both list one college.
+    numbers = part.authority.schools.values("register_number")
+    moving.partners().filter(register_number__in=numbers).update(register_number="")
     moving.update(authority=part.authority)
     text = f"moved it from {authority} to {part.authority}, because councils were reorganised"
     history.record_each(text, schools=members_, groups=part.its_groups, about=part)

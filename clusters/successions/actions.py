@@ -305,11 +305,10 @@ def resume_memberships(schools, *, report, by):
     _lock_groups_of(schools)
     ended = Membership.objects.filter(school__in=_awaited_successors(schools), ended_with_school=True)
     for membership in ended.select_related("school", "group").order_by("pk"):
-        text = f"{membership.school} stays in {membership.group} until its successor is in the register"
-        report.add("gap", text, urn=membership.school.urn)
-        membership.ends_on, membership.ended_with_school = membership.would_end_on, False
-        membership.save(update_fields=["ends_on", "ended_with_school"])
-        history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
+        if _save_unless_rejoined(membership, ends_on=membership.would_end_on, ended_with_school=False):
+            text = f"{membership.school} stays in {membership.group} until its successor is in the register"
+            report.add("gap", text, urn=membership.school.urn)
+            history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
 
 
 def _awaited_successors(schools):

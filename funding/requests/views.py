@@ -80,13 +80,15 @@ def ask(request, budget):
 @requires(Permission.FUNDING_WRITE, on=FundingRequest, may_see=Permission.FUNDING_WRITE)
 def write(request, asks):
     """Go on with a draft, or change what was sent until the last day to ask."""
+    is_left_over = asks.budget.why_closed and not asks.sent_at
+    may_copy = is_left_over and request.user.has_perm(Permission.FUNDING_ASK, asks.budget)
     return _request_page(
         request,
         asks,
         lines=list(asks.lines.all()),
         title=str(asks),
         schools=[],
-        budgets=asks.budget.open_to_requests() if asks.budget.why_closed and not asks.sent_at else [],
+        budgets=asks.budget.open_to_requests() if may_copy else [],
         refusal=asks.why_closed,
         shows=(
             _checksum(asks),

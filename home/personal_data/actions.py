@@ -40,7 +40,8 @@ def erase(user):
     # What someone did for groups ends with their job at the school, which says more.
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
     former = f"Former {last.title}" if last else "Someone who has left"
-    instead = {user.name: former[: User._meta.get_field("name").max_length], user.email: f"{user.pk}{ERASED}"}
+    new_name, new_email = former[: User._meta.get_field("name").max_length], f"{user.pk}{ERASED}"
+    instead = {user.name: new_name, user.email: new_email}
     means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
     user.grants_received.update(name="")  # as someone else typed it
@@ -49,12 +50,12 @@ def erase(user):
     number = _delete_what_is_theirs(user)
     for post, name in typed.items():  # as whoever invited them typed it, which elsewhere may mean anyone
         lines = HistoryLine.objects.filter(about=post)
-        number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, instead[user.name])
-    number += HistoryLine.objects.filter(actor=user).update(actor_name=instead[user.name])  # also under a former name
+        number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
+    number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
     user.posts.update(name="")
     for model in apps.get_models():
         number += _replace(model, user, instead, means_others=means_others)
-    user.name, user.email, user.is_active = *instead.values(), False
+    user.name, user.email, user.is_active = new_name, new_email, False
     user.set_unusable_password()
     user.save()
     _set_triggers("ENABLE", guarded)

@@ -162,10 +162,10 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     recharges = list(recharges)
     earlier = earlier_of(recharges)
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
+    # Xero finds its contacts by name, so there a name mustn't depend on who else is in this file.
+    neighbours = members.schools_in(school.memberships.values("group")) if layout == "xero" else []
+    tell_apart([*neighbours, *(row.other for row in rows if is_member(row.other))])
     if layout == "xero":
-        # It finds its contacts by name, so a name mustn't depend on who else is in this file.
-        neighbours = members.schools_in(school.memberships.values("group"))
-        tell_apart([*neighbours, *(row.other for row in rows if is_member(row.other))])
         rows = [row for row in rows if row.is_creditor and row.recharge.payable_pence > 0]
     known = columns_for(school)
     cells = dict(known[name] for name in columns or USUAL if name in known)

@@ -4,6 +4,8 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from common.wording import cut
+from meetings.attendance.models import Attendance
 from meetings.attendance.register import was_there
 from meetings.decisions import actions as decisions
 from meetings.decisions import emails as decision_emails
@@ -22,7 +24,7 @@ def record(meeting, school, *, is_here, name="", by):
     row = next((row for row in rows_of(meeting) if row.school == school), None)
     if not row:
         raise ValidationError(f"{school} wasn’t in this group on that day.")
-    state, person, name = row.came_if(is_here, name)
+    state, person, name = row.came_if(is_here, cut(name, Attendance._meta.get_field("name").max_length))
     given = {"state": state, "person": person, "name": name, "recorded_by": by, "recorded_at": timezone.now()}
     is_corrected = meeting.minutes.sent_at and is_here == (was_there(meeting).get(school) is False)
     meeting.attendances.update_or_create(school=school, defaults=given)

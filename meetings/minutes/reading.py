@@ -103,14 +103,16 @@ def _action(item, found, last_sentence, rows, day):
 
 
 def _person_in(text, rows):
-    """(who is meant, by which name); the first name that means one person, as long as it is written."""
+    """(who is meant, by which name); of the names that mean one person, that with which `text` begins, or else the
+    longest."""
     people = defaultdict(set)
     for row in (row for row in rows if row.person):
         for name in _beginnings(str(row.person)) | {each for each in _beginnings(str(row.school)) if len(each) > 3}:
             people[name].add(row.person)
-    names = sorted((name for name in people if len(people[name]) == 1), key=len, reverse=True)
-    found = names and re.search(rf"\b({'|'.join(map(re.escape, names))})\b", text)
-    return (people[found[0]].pop(), found[0]) if found else (None, "")
+    for name in sorted(people, key=lambda name: (text.lstrip().startswith(name), len(name)), reverse=True):
+        if len(people[name]) == 1 and re.search(rf"\b{re.escape(name)}\b", text):
+            return people[name].pop(), name
+    return None, ""
 
 
 def _beginnings(name):

@@ -103,6 +103,7 @@ def send(request, meeting):
     """Finish the minutes and send them out for corrections."""
     last_day, unfinished = actions.last_day_to_correct(meeting.group), meeting.followups.unfinished()
     is_sent = hasattr(meeting, "minutes") and meeting.minutes.sent_at
+    seated = members.seated_posts(meeting.group).items()
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
     return form_page(
         request,
@@ -113,7 +114,7 @@ def send(request, meeting):
             f"People can send corrections until {dates.near_day(last_day)}",
             "Schools that weren’t there can object to the decisions",
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
-            *members.not_signed_up((row.school, row.person) for row in rows_of(meeting)),
+            *members.not_signed_up((school, any(post.accepted_at for post in posts)) for school, posts in seated),
         ],
         told=emails.who_is_told(meeting),
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],

@@ -24,10 +24,7 @@ from resources.schools import own_schools, schools_that_could_join
 
 BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
 """Facts that a school reads once more before it joins, so that they can't change unseen."""
-JOINS_LATE = (
-    "The contract began on {}, and your school pays only from the day above. If it was using it before, go back and "
-    "enter that day"
-)
+JOINS_LATE = "Your school pays from this day. If it began earlier in the contract’s year, go back and enter that day"
 LEAVING_EARLY = "The group has signed until {}. A school that leaves earlier still owes for the days that are left"
 
 
@@ -178,7 +175,7 @@ def join_contract(request, contract):
                 ("Saves", f"{pounds(member.saving_pence)} a year"),
                 *((fact.label, fact.value) for fact in facts(contract) if fact.name in BINDING),
             ],
-            "warnings": [JOINS_LATE.format(dates.day(contract.starts_on))] * (member.starts_on > contract.starts_on),
+            "warnings": [JOINS_LATE] if member.starts_on > contract.starts_on else [],
             "happens": [LEAVING_EARLY.format(dates.day(contract.last_day))],
             "button": "Join the contract",
         }

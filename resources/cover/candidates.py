@@ -6,6 +6,7 @@ from math import inf
 from accounts.models import User
 from clusters import members
 from clusters.models import Post, Qualification, School
+from clusters.permissions.roles import BUDGET_HOLDERS
 from resources.cover.models import CoverRequest, certified
 from resources.schools import A_MILE, metres_between
 
@@ -56,13 +57,14 @@ def could_help(cover):
 def asked(cover, schools=None):
     """Those of `schools`, by default all that `could_help`, that are asked: the nearest, and after an hour all. Among
     those that are as many miles away, whoever gave the least for what they got until then comes first. Those where
-    nobody has signed up come last."""
+    nobody had signed up come last."""
     schools = could_help(cover) if schools is None else schools
     if cover.widened_at or len(schools) <= AT_FIRST:
         return schools
     before = CoverRequest.objects.of_group(cover.group).filter(agreed_at__lt=cover.asked_at)
     given, received = before.hours()
-    led = members.with_budget_holders(schools)
+    leaders = Post.objects.current().filter(school__in=schools, job__in=BUDGET_HOLDERS, accepted_at__lte=cover.asked_at)
+    led = set(leaders.accepted().values_list("school", flat=True))
 
     def turn(school):
         return school.pk not in led, _miles(cover.school, school), given[school.pk] - received[school.pk]

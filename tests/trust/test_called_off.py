@@ -1,11 +1,16 @@
 """What was called off doesn't look as if it still held."""
 
+from datetime import UTC, date, datetime
+
 from django.urls import reverse
 
 from funding.models import Round
 from funding.payments.actions import move
+from home.actions import close_group
 from ledger import actions as ledger
 from meetings import actions as meetings
+from meetings.models import Meeting
+from meetings.polls import actions as polls
 from tests import factories
 from tests.funding.conftest import give_money
 from tests.ledger.conftest import seven
@@ -60,3 +65,15 @@ def test_a_panel_whose_meeting_didnt_take_place_can_get_a_new_day(cast, now, sig
     page = text(sign_in(cast.organiser).get(money.budget.get_absolute_url()))
     assert reverse("funding:change_round", args=[money.round.pk]) in page
     assert "Choose a new day for the panel" in words(sign_in(cast.organiser).get(reverse("to_do")))
+
+
+def test_closing_a_group_ends_its_polls(cast, news_to):
+    times = [(datetime(2027, 1, day, 13, tzinfo=UTC), datetime(2027, 1, day, 15, tzinfo=UTC)) for day in (20, 21)]
+    meeting = Meeting(group=cast.cluster, title="Spring", place="Hall", starts_at=times[0][0], ends_at=times[0][1])
+    poll = polls.ask(meeting, times=times, answer_by=date(2026, 12, 15), by=cast.organiser)
+
+    close_group(cast.cluster, reason="Merged", by=cast.officer)
+
+    poll.refresh_from_db()
+    assert poll.cancelled_at
+    assert len(news_to(cast.member)) == 1

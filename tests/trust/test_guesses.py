@@ -86,3 +86,9 @@ def test_an_action_is_for_whoever_is_named_first(cast):
     found = read(lines, [AgendaItem(pk=1, text="Buses")], rows_of(meeting), day=date(2027, 1, 14))
 
     assert [each.owner for each in found.suggestions] == [cast.member] * 2
+
+
+def test_a_column_of_line_managers_isnt_taken_for_roles(paste):
+    rows = "School,Name,Line manager,Email,Role\nMoss Bank,B. Oak,Headteacher,b@moss.example,Site manager"
+
+    assert "B. Oak, site manager" in words(paste("invite", rows))

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 import ledger.tasks
+import meetings.actions
 import meetings.tasks
 import training.tasks
 from clusters import actions as groups
@@ -19,6 +20,7 @@ from tests import factories
 from tests.pages import words
 from tests.present import now
 from tests.training.conftest import course, draft, on, opened
+from training.places import actions as places
 
 __all__ = ["course", "draft", "now", "on", "opened"]
 
@@ -96,3 +98,37 @@ def test_whoever_sends_minutes_reads_which_schools_wont_get_them(cast, quiet, si
     page = words(sign_in(cast.organiser).get(reverse("meetings:send_minutes", args=[meeting.pk])))
 
     assert "Quiet Primary School hasn’t signed up yet" in page
+
+
+def test_a_new_business_manager_is_told_of_a_course_though_they_have_no_seat(cast, course, quiet, now):
+    now.shift(timedelta(days=10))
+    sbm = factories.person()
+    people.accept(people.offer(quiet, job="sbm", email=sbm.email, name="New", by=cast.officer), by=sbm)
+
+    assert list(dict(subjects_after(training.tasks.ask_newcomers))) == [sbm.email]
+
+
+def test_nobody_is_asked_to_reserve_places_that_their_school_has(cast, course, head_joins, quiet):
+    head = head_joins()
+    places.reserve(course, quiet, by=head)
+    Email.objects.to(head).delete()
+
+    assert subjects_after(training.tasks.ask_newcomers) == []
+
+
+def test_whoever_had_no_seat_while_a_meeting_moved_is_invited_again(cast, now):
+    def seat(*jobs):
+        now.shift(timedelta(days=1))
+        group = Group.objects.get(pk=cast.cluster.pk)
+        group.seats = list(jobs)
+        groups.change(group, seen=group.version, by=cast.officer)
+        return subjects_after(meetings.tasks.invite_newcomers)
+
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-14")
+    seat("head", "sbm")
+    seat("head")
+    meeting.refresh_from_db()
+    meeting.place = "Library"
+    meetings.actions.change(meeting, seen=meeting.version, by=cast.organiser)
+
+    assert list(dict(seat("head", "sbm"))) == [cast.sbm.email]

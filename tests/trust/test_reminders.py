@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 import clusters.tasks
 import funding.tasks
@@ -171,11 +172,9 @@ def test_the_officer_hears_of_a_governors_invitation_that_only_they_can_send_aga
     assert [len(news_to(each)) for each in (cast.member, cast.officer)] == [0, 1]
 
 
-def test_two_head_teachers_who_were_invited_together_dont_replace_each_other(cast, now, for_september, news_to):
+def test_an_acting_head_teacher_doesnt_replace_the_next_one(cast, now, for_september):
     for_september("ann@moss.example")
-    second = factories.person()
-    people.accept(for_september(second.email), by=second)
+    factories.post(factories.person(), cast.moss_bank, ends_on=date(2027, 9, 1), accepted_at=timezone.now())
+    now.move_to("2027-07-05T10:00Z")
 
-    september_comes(now)
-
-    assert [line for line in news_to(cast.officer) if "didn’t accept" in line]
+    assert Post.objects.unanswered_heads_of(cast.ashworth)

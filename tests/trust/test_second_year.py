@@ -87,7 +87,7 @@ def test_a_school_deletes_what_a_course_gave_someone_without_an_account(cast, si
 
 
 def test_the_owner_hears_once_that_the_insurance_runs_out(cast, share, emails_to, now):
-    share(gates={"insurance": date(2027, 8, 31)})
+    share(gates=dict.fromkeys(["insurance", "permit"], date(2027, 8, 31)))
     heard = []
 
     for day in ("07-31", "08-01", "08-02"):
@@ -95,7 +95,7 @@ def test_the_owner_hears_once_that_the_insurance_runs_out(cast, share, emails_to
         tasks.remind_of_papers()
         heard.append([email.subject for email in emails_to(cast.lender)])
 
-    assert heard == [[], *[["Insurance runs out on Tuesday 31 August 2027: Minibus"]] * 2]
+    assert heard == [[], *[["Minibus can’t be booked after Tuesday 31 August 2027"]] * 2]
 
 
 def test_someone_who_is_no_longer_shared_is_listed_for_their_schools(cast, sign_in, now):

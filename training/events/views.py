@@ -37,6 +37,8 @@ def _open_to(user, pk):
     event = Event.objects.find(pk)
     if event and event.is_published and (event.is_public or event.school_of(user)):
         return event
+    if event and user.is_authenticated and event.tickets.of_person(user).with_place().exists():
+        return event  # it was public when they booked
     return event if event and user.has_perm(Permission.COURSE_VIEW, event.course) else None
 
 

@@ -3,9 +3,7 @@
 import logging
 from datetime import timedelta
 
-from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError
-from django.db import DatabaseError
 from django.utils import timezone
 
 from home.personal_data.retention import PERIODS
@@ -38,7 +36,7 @@ def _forget(period, row):
     """Whether `row` could be forgotten. One that fails must not stop the others."""
     try:
         period.forget(row)
-    except (DatabaseError, ValidationError):
+    except Exception:
         logger.exception("%s %s was not forgotten", row._meta.label, row.pk)
         return False
     return True
