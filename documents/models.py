@@ -81,7 +81,7 @@ class DocumentQuerySet(ScopedQuerySet):
 
     def shared_with_governor(self, user):
         """What groups let `user` read as a governor of one of their schools, the latest first."""
-        shared = self.not_withdrawn().filter(reach=Document.Reach.GOVERNORS)
+        shared = self.not_withdrawn().exclude(reach=Document.Reach.MEMBERS)
         shared = shared.where(user, may=Permission.DOCUMENT_VIEW_AS_GOVERNOR).select_related("group")
         return shared.for_listing().order_by("-pk")
 

@@ -47,6 +47,7 @@ urlpatterns = [
     path("meetings/<int:pk>/minutes/confidential/", minutes.add_confidential_part, name="add_confidential_part"),
     path("meetings/confidential/<int:pk>/", minutes.confidential_part, name="confidential_part"),
     path("meetings/corrections/<int:pk>/", minutes.answer_correction, name="answer_correction"),
+    path("groups/<slug:slug>/meetings/", views.of_group, name="of_group"),
     path("groups/<slug:slug>/meetings/series/", series.book_series, name="book_series"),
     path("polls/<int:pk>/", polls.poll, name="poll"),
     path("polls/<int:pk>/answer/", polls.answer_poll, name="answer_poll"),

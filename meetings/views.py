@@ -51,6 +51,17 @@ def list_(request):
     return render(request, "meetings/list.html", context)
 
 
+@requires(Permission.MEETING_VIEW, on=Group, may_see=Permission.MEETING_VIEW)
+def of_group(request, group):
+    """All meetings of one group, the latest first, and the dates that it's looking for. Officers have no other list."""
+    context = {
+        "group": group,
+        "page": page_of(Meeting.objects.of_group(group).for_listing().latest_first(), request),
+        "polls": group.polls.undecided().for_listing(),
+    }
+    return render(request, "meetings/of_group.html", context)
+
+
 @requires(Permission.MEETING_VIEW, on=Meeting)
 def detail(request, meeting):
     """One meeting, and which schools come; for those who run it also how its emails fare."""

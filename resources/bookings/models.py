@@ -85,6 +85,11 @@ class BookingQuerySet(UsedQuerySet):
         """Live bookings that aren't over."""
         return self.live().filter(ends_at__gt=timezone.now())
 
+    def past(self):
+        """Those that are over, cancelled or rejected, the latest first."""
+        rows = self.exclude(state__in=[Booking.State.ASKED, Booking.State.BOOKED], ends_at__gt=timezone.now())
+        return rows.order_by("-starts_at", "-pk")
+
     def to_cancel_with(self, resource):
         """Live bookings of `resource` that haven't begun."""
         return self.live().filter(resource=resource, starts_at__gt=timezone.now())

@@ -133,9 +133,11 @@ def room_page(request, thing, act, *, schools, refusal):
 
 @signed_in
 def bookings(request):
-    """All bookings to come that the person may see."""
-    upcoming = Booking.objects.where(request.user, may=Permission.BOOKING_VIEW).upcoming().for_listing()
-    return render(request, "resources/bookings/bookings.html", {"page": page_of(upcoming, request)})
+    """All bookings to come that the person may see, or with ?when=past all the others."""
+    is_past = request.GET.get("when") == "past"
+    seen = Booking.objects.where(request.user, may=Permission.BOOKING_VIEW).for_listing()
+    context = {"page": page_of(seen.past() if is_past else seen.upcoming(), request), "is_past": is_past}
+    return render(request, "resources/bookings/bookings.html", context)
 
 
 @requires(Permission.BOOKING_VIEW, on=Booking)

@@ -27,3 +27,10 @@ def own_supply_lists(context):
         "shared": SharedPerson.objects.of_person(user).not_ended(),
         "trained": TrainedUser.objects.of_person(user),
     }
+
+
+@register.simple_tag(takes_context=True)
+def still_shared(context, memberships):
+    """Whom the reader's schools still share in the groups of `memberships`, which have ended."""
+    staff = SharedPerson.objects.where(context["request"].user, may=Permission.STAFF_VIEW).not_ended()
+    return staff.filter(group__in=[each.group_id for each in memberships]).order_by("job_title", "pk")
