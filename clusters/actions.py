@@ -79,7 +79,7 @@ def change(group, *, seen, by):
         group.seats_added_on = timezone.localdate()
     constraints.save(group)
     history.record(f"changed the group’s {', '.join(changed)}", by=by, group=group, about=group)
-    if news := _news_for_members(group, stored):
+    for news in _news_for_members(group, stored):
         outbox.tell(f"{by} {news}", to=members.who_is_told(group), about=group, by=by)
     if group.matched_cluster:
         requests.answer_with(group, by=by)
@@ -88,10 +88,11 @@ def change(group, *, seen, by):
 
 def _news_for_members(group, before):
     if set(group.seats) - set(before.seats):
-        return f"added members, who can read its earlier meetings and documents too. Now: {group.seats_in_text}"
+        yield f"added members, who can read its earlier meetings and documents too. Now: {group.seats_in_text}"
     if group.profile != before.profile:
-        return f"changed the rules that it follows. Now: {group.get_profile_display()}"
-    return "changed the constitution" if group.constitution != before.constitution else ""
+        yield f"changed the rules that it follows. Now: {group.get_profile_display()}"
+    if group.constitution != before.constitution:
+        yield "changed the constitution"
 
 
 @transaction.atomic

@@ -23,7 +23,7 @@ def close_group(group, *, reason, by):
     """Close `group`. Cancel its meetings, courses and events that have not begun, its polls, and requests for cover
     that nobody has accepted. Raises ValidationError if it is closed already."""
     cover.cancel_with_group(group, by=by)
-    for poll in group.polls.undecided():
+    for poll in group.polls.undecided().order_by("pk"):
         polls.cancel(poll, by=by)
         outbox.take_back_all(about=poll)  # members read that the group has closed, and can't open the poll
     group = groups.close(group, reason=reason, by=by)

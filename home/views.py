@@ -270,7 +270,8 @@ def close_group(request, group):
         title=f"Close {group}",
         warnings=[
             "First send out the last minutes, let the days to object pass, and decide any requests for money",
-            "Afterwards only its organisers and business managers can share a cost or issue recharges",
+            "Afterwards nobody can add a shared invoice. Only its organisers and cluster business managers can share "
+            "a course’s cost or issue recharges",
         ],
         happens=[
             *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],

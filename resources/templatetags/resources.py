@@ -2,6 +2,7 @@
 lists of supply staff on which the reader is, and the timetable of whom several schools share."""
 
 from django import template
+from django.db.models import Q
 
 from clusters.permissions.table import Permission
 from resources.models import Resource, SharedPerson, SupplyPerson, TrainedUser
@@ -30,7 +31,8 @@ def own_supply_lists(context):
 
 
 @register.simple_tag(takes_context=True)
-def still_shared(context, memberships):
-    """Whom the reader's schools still share in the groups of `memberships`, which have ended."""
+def still_shared(context, school, memberships):
+    """Whom `school` still shares in the groups of `memberships`, which have ended."""
     staff = SharedPerson.objects.where(context["request"].user, may=Permission.STAFF_VIEW).not_ended()
+    staff = staff.filter(Q(employer=school) | Q(schools__school=school)).distinct()
     return staff.filter(group__in=[each.group_id for each in memberships]).order_by("job_title", "pk")

@@ -178,3 +178,14 @@ def test_an_acting_head_teacher_doesnt_replace_the_next_one(cast, now, for_septe
     now.move_to("2027-07-05T10:00Z")
 
     assert Post.objects.unanswered_heads_of(cast.ashworth)
+
+
+def test_a_head_teacher_who_signs_up_late_doesnt_replace_their_successor(cast, now, for_september):
+    sitting = factories.person()
+    offer = people.offer(cast.moss_bank, job="head", email=sitting.email, name=sitting.name, by=cast.officer)
+    successor = for_september("ann@moss.example")
+    now.move_to("2027-07-05T10:00Z")
+
+    people.accept(offer, by=sitting)
+
+    assert list(Post.objects.unanswered_heads_of(cast.ashworth)) == [successor]

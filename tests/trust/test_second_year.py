@@ -95,7 +95,7 @@ def test_the_owner_hears_once_that_the_insurance_runs_out(cast, share, emails_to
         tasks.remind_of_papers()
         heard.append([email.subject for email in emails_to(cast.lender)])
 
-    assert heard == [[], *[["Minibus can’t be booked after Tuesday 31 August 2027"]] * 2]
+    assert heard == [[], *[["Papers for Minibus run out on Tuesday 31 August 2027"]] * 2]
 
 
 def test_someone_who_is_no_longer_shared_is_listed_for_their_schools(cast, sign_in, now):
