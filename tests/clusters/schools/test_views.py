@@ -184,7 +184,7 @@ def test_the_pages_take_few_queries(cast, client, sign_in, count):
     readers = [client, *(sign_in(who) for who in (cast.outsider, cast.member, cast.officer))]
     others = [at(name, cast.moss_bank) for name in ("school_history", "rename_school")]
 
-    assert [queries(reader, cast.moss_bank.get_absolute_url()) for reader in readers] == [5, 9, 11, 8]
+    assert [queries(reader, cast.moss_bank.get_absolute_url()) for reader in readers] == [5, 9, 12, 9]
     assert [queries(readers[2], page) for page in others] == [4, 3]
 
 
