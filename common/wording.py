@@ -137,4 +137,5 @@ def names_of(person):
 
 def has_last_name(person, name):
     """Whether the last name of `person` is part of `name`."""
-    return bool(set(person.name.lower().split()[-1:]) & set(name.lower().split()))
+    names = person.name.lower().split()
+    return bool(names) and names[-1] in name.lower().split()

@@ -58,14 +58,18 @@ def tell_of_expired(post):
 
 
 def _tell_who_could_invite(line, post):
-    """Officers hear of a role at a school only if they offered it, or nobody there can."""
-    if post.place.is_closed:
-        return
-    could = [each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)]
-    there = set(could) & set(members.budget_holders([post.school])) if post.school and post.job not in OVERSEERS else ()
-    to = [each for each in {*(there or could), post.offered_by} if each and members.may_give(each, post)]
-    url = reverse("clusters:people", args=[post.school_id]) if post.school else ""
-    outbox.tell(line, to=to, about=post.place, url=url, must_act=True)
+    if not post.place.is_closed:
+        url = reverse("clusters:people", args=[post.school_id]) if post.school else ""
+        outbox.tell(line, to=_who_could_invite(post), about=post.place, url=url, must_act=True)
+
+
+def _who_could_invite(post):
+    """Whoever offered `post`, and those who can offer it again. Officers only where the school's leaders can't."""
+    able = {each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)}
+    if post.school and post.job not in OVERSEERS:
+        leaders = able.intersection(members.budget_holders([post.school]))
+        able = leaders or able
+    return [each for each in {*able, post.offered_by} if each and members.may_give(each, post)]
 
 
 def remind_all(authority, *, by):

@@ -107,8 +107,8 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT, group__closed_at=None)
 
     def not_replaced(self):
-        """Without offers of a job that usually one person has, where someone else has accepted it since: unless that is
-        who has it until then, invited earlier and from an earlier day."""
+        """Without offers of a job that usually one person has, where someone else has accepted it since. A head teacher
+        who signs up late doesn't replace their successor."""
         later = Post.objects.not_ended().accepted().filter(accepted_at__gte=OuterRef("offered_at"))
         later = later.filter(Q(pk__gt=OuterRef("pk")) | Q(starts_on__gte=OuterRef("starts_on")))
         later = later.filter(Q(ends_on=None) | Q(ends_on__gt=OuterRef("starts_on")), school=OuterRef("school"))

@@ -10,7 +10,7 @@ register = template.Library()
 
 
 @register.simple_tag(takes_context=True)
-def requests_during(context, school, memberships):
+def earlier_requests(context, school, memberships):
     """Its latest requests to the groups of `memberships`, which have ended: no page of those groups leads to them."""
     own = FundingRequest.objects.where(context["request"].user, may=Permission.FUNDING_WRITE).of_schools([school])
     groups = [each.group for each in memberships if Group.Feature.FUNDING in each.group.features]

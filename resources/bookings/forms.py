@@ -78,7 +78,7 @@ class BookingForm(SlotForm):
         return self.ticked or ([times.Slot(booking.starts_at, booking.ends_at)] if booking.starts_at else [])
 
     @property
-    def the_rest(self):
+    def query_without_time(self):
         """What was entered besides the time, for the address of another time."""
         names = ("school", "purpose", "decision", "until_day", "until_month", "until_year")
         return urlencode({name: self.data[name] for name in names if self.data.get(name)})

@@ -36,7 +36,7 @@ def _forget(period, row):
     """Whether `row` could be forgotten. One that fails must not stop the others."""
     try:
         period.forget(row)
-    except Exception:
+    except Exception:  # whatever is wrong with one row must not keep the others from being forgotten
         logger.exception("%s %s was not forgotten", row._meta.label, row.pk)
         return False
     return True
