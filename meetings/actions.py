@@ -181,7 +181,7 @@ def why_it_counts_as_held(meeting):
 def _save_as_cancelled(meeting, reason, *, moves_agenda, by):
     outbox.withdraw(about=meeting)
     if moves_agenda:
-        agenda_actions.carry_over(meeting, by=by)
+        agenda_actions.carry_over(meeting, meeting.agenda.not_put_off(), by=by)
     meeting.cancelled_at = meeting.changed_at = timezone.now()
     meeting.cancelled_by, meeting.cancel_reason = by, reason
     meeting.sequence, meeting.version = meeting.sequence + 1, meeting.version + 1

@@ -100,12 +100,12 @@ def _put_off(item, meeting, *, by):
     return following
 
 
-def carry_over(meeting, *, by):
-    """Put off the agenda of `meeting` and what was suggested for it, except lines that the next meeting has too, such
-    as "Apologies". The caller's transaction has locked the group and the meeting."""
+def carry_over(meeting, items, *, by):
+    """Put off these `items` of `meeting`, except lines that the next meeting has too, such as "Apologies". The caller's
+    transaction has locked the group and the meeting."""
     following = _following(meeting)
     planned = list(following.agenda.accepted()) if following else []
-    for item in meeting.agenda.not_put_off():
+    for item in items:
         if not _is_repeated(item, planned):
             _put_off(item, meeting, by=by)
 

@@ -28,6 +28,11 @@ class AgendaItemQuerySet(ScopedQuerySet):
         """What is accepted, in order, and then what is suggested."""
         return self.filter(put_off_at__isnull=True).order_by("position", "pk")
 
+    def not_minuted(self):
+        """What was planned or suggested, and has no note, decision or action."""
+        blank = models.Q(note=None) | models.Q(note__text="")
+        return self.not_put_off().filter(blank, is_unplanned=False, decisions=None, followups=None)
+
     def next_position(self):
         """The number of an item that is put last, on the agenda of one meeting."""
         return (self.aggregate(last=models.Max("position"))["last"] or 0) + 1

@@ -14,6 +14,7 @@ from common import dates
 from documents import actions as documents
 from documents import uploads
 from documents.models import Document
+from meetings.agenda import actions as agenda
 from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
 from meetings.invited import invited_to
@@ -28,6 +29,7 @@ from outbox import actions as outbox
 DAYS_TO_CORRECT = 10
 """School days in which people say what is wrong."""
 FINISH_ACTIONS = "Choose who does each action and by when. Then the minutes can go out."
+HELD_OVER = "Held over to the next meeting"
 LONGEST_NOTE = Note._meta.get_field("text").max_length
 
 
@@ -184,15 +186,22 @@ def remove_guest(meeting, name, *, by):
 
 
 @transaction.atomic
-def send(meeting, *, by):
+def send(meeting, *, held_over=(), by):
     """Let everyone who may see `meeting` read its minutes, and ask what is wrong in them. The schools that weren't
-    there may reply to its decisions. Raises ValidationError before the meeting, and while an action isn't finished."""
+    there may reply to its decisions. The items `held_over` move to the next meeting, and the minutes say so.
+
+    Raises ValidationError before the meeting, while an action isn't finished, and if an item to hold over has notes.
+    """
+    if held_over:
+        Group.objects.lock_open(meeting.group)
     meeting = lock_minutes(meeting, by=by)
     minutes = meeting.minutes
     if minutes.sent_at:
         return minutes  # a second press
     if meeting.followups.unfinished().exists():
         raise ValidationError(FINISH_ACTIONS)
+    if held_over:
+        _hold_over(meeting, held_over, by=by)
     keep_answers(meeting, by=by)  # a school may have been put into the group since they were begun
     minutes.sent_at = timezone.now()
     minutes.correct_by = last_day_to_correct(meeting.group)
@@ -201,6 +210,16 @@ def send(meeting, *, by):
     emails.sent(minutes, except_to=told, by=by)
     _record(f"sent out the minutes of “{meeting}” for corrections", minutes, by=by)
     return minutes
+
+
+def _hold_over(meeting, chosen, *, by):
+    items = list(meeting.agenda.not_minuted().filter(pk__in=[item.pk for item in chosen]))
+    if len(items) < len(chosen):
+        raise ValidationError("Someone has just written about one of these items. Check the minutes first.")
+    Note.objects.filter(item__in=items).delete()  # they are empty
+    agenda.carry_over(meeting, items, by=by)
+    last = meeting.agenda.create(text=HELD_OVER, position=meeting.agenda.next_position(), is_unplanned=True)
+    Note.objects.create(item=last, text="\n".join(item.text for item in items), changed_by=by)
 
 
 def last_day_to_correct(group):

@@ -67,6 +67,25 @@ class NoteTakerForm(forms.Form):
         self.fields["person"].queryset = people
 
 
+class SendForm(forms.Form):
+    """Which of the `items` that the minutes say nothing about go on to the next meeting."""
+
+    held_over = forms.ModelMultipleChoiceField(
+        None,
+        label="Hold anything over to the next meeting?",
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+        help_text="The minutes say nothing about these. Any that you tick move to the next agenda with their papers",
+        error_messages={"invalid_choice": "Someone has just written about an item that you ticked. Check the minutes"},
+    )
+
+    def __init__(self, *args, items, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["held_over"].queryset = items
+        if not items and "held_over" not in self.data:
+            del self.fields["held_over"]
+
+
 class CorrectionForm(forms.ModelForm):
     class Meta:
         model = Correction

@@ -22,6 +22,7 @@ from meetings.minutes.forms import (
     NoteTakerForm,
     PasteForm,
     ReadNoteFormSet,
+    SendForm,
 )
 from meetings.minutes.models import ConfidentialPart, Correction
 from meetings.minutes.parts import parts_of
@@ -105,10 +106,11 @@ def send(request, meeting):
     is_sent = hasattr(meeting, "minutes") and meeting.minutes.sent_at
     seated = members.seated_posts(meeting.group).items()
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
+    to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     return form_page(
         request,
-        None,
-        lambda _: actions.send(meeting, by=request.user),
+        SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
+        lambda form: actions.send(meeting, **form.cleaned_data, by=request.user),
         title="Send the minutes for corrections?",
         happens=[
             f"People can send corrections until {dates.near_day(last_day)}",

@@ -12,6 +12,18 @@ from outbox.texts.forms import MobileForm
 def mobile(request):
     """Choose to get texts, or stop them."""
     chosen = getattr(request.user, "mobile", None)
+    if chosen and not settings.NOTIFY_KEY:
+        return form_page(
+            request,
+            None,
+            lambda _: actions.stop(by=request.user),
+            title=f"Remove {chosen}?",
+            lead="This portal doesn’t send texts at the moment.",
+            button="Remove it",
+            done="Your number has been removed.",
+            back="accounts:settings",
+            back_name="Your account",
+        )
     return form_page(
         request,
         MobileForm(request.POST or None, initial={"number": chosen}),

@@ -4,6 +4,7 @@ from datetime import timedelta
 from io import StringIO
 
 from django.core.management import call_command
+from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
@@ -11,8 +12,10 @@ from clusters import actions
 from clusters.models import Reorganisation
 from clusters.people import actions as people
 from config.tasks import reorganise
+from outbox.models import Mobile
 from tests.clusters.register.conftest import bring_in, read_links
 from tests.home.reorganising.test_taking_effect import merge
+from tests.pages import send, text, words
 from tests.present import in_days, now
 from tests.register_files import closed, school
 
@@ -51,3 +54,13 @@ def test_links_are_read_after_a_school_has_reopened_and_joined_again(cast, bring
     actions.put_in(cast.cluster, [cast.moss_bank], starts_on=timezone.localdate(), by=cast.officer)
 
     assert read_links((cast.moss_bank.urn, 999111, "Successor", "31-08-2028")).state == "done"
+
+
+def test_a_mobile_number_can_be_removed_after_the_council_has_turned_texts_off(cast, sign_in, settings):
+    settings.NOTIFY_KEY = ""
+    Mobile.objects.create(user=cast.member, number="07700 900123")
+    client = sign_in(cast.member)
+    assert reverse("outbox:mobile") in text(client.get(reverse("accounts:settings")))
+
+    assert "Your number has been removed" in words(send(client, reverse("outbox:mobile")))
+    assert not Mobile.objects.exists()

@@ -24,7 +24,7 @@ from meetings.minutes.actions import (
 )
 from meetings.minutes.models import Correction
 from meetings.models import ConfidentialPart, Minutes
-from tests.pages import queries, submit, text
+from tests.pages import press, queries, submit, text, words
 from tests.pages import send as fill_in
 
 
@@ -197,3 +197,42 @@ def test_who_has_left_gets_no_reply_to_their_correction(cast, sign_in, minutes, 
     submit(sign_in(cast.organiser), "meetings:answer_correction", correction.pk, answer="decline", reply="It was £50")
     assert Correction.objects.get().declined_at
     assert "It was £50" not in str(news_to(cast.member))
+
+
+def test_an_item_that_was_not_reached_moves_to_the_next_meeting_and_the_minutes_say_so(cast, sign_in, begun, draft):
+    starts_at = datetime(2027, 2, 11, 13, 30, tzinfo=UTC)
+    later = draft(starts_at=starts_at, ends_at=starts_at.replace(hour=15))
+    following = meetings.schedule(later, agenda=["Budgets"], by=cast.organiser)
+    reached, missed = begun.agenda.accepted()
+    write(begun, {reached.pk: ("", "Tom spoke."), missed.pk: ("", "Oops")}, by=cast.organiser)
+    write(begun, {missed.pk: ("Oops", "")}, by=cast.organiser)
+    client = sign_in(cast.organiser)
+
+    asked = client.get(reverse("meetings:send_minutes", args=[begun.pk]))
+    press(client, asked, held_over=missed.pk)
+
+    assert (reached.text in words(asked), missed.text in words(asked)) == (False, True)
+    assert [item.text for item in following.agenda.accepted()] == ["Budgets", missed.text]
+    minutes = words(sign_in(cast.member).get(reverse("meetings:minutes", args=[begun.pk])))
+    assert f"Held over to the next meeting {missed}" in minutes
+    assert "after the minutes went out" not in minutes
+
+
+def test_an_item_that_is_held_over_waits_until_a_meeting_is_booked(cast, begun, draft):
+    missed = begun.agenda.last()
+    send(begun, held_over=[missed], by=cast.organiser)
+
+    starts_at = datetime(2027, 2, 11, 13, 30, tzinfo=UTC)
+    later = draft(starts_at=starts_at, ends_at=starts_at.replace(hour=15))
+    assert list(meetings.schedule(later, agenda=[], by=cast.organiser).agenda.accepted()) == [missed]
+
+
+def test_an_item_that_a_colleague_has_just_written_about_is_not_held_over(cast, sign_in, begun):
+    client, item = sign_in(cast.organiser), begun.agenda.last()
+    asked = client.get(reverse("meetings:send_minutes", args=[begun.pk]))
+    write(begun, {item.pk: ("", "We did get to this.")}, by=cast.organiser)
+
+    assert "Someone has just written about" in words(press(client, asked, held_over=item.pk))
+    with pytest.raises(ValidationError, match="Someone has just written about"):
+        send(begun, held_over=[item], by=cast.organiser)
+    assert not Minutes.objects.get().sent_at
