@@ -183,7 +183,8 @@ def read_lines(authority, text, *, most=MOST_LINES):
     """The PastedLines of `text`, each once. A line names a school for certain if it holds its URN and no other name,
     or a name (present, local or former) or a part of one that exactly one open school of the authority has. One line
     more than `most` is read, so that the form can refuse too many."""
-    lines = dict.fromkeys(filter(None, (" ".join(line.split()) for line in text.replace("\0", "").splitlines())))
+    lines = [" ".join(line.split()) for line in text.replace("\0", "").splitlines()]
+    lines = dict.fromkeys(each for line in lines if line for each in urns_alone_in(line) or [line])
     numbers = set(URN.findall(text))
     with_number = Q(urn__in=[int(each) for each in numbers if each.isdecimal()])
     with_number |= Q(register_number__in=numbers, authority=authority)
@@ -195,7 +196,7 @@ def read_lines(authority, text, *, most=MOST_LINES):
     threes_of = {name: _threes(name) for name in by_name}
 
     def read(line):
-        urn, name = URN.search(line), _plain(URN.sub("", line))
+        urn, name = URN.search(line), _plain(re.sub(r"\bURN\b", "", URN.sub("", line), flags=re.IGNORECASE))
         school = by_number.get(urn[0]) if urn else None
         if school and school.is_closed:
             successors = [link.successor for link in school.followed_by if link.successor]
@@ -205,7 +206,7 @@ def read_lines(authority, text, *, most=MOST_LINES):
             return (
                 PastedLine(line, school)
                 if is_certain
-                else PastedLine(line, None, "This URN is another school’s", [school])
+                else PastedLine(line, None, f"This is the URN of {school}", [school])
             )
         same = by_name.get(name) or called(name)
         if len(same) == 1 and not urn:
@@ -230,6 +231,12 @@ def read_lines(authority, text, *, most=MOST_LINES):
         return list(dict.fromkeys(school for known in best for school in by_name[known]))[:5]
 
     return [read(line) for line in list(lines)[: most + 1]]
+
+
+def urns_alone_in(line):
+    """The URNs of a `line` that says nothing else. A number of another length beside a URN is its DfE number."""
+    found, rest = URN.findall(line), re.findall(r"\w+", URN.sub("", line))
+    return found if len(found) > 1 and len(set(map(len, found))) == 1 and set(rest) <= {"and"} else []
 
 
 def _threes(name):

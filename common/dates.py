@@ -11,6 +11,7 @@ from common.wording import listed
 
 LONDON = ZoneInfo("Europe/London")
 DAYS_WITHOUT_YEAR = 300
+FLOURISHES = re.compile(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", re.IGNORECASE)
 
 
 def in_london(value):
@@ -32,8 +33,8 @@ def day_in(text):
 def day_typed(text):
     """The day that someone wrote, such as 31/8/2030, 31 August 2030 or, in a spreadsheet, 2030-08-31 00:00:00. Raises
     ValueError for anything else."""
-    text = re.sub(r"[/.-]", " ", text.removesuffix(" 00:00:00"))
-    for form in ("%d %m %Y", "%Y %m %d", "%d %m %y", "%d %B %Y", "%d %b %Y", "%B %d %Y", "%b %d %Y"):
+    text = re.sub(r"[/.-]", " ", FLOURISHES.sub("", text.removesuffix(" 00:00:00")))
+    for form in ("%d %m %Y", "%Y %m %d", "%d %m %y", "%d %B %Y", "%d %b %Y", "%d %b %y", "%B %d %Y", "%b %d %Y"):
         with suppress(ValueError):
             return datetime.strptime(text, form).date()  # noqa: DTZ007
     raise ValueError(text)

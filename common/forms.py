@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from common import dates, money
 from common.markdown import refuse_if_long
+from common.wording import bare_address
 
 MONTHS = ("january", "february", "march", "april", "may", "june", "july")
 MONTHS += ("august", "september", "october", "november", "december")
@@ -67,6 +68,13 @@ OWN_EMAIL = forms.EmailInput({"autocomplete": "email"})
 """For what people say of themselves, which their browser may fill in."""
 
 
+class EmailField(forms.EmailField):
+    """An email address, without what was copied with it."""
+
+    def to_python(self, value):
+        return bare_address(super().to_python(value))
+
+
 class LinkField(forms.URLField):
     """A web address. One that is typed without https:// gets it."""
 
@@ -75,7 +83,7 @@ class LinkField(forms.URLField):
 
     def to_python(self, value):
         """The address itself, where Outlook has wrapped it in one that is far longer and names whoever copied it."""
-        link = super().to_python(value)
+        link = super().to_python(value and value.strip().removeprefix("<").removesuffix(">"))
         parts = urlsplit(link)
         if parts.netloc.endswith(".safelinks.protection.outlook.com"):
             return parse_qs(parts.query).get("url", [link])[0]
@@ -189,7 +197,8 @@ class TimeField(forms.Field):
 
     def to_python(self, value):
         """The time that the text says; None for an empty box."""
-        text = re.sub(r"\s", "", str(value or "")).lower().replace("noon", "midday")
+        text = re.sub(r"\s|(?<=[ap])\.|(\.|hrs)$", "", str(value or "").strip().lower())
+        text = re.sub(r"^(12([:.]00)?)?(noon|midday)$", "midday", text)
         if not text:
             return None
         if text in {"midday", "midnight"}:

@@ -6,6 +6,8 @@ MINUS = "−"
 LARGEST = 10**11
 """In pence. A thousand million pounds: more than any school is asked for, and less than the database can hold."""
 TYPED = re.compile(r"(?P<sign>[-−]?)(?P<pounds>\d{1,3}(?:,\d{3})+|\d*)(?:\.(?P<pence>\d*))?")
+SPACE = re.compile(r"(?<![\d\s])\s+|\s+(?![\d\s])|\s(?=\d{3}\b)")
+"""One that means nothing. That of "12 50" may stand for a point."""
 
 
 class NotAnAmount(ValueError):
@@ -40,7 +42,7 @@ def pence_of(text):
 
     Raises TooFine for more than two decimals and NotAnAmount for anything else that is no amount.
     """
-    found = TYPED.fullmatch(re.sub(r"\s", "", text).replace("£", "", 1))
+    found = TYPED.fullmatch(SPACE.sub("", text).replace("£", "", 1))
     if not found or not (found["pounds"] or found["pence"]):
         raise NotAnAmount(text)
     rest = found["pence"] or ""

@@ -1,6 +1,7 @@
 """Plain words: lists and counts, what Django and allauth say on forms, and the names of browsers."""
 
 import re
+import unicodedata
 
 from django.core.exceptions import ValidationError
 
@@ -139,3 +140,10 @@ def has_last_name(person, name):
     """Whether the last name of `person` is part of `name`."""
     names = person.name.lower().split()
     return bool(names) and names[-1] in name.lower().split()
+
+
+def bare_address(text):
+    """The email address of `text` as it's copied from Outlook or Word: "Ann O’Neill <ann.o’neill@example.sch.uk>;"."""
+    text = "".join(sign for sign in text if unicodedata.category(sign) != "Cf").strip().rstrip(".,;")
+    named = re.fullmatch(r"[^<>]*<([^<>]+)>", text)
+    return (named[1] if named else text).removeprefix("mailto:").replace("’", "'")

@@ -34,6 +34,10 @@ def set_up(budget, *, by):
     """Whoever runs it, and whoever holds the money."""
     line = f"The group can award {budget.amount}. Next, plan when a panel meets"
     outbox.tell(line, to=who_runs(budget), about=budget, by=by)
+    _holds(budget, by=by)
+
+
+def _holds(budget, *, by):
     holder, authority = budget.holder, budget.group.authority
     line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
     outbox.tell(line, to=_who_holds(budget), about=budget, must_act=True, by=by)
@@ -49,11 +53,15 @@ def rules_changed(budget, before, rules, *, by):
     """The same people, and whoever held the money before."""
     to = [*who_runs(budget), *_who_holds(budget), *_who_holds(before)]
     outbox.tell(f"{by} changed it: {rules}", to=to, about=budget, by=by)
+    if budget.holder_id != before.holder_id:
+        _holds(budget, by=by)
 
 
 def to_be_sent(budget, pence, *, by):
     """Whoever holds the money, and whoever records that it has gone."""
     line = f"{pounds(pence)} of awards is to be sent to the schools, and then recorded as paid"
+    if budget.holder and budget.holder.is_closed:
+        line += f". {budget.holder}, which held the money, has closed: change the budget to say who holds it now"
     to = [*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)]
     outbox.tell(line, to=to, about=budget, must_act=True, by=by)
 

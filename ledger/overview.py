@@ -14,10 +14,10 @@ from common.money import pounds
 from common.wording import listed
 from ledger.corrections.actions import shares_now
 from ledger.models import Recharge, Share
-from ledger.parties import manages_money, speaks_for
+from ledger.parties import manages_money, speaks_for, works_at
 from ledger.payments.actions import asked_to_confirm
 from ledger.shares.models import with_silence
-from ledger.vat import cost_of
+from ledger.vat import cost_of, reclaims
 
 STATES = {"Paid": "yes", "Cancelled": "away", "Late": "wait", "To be confirmed": "info"}
 
@@ -58,6 +58,13 @@ class Overview:
         self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         invoice.is_unpaid = bool(unpaid)
+
+    @property
+    def left_with_vat(self):
+        """The schools that paid the supplier and can't reclaim the VAT on the fund's part, which no fund pays."""
+        has_vat = self.invoice.subsidy_vat_pence > 0
+        payers = [line for line in self.paid if has_vat and not reclaims(line.school)]
+        return [line.school for line in payers if self.sees_all or works_at(line.school, self.user)]
 
     def _seen(self, recharges):
         return [each for each in recharges if self.sees_all or self.user.has_perm(Permission.RECHARGE_VIEW, each)]

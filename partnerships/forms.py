@@ -6,7 +6,7 @@ from django.db.models import Q
 from clusters.forms import GroupForm
 from clusters.models import Group, School
 from common.editing import SharedForm
-from common.forms import Choice, LinesField, MarkdownField
+from common.forms import Choice, EmailField, LinesField, MarkdownField
 from common.validators import refuse_links
 
 
@@ -19,7 +19,7 @@ class SetUpForm(GroupForm):
         validators=[refuse_links],
         widget=forms.TextInput({"autocomplete": "off"}),
     )
-    organiser_email = forms.EmailField(
+    organiser_email = EmailField(
         label="Email address of the first organiser",
         widget=forms.EmailInput({"autocomplete": "off", "spellcheck": "false"}),
         help_text="They get an email that invites them",

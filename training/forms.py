@@ -1,5 +1,6 @@
 """The forms of courses and sessions."""
 
+import re
 from datetime import datetime, timedelta
 from itertools import chain
 
@@ -176,7 +177,7 @@ def _read(line, start, end):
     day, _, hours = line.partition(",")
     try:
         if hours:
-            start, end = (TimeField().clean(each) for each in hours.split(" to "))
+            start, end = (TimeField().clean(each) for each in re.split(" to |[-–]", hours))
         return _on(dates.day_typed(day), start, end)
     except (ValueError, ValidationError) as unclear:
         raise ValidationError(f"Enter “{line}” like 21 1 2027, or like 21 1 2027, 9am to 1pm") from unclear

@@ -3,12 +3,12 @@
 from django import forms
 
 from accounts.models import User
-from common.forms import OWN_EMAIL, OWN_NAME
+from common.forms import OWN_EMAIL, OWN_NAME, EmailField
 
 
 class ContactForm(forms.Form):
     name = forms.CharField(label="Your name", max_length=120, widget=OWN_NAME)
-    email = forms.EmailField(
+    email = EmailField(
         label="Your email address", max_length=254, widget=OWN_EMAIL, help_text="We’ll send the reply to this address"
     )
     message = forms.CharField(

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from clusters.models import Grant
-from common.forms import Choice, DateField
+from common.forms import Choice, DateField, EmailField
 from common.validators import refuse_invisible, refuse_links, refuse_unlikely
 
 
@@ -20,7 +20,7 @@ class GrantForm(forms.ModelForm):
     name = forms.CharField(
         label="Their full name", max_length=120, required=False, validators=[refuse_links, refuse_invisible]
     )
-    email = forms.EmailField(
+    email = EmailField(
         label="Their email address",
         required=False,
         help_text="If they haven’t joined the portal, they are invited",

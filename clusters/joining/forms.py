@@ -8,6 +8,7 @@ from clusters.forms import LEAVE_OUT
 from clusters.lists.forms import ListForm
 from clusters.models import Post
 from clusters.permissions.table import SOLE, Job, job_name
+from common.forms import EmailField
 from common.wording import has_last_name
 
 
@@ -45,7 +46,7 @@ class InvitationsForm(ListForm):
                 error_messages={"required": f"Choose {person.called}’s role, or leave them out"},
             )
         if not person.has_email:
-            self.fields[f"email-{person.number}"] = forms.EmailField(
+            self.fields[f"email-{person.number}"] = EmailField(
                 label=f"What is {person.called}’s email address?",
                 required=False,
                 help_text=f"Your list says “{person.email}”. Leave it empty to leave them out",

@@ -47,10 +47,13 @@ class ListForm(forms.Form):
             self._read(rows)
 
     def _read(self, rows):
-        kinds, has_headings = people.kinds_of(rows, self.HEADINGS, self.CONTENT)
+        rows = people.without_title(rows, self.HEADINGS)
+        seen, has_headings = people.kinds_of(rows, self.HEADINGS, self.CONTENT)
+        # Of two forenames, or a school's name and type, the first counts.
+        kinds = [kind if kind not in seen[:number] else "" for number, kind in enumerate(seen)]
         asked_first = list(self.fields)
         are_shown = self._keep_columns_with(kinds)
-        self.is_in_doubt = has_headings and not are_shown and people.is_in_doubt(rows[0], self.HEADINGS)
+        self.is_in_doubt = not are_shown and people.is_in_doubt(seen)
         for number, kind in enumerate(kinds):
             example = next((row[number] for row in rows[has_headings:] if len(row) > number and row[number]), "")
             name = f"column-{number}"

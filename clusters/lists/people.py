@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from itertools import takewhile
 
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
@@ -10,6 +11,7 @@ from accounts.models import User
 from clusters.forms import PastedLine, read_lines
 from clusters.models import School
 from clusters.permissions.table import SCHOOL_JOBS, Job
+from common.wording import bare_address
 
 LONGEST_NAME = User._meta.get_field("name").max_length
 COLUMNS = {
@@ -29,7 +31,7 @@ HEADINGS = {
     "number": r"dfe|laestab|(?<!phone )number",
     "first": r"first|forename|given",
     "last": r"last|surname|family",
-    "job": r"role|post(?! code)|job|position",
+    "job": r"roles?|post(?! code)|job|position|designation",
     "school": r"school|academy|establishment|organisation",
     "": r"^(?!.*name).*title$",  # Mr or Mrs
     "name": r"name|head|head ?teacher|principal|contact",
@@ -37,6 +39,8 @@ HEADINGS = {
 """What stands above a column, in small letters. The first that fits counts."""
 CONTENT = {"email": r".+@.*", "urn": r"\d{5,7}|\d{3}-\d{4}", "number": r"(\d{3}/?)?\d{4}"}
 """What stands in most cells of a column without a heading."""
+NO_NAME = re.compile(r"[\W\d]+|(mr|mrs|ms|miss|mx|dr)\.?", re.I)
+"""A phone number, say, or what stands before a name."""
 SCHOOLS = re.compile(
     r"school|primary|infant|junior|academy|high|college|nursery|c ?of ?e|catholic|\bst\b|saint|ysgol|s[cg]oil", re.I
 )
@@ -68,31 +72,42 @@ class Person:
         return True
 
 
+def without_title(rows, headings=HEADINGS):
+    """`rows` without the lines of one cell that stand above their headings."""
+    title = list(takewhile(lambda row: sum(bool(cell.strip()) for cell in row) == 1, rows))
+    table = rows[len(title) :]
+    return table if table and _are_headings(table[0], headings) else rows
+
+
 def kinds_of(rows, headings=HEADINGS, content=CONTENT):
-    """The kind of each column, and whether the first row holds headings."""
+    """The kind of each column, and whether the first row holds headings. Several columns may be of one kind."""
     width = max(map(len, rows), default=0)
     columns = [[row[number].strip() if number < len(row) else "" for row in rows] for number in range(width)]
-    named = [_by_heading(cells[0], headings) for cells in columns]
-    if sum(map(bool, named)) > 1 and not any("@" in cells[0] for cells in columns):
-        for number, (heading, *cells) in enumerate(columns):
-            if heading.lower() == "title" and "job" not in named:  # it may mean Mr or Mrs, or a job
+    if _are_headings(rows[0], headings):
+        named = [_by_heading(cells[0], headings) for cells in columns]
+        for number, (_, *cells) in enumerate(columns):
+            if not named[number] and "job" not in named:  # "Title" may mean Mr or Mrs, or a job
                 named[number] = _job_if_any(cells)
-        # Of two forenames, or a school's name and type, the first counts.
-        return [kind if kind not in named[:number] else "" for number, kind in enumerate(named)], True
+        return named, True
     kinds = [_by_content([cell for cell in cells if cell], content) for cells in columns]
+    while kinds.count("ends") > 1:  # a term begins before it ends
+        kinds[kinds.index("ends")] = ""
     names = [number for number, kind in enumerate(kinds) if kind == "name"]
     if len(names) > 1 and not {"school", "urn", "number"} & {*kinds}:
         kinds[names.pop(0)] = "school"
-    if len(names) > 1:
+    if len(names) > 1 and sum(" " in cell for cell in columns[names[0]]) <= len(rows) / 2:
         kinds[names[0]], kinds[names[1]] = "first", "last"
     return kinds, False
 
 
-def is_in_doubt(first_row, headings=HEADINGS):
-    """Whether two headings are of one kind, and it matters which counts: the office's address may stand before the
+def is_in_doubt(kinds):
+    """Whether two columns are of one kind, and it matters which counts: the office's address may stand before the
     head's."""
-    named = [_by_heading(cell, headings) for cell in first_row]
-    return any(named.count(kind) > 1 for kind in ("name", "email", "category", "certificate"))
+    return any(kinds.count(kind) > 1 for kind in ("name", "email", "category", "certificate"))
+
+
+def _are_headings(row, headings):
+    return sum(bool(_by_heading(cell.strip(), headings)) for cell in row) > 1 and not any("@" in cell for cell in row)
 
 
 def _by_heading(cell, headings):
@@ -106,6 +121,8 @@ def _by_content(cells, content):
     for kind, pattern in content.items():
         if sum(bool(re.fullmatch(pattern, cell)) for cell in cells) > len(cells) / 2:
             return kind
+    if all(NO_NAME.fullmatch(cell) for cell in cells):
+        return ""
     is_school = sum(bool(SCHOOLS.search(cell)) for cell in cells) > len(cells) / 3
     return _job_if_any(cells) or ("school" if is_school else "name")
 
@@ -134,8 +151,8 @@ def people_of(rows, kinds, authority, job):
     return [
         Person(
             number=number,
-            name=(row.get("name") or f"{row.get('first', '')} {row.get('last', '')}".strip())[:LONGEST_NAME],
-            email=User.objects.normalize_email(row.get("email", "")),
+            name=_name_in(row)[:LONGEST_NAME],
+            email=User.objects.normalize_email(bare_address(row.get("email", ""))),
             job=jobs.get(ACTING.sub("", said), "") if (said := row.get("job", "").lower()) else job,
             line=lines.get(text) or PastedLine(text or f"row {number}", problem="No school is given"),
             said=row,
@@ -144,10 +161,19 @@ def people_of(rows, kinds, authority, job):
     ]
 
 
+def _name_in(row):
+    """Beside "Surname", a column "Name" holds the first name or the whole."""
+    name, last = row.get("name") or row.get("first", ""), row.get("last", "")
+    return name if last.casefold() in row.get("name", "").casefold() else f"{name} {last}".strip()
+
+
 JOBS = {job.label.lower(): job for job in SCHOOL_JOBS}
 JOBS |= {"head": Job.HEAD, "headteacher": Job.HEAD, "principal": Job.HEAD, "head of school": Job.HEAD}
 JOBS |= {"deputy head": Job.DEPUTY, "deputy headteacher": Job.DEPUTY, "assistant head": Job.DEPUTY}
 JOBS |= {"depute head": Job.DEPUTY, "depute head teacher": Job.DEPUTY}
 JOBS |= {"business manager": Job.SBM, "chair": Job.CHAIR_OF_GOVERNORS, "clerk": Job.GOVERNORS_CLERK}
 JOBS |= {"dsl": Job.SAFEGUARDING, "safeguarding lead": Job.SAFEGUARDING, "caretaker": Job.SITE_MANAGER}
+JOBS |= {"ht": Job.HEAD, "co-headteacher": Job.HEAD, "sbm": Job.SBM, "bursar": Job.SBM}
+JOBS |= {"deputy head teacher": Job.DEPUTY, "assistant headteacher": Job.DEPUTY, "assistant head teacher": Job.DEPUTY}
+JOBS |= {"clerk to governors": Job.GOVERNORS_CLERK}
 ACTING = re.compile(r"^(acting|executive|interim) ")

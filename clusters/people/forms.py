@@ -13,7 +13,7 @@ from clusters.lists.people import JOBS
 from clusters.models import Group, Post
 from clusters.people.models import Category
 from clusters.permissions.table import BOARD, Job, job_name
-from common.forms import DateField, FormLayout, LinesField
+from common.forms import DateField, EmailField, FormLayout, LinesField
 from common.validators import refuse_invisible, refuse_links, refuse_unlikely
 
 LONGEST_TERM = timedelta(days=10 * 366)
@@ -38,7 +38,7 @@ class NameField(forms.CharField):
         return " ".join(super().to_python(value).split())
 
 
-class AddressField(forms.EmailField):
+class AddressField(EmailField):
     def __init__(self, **kwargs):
         widget = forms.EmailInput({"autocomplete": "off", "spellcheck": "false"})
         hint = "Use their own address, not a shared inbox: they’ll sign in with it"

@@ -110,8 +110,9 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """Without offers of a job that usually one person has, where someone else has accepted it since. A head teacher
         who signs up late doesn't replace their successor."""
         later = Post.objects.not_ended().accepted().filter(accepted_at__gte=OuterRef("offered_at"))
-        later = later.filter(Q(pk__gt=OuterRef("pk")) | Q(starts_on__gte=OuterRef("starts_on")))
-        later = later.filter(Q(ends_on=None) | Q(ends_on__gt=OuterRef("starts_on")), school=OuterRef("school"))
+        begins = OuterRef("starts_on")
+        later = later.filter(Q(pk__gt=OuterRef("pk")) | Q(starts_on__gte=begins) | Q(accepted_at__date__gte=begins))
+        later = later.filter(Q(ends_on=None) | Q(ends_on__gt=begins), school=OuterRef("school"))
         return self.filter(~Q(job__in=SOLE) | ~Exists(later.filter(job=OuterRef("job"))))
 
     def expired_by_first_week(self):

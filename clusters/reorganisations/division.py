@@ -11,9 +11,9 @@ class Division:
     """A few queries, however many schools there are. Each of its `parts` gets `its_schools`, `its_partners` and
     `its_groups`; a group or a partner whose name is taken there gets a `new_name`.
 
-    A group goes with most of its schools, unless someone decided otherwise, a governor group with its cluster, and a
-    partner with most of its groups. `divided` are the groups whose schools part, each with
-    `shares`: [(part, number of its schools)]."""
+    A group goes with most of its schools, unless someone decided otherwise, a governor group with its cluster, a
+    working party or network with the group that it's part of, and a partner with most of its groups. `divided` are the
+    groups whose schools part, each with `shares`: [(part, number of its schools)]."""
 
     def __init__(self, plan):
         self.plan, self.parts = plan, list(plan.parts.for_listing())
@@ -51,6 +51,7 @@ class Division:
             schools = School.objects.filter(pk__in=self._named)
         else:
             self._add_successors()
+            self._add_predecessors()
         for school in schools.order_by("name", "urn").only("kind", "name", "local_name", "urn", "status"):
             part = self._part_of[school.pk] = self._named.get(school.pk, self._rest)
             (part.its_partners if school.is_partner else part.its_schools).append(school)
@@ -62,6 +63,12 @@ class Division:
         for old, new in links.order_by("pk").values_list("predecessor", "successor"):
             self._named.setdefault(new, self._named[old])
 
+    def _add_predecessors(self):
+        """A school that has closed goes with its academy: only the officers of both can confirm the conversion."""
+        links = Succession.objects.not_dismissed().filter(successor__in=self._named, predecessor__status="closed")
+        for old, new in links.order_by("pk").values_list("predecessor", "successor"):
+            self._named.setdefault(old, self._named[new])
+
     def _place_groups(self):
         numbers, placed = defaultdict(Counter), {}
         members = Membership.objects.not_ended().filter(group__authority=self.plan.authority_id)
@@ -71,14 +78,15 @@ class Division:
         groups = Group.objects.of_authority(self.plan.authority_id)
         if self.plan.done_at:
             groups = Group.objects.filter(pk__in=self._decided)
-        for group in sorted(groups.order_by("name"), key=lambda group: group.matched_cluster_id is not None):
+        for group in sorted(groups.order_by("name"), key=lambda group: (group.is_part, bool(group.matched_cluster_id))):
             shares = [(part, numbers[group.pk][part.pk]) for part in self.parts if numbers[group.pk][part.pk]]
             most, _ = max(shares, key=lambda share: share[1], default=(self._rest, 0))
             decided = self._decided.get(group.pk) if self.plan.done_at or len(shares) > 1 else None
-            part = decided or placed.get(group.matched_cluster_id) or most
+            follows = placed.get(group.managed_by_id if group.is_part else group.matched_cluster_id)
+            part = decided or follows or most
             placed[group.pk] = group.part = part
             part.its_groups.append(group)
-            if len(shares) > 1 and group.matched_cluster_id not in placed:
+            if len(shares) > 1 and not follows:
                 group.shares = shares
                 self.divided.append(group)
 

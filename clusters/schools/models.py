@@ -151,7 +151,7 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def search(self, typed):
         """Schools whose URN, postcode or any name is like what was `typed`, the likeliest first; open before closed."""
-        number = typed.strip()
+        number = typed.upper().strip().removeprefix("URN").strip(" :")
         if number.replace("-", "").isdecimal():
             by_urn = Q(urn=int(number)) if number.isdecimal() and len(number) < 10 else Q()
             return self.schools().filter(by_urn | Q(register_number=number))

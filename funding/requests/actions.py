@@ -50,7 +50,9 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     else:
         request.drafted_by = by
     partners = partners if request.kind == request.Kind.PROJECT else ()
-    members.refuse_outsiders(request.budget.group, [request.school, *partners], field="partners")
+    # A school that has left or converted can still finish what it had sent.
+    asking = [] if request.sent_at or request.panel_asks else [request.school]
+    members.refuse_outsiders(request.budget.group, [*asking, *partners], field="partners")
     _fit(request, lines)
     is_new, was_urgent = request.sent_at is None, request.is_urgent
     if sends and is_new and not request.panel_asks and request.budget.why_closed:

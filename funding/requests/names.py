@@ -18,7 +18,6 @@ WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.
 MONTH_FIRST = r"[a-z]{3,9}\.? \d{1,2}(?:st|nd|rd|th)?,? (?:19|20)\d\d"
 # It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".
 DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR}|{MONTH_FIRST})\b)", re.IGNORECASE)
-FLOURISHES = re.compile(r"(?<=\d)(st|nd|rd|th)| of\b|,|(?<=sep)t\b", re.IGNORECASE)
 """What turns "3 Sep 2019" into "3rd of Sept, 2019"."""
 WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
@@ -81,7 +80,7 @@ def refuse_identifiers(text):
 def _is_birthday(text):
     """Whether someone who was born on the day that `text` says would be at school, or about to be."""
     with suppress(ValueError):
-        age = timezone.localdate() - dates.day_typed(FLOURISHES.sub("", text))
+        age = timezone.localdate() - dates.day_typed(text)
         return timedelta(days=2 * 365) < age < timedelta(days=20 * 365)
     return False
 

@@ -36,7 +36,7 @@ def ask_for_review(request):
 def last_day_to_disagree(request):
     """Until when its school can disagree with the decision about `request`."""
     return school_day_after(
-        timezone.localdate(request.decided_at), DAYS_TO_DISAGREE, authority=request.budget.group.authority
+        timezone.localdate(request.decided_at), DAYS_TO_DISAGREE, authority=request.school.authority
     )
 
 

@@ -7,7 +7,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
 
-from clusters.forms import LEAVE_OUT, URN, question_about, read_lines, school_meant
+from clusters.forms import LEAVE_OUT, URN, question_about, read_lines, school_meant, urns_alone_in
 from clusters.models import LocalAuthority, Post, School
 from clusters.people.forms import AddressField, NameField
 from clusters.permissions.table import Job
@@ -150,7 +150,7 @@ class CouncilForm(forms.Form):
                 by_area[name.casefold()].append(school)
         lines, found = [], []
         for number, row in enumerate(self.data.get("text", "").replace("\0", "").splitlines()):
-            text = _telling_cell(row.split("\t"))
+            text = row if urns_alone_in(row) else _telling_cell(row.split("\t"))
             if text.casefold() in by_area:
                 found += by_area[text.casefold()]
             elif number or not HEADING.fullmatch(text):

@@ -46,6 +46,7 @@ class FinanceForm(SharedForm, PayToForm):
         found = {}
         for line in self.cleaned_data["codes"]:
             cfr, code, centre = ([part.strip() for part in line.split(",", 2)] + ["", ""])[:3]
+            cfr = cfr.capitalize()
             if cfr not in CfrCode.values:
                 raise forms.ValidationError(f"“{cfr}” isn’t a CFR code. Begin each line with one, such as E09")
             if max(len(code), len(centre)) > LONGEST_CODE:

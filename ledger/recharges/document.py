@@ -9,6 +9,7 @@ from ledger.codes import AAR_CODES
 from ledger.models import FinanceSettings, PaymentTerms, Recharge
 from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
+from ledger.vat import is_maintained
 
 BY_JOURNAL = "The council moves the amount without VAT between the two budgets. It reclaims the VAT."
 GOES_BACK = "The minus sign means that the money goes back the other way."
@@ -98,6 +99,8 @@ def _carries_others(recharge):
 
 
 def _how_to_move(journal):
+    if not is_member(journal.debtor) and not is_maintained(journal.creditor):
+        return "The fund pays this amount, without VAT."
     councils = {party.authority_id for party in (journal.debtor, journal.creditor) if is_member(party)}
     if len(councils) > 1 and journal.left_pence:
         return (

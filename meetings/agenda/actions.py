@@ -20,9 +20,13 @@ from meetings.invited import who_booked, who_may_see, who_runs
 from meetings.models import Meeting
 from outbox import actions as outbox
 
-WITH_MINUTES = re.compile(r"(.*\w.*?)[\s,:;(–-]+(\d{1,3}) ?min(?:s|utes?)?\)?\.?", re.IGNORECASE)
-"""A line that ends in "10 min"."""
-MARKER = re.compile(r"^(?:\d\d?[.)]|[•·*\uf0b7-]) +")
+WITH_MINUTES = re.compile(
+    r"""(\W*\w.*?) [\s,:;(–-]+ (?<!\d[–-]) (?<!\bterm\ ) (?<!\bpart\ )
+    (?:\d?[05][–-])? (\d{1,3}) \ ?min(?:s|utes?)? \)?\.?""",
+    re.IGNORECASE | re.VERBOSE,
+)
+"""A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
+MARKER = re.compile(r"^(?:\d\d?[.)]|\d\.\d(?= [A-Z])|[a-z]\)|[•·*o\uf0a7\uf0b7–-]) +")
 """The number or bullet of a line that was pasted from a list. The agenda has its own."""
 
 

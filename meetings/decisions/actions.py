@@ -93,7 +93,7 @@ def ask_late(meeting, school, *, by):
 
 
 def _last_day_to_reply(meeting):
-    return closures.school_day_after(timezone.localdate(), DAYS_TO_REPLY, authority=meeting.group.authority)
+    return closures.school_day_for_all(timezone.localdate(), DAYS_TO_REPLY, group=meeting.group)
 
 
 def reply_of(school, *, to):

@@ -23,7 +23,7 @@ from meetings.minutes.drafts import keep_answers, lock_minutes
 from meetings.minutes.merging import merge
 from meetings.minutes.models import ConfidentialPart, Correction, Minutes, Note
 from meetings.models import AgendaItem, Meeting
-from meetings.terms.closures import school_day_after
+from meetings.terms.closures import school_day_for_all
 from outbox import actions as outbox
 
 DAYS_TO_CORRECT = 10
@@ -224,7 +224,7 @@ def _hold_over(meeting, chosen, *, by):
 
 def last_day_to_correct(group):
     """Until when people say what is wrong in minutes of `group` that go out today. One query."""
-    return school_day_after(timezone.localdate(), DAYS_TO_CORRECT, authority=group.authority)
+    return school_day_for_all(timezone.localdate(), DAYS_TO_CORRECT, group=group)
 
 
 @transaction.atomic

@@ -46,11 +46,12 @@ class Plan:
         return self.leave_on.get(school.pk, date.max) <= day
 
     def _host_on(self, day, schools):
-        """Whose turn it is: of the schools that are open and haven't left, the one that hosted longest ago or never."""
+        """Whose turn it is: of the schools that are open and haven't left, the one that hosted longest ago or never.
+        A partner hosts only where no school can."""
         if self.typed["host"] != TURNS:
             return schools.get(self.typed["host"])
         is_open = [school for school in schools.values() if day not in self.closed[school.pk]]
-        host = min(is_open, key=lambda school: (self._has_left(school, day), self.hosted.get(school.pk, 0)))
+        host = min(is_open, key=lambda each: (self._has_left(each, day), each.is_partner, self.hosted.get(each.pk, 0)))
         self.hosted[host.pk] = max(self.hosted.values(), default=0) + 1  # last in line
         return host
 

@@ -4,6 +4,8 @@ Terms are pasted a school year at a time. Closed days are text to change: `befor
 opened, and what someone else has saved since stays.
 """
 
+from datetime import timedelta
+
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
@@ -13,9 +15,12 @@ from clusters.models import LocalAuthority, School
 from common.school_days import weekdays
 from meetings.invited import who_runs
 from meetings.models import Meeting
-from meetings.terms.closures import by_school, in_a_row
+from meetings.terms.closures import by_school, holidays_of, in_a_row
 from meetings.terms.models import ClosedDay, Term
 from outbox import actions as outbox
+
+NOT_CHARGED_YET = timedelta(days=40)
+"""A month of shared staff is charged a week after it ends."""
 
 
 @transaction.atomic
@@ -47,14 +52,19 @@ def changed_days(new, gone):
     return was - now, now - was
 
 
-def _tell_of_changes(authority, changed, *, by):
+def _line_about(changed):
     closed, opened = changed
-    said = in_a_row(dict.fromkeys(closed, "now holidays") | dict.fromkeys(opened, "now in term"))
-    if not said:
+    said = "; ".join(map(str, in_a_row(dict.fromkeys(closed, "now holidays") | dict.fromkeys(opened, "now in term"))))
+    return said and f"The term dates have changed: {said}. Check bookings and shared staff on those days"
+
+
+def _tell_of_changes(authority, changed, *, by):
+    closed, line = changed[0], _line_about(changed)
+    if not line:
         return
-    line = f"The term dates have changed: {'; '.join(map(str, said))}. Check bookings and shared staff on those days"
     outbox.tell(line, to=members.budget_holders(authority.schools.open()), about=authority, url=reverse("dates"), by=by)
-    for meeting in Meeting.objects.open().filter(group__authority=authority, starts_at__date__in=closed):
+    meetings = Meeting.objects.open().filter(starts_at__date__in=closed)
+    for meeting in {*meetings.filter(group__authority=authority), *meetings.filter(host_school__authority=authority)}:
         line = "The term dates have changed, so this is now in the holidays"
         outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
 
@@ -69,6 +79,19 @@ def copy_terms(authority, *, to):
         for each in to
         if (each.pk, term.school_year) not in known
     )
+
+
+def carry_over(schools, *, old, new):
+    """For `schools` that have moved from the authority `old` to `new`: keep their recent holidays as closed days, so
+    that last month's shared staff aren't charged for them, and tell their leaders which days to come differ. The caller
+    opens the transaction."""
+    today = timezone.localdate()
+    holidays = holidays_of([old.pk, new.pk], today - NOT_CHARGED_YET, today)
+    past = {day: why for day, why in holidays[old.pk].items() if day < today and day not in holidays[new.pk]}
+    days = [ClosedDay(school=school, day=day, reason=why) for school in schools for day, why in past.items()]
+    ClosedDay.objects.bulk_create(days, ignore_conflicts=True)
+    if line := _line_about(changed_days(new.terms.all(), old.terms.all())):
+        outbox.tell(line, to=members.budget_holders(schools), about=new, url=reverse("dates"))
 
 
 def changes(authority, terms):

@@ -65,7 +65,7 @@ def around(schools, first, last, *, authorities=(), known=None):
     """The same from long before to long after those days, so that holidays which reach beyond them are whole. Without
     `schools`, the holidays of `authorities`."""
     first, last = first - LONGEST_HOLIDAYS, last + LONGEST_HOLIDAYS
-    return by_school(schools, first, last, known=known) or _by_authority(authorities, first, last)
+    return by_school(schools, first, last, known=known) or holidays_of(authorities, first, last)
 
 
 def terms_of(schools):
@@ -190,13 +190,13 @@ def next_school_day(school):
     if not school:
         return school_days.after(today, 1)
     if school.is_partner:
-        closed = _by_authority([school.authority_id], today, today + LONGEST_HOLIDAYS)[school.authority_id]
+        closed = holidays_of([school.authority_id], today, today + LONGEST_HOLIDAYS)[school.authority_id]
     else:
         closed = by_school([school], today, today + LONGEST_HOLIDAYS)[school.pk]
     return school_days.after(today, 1, closed=closed)
 
 
-def _by_authority(authorities, first, last):
+def holidays_of(authorities, first, last):
     """{authority's id: {day: why}} of bank holidays and the holidays between terms. One query."""
     return {pk: _holidays(*found, first, last) for pk, found in _terms_in(authorities).items()}
 

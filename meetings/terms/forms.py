@@ -43,7 +43,8 @@ class TermsForm(forms.Form):
         if file and file.size > MOST_BYTES:
             raise ValidationError("This file is too big for term dates. Choose one of up to 1 MB")
         try:
-            return file and TermDates("\n".join(events_in(file)), near=timezone.localdate(), nation=self.nation)
+            text = "\n".join(events_in(file)) if file else ""
+            return file and TermDates(text, near=timezone.localdate(), nation=self.nation, is_a_calendar=True)
         except (ValueError, OverflowError, OSError) as problem:  # the last for a time zone that can't be looked up
             raise ValidationError("This isn’t a calendar file. Choose one that ends in .ics") from problem
 

@@ -36,10 +36,25 @@ DAY = re.compile(
 )
 # The "13" of "Monday 13 to Friday 17 October", whose month stands with the "17". Not the "1" of "Term 1".
 WITHOUT_MONTH = re.compile(
-    rf"""(?: (?<!term\ ) | (?<=half[\ -]term\ ) ) (?<![\d/.])({NUMBER})
-    (?=(?: (?:\s*[,&-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
+    rf"""(?: (?<!term\ ) | (?<=half[\ -]term\ ) ) (?<![\d/.])({NUMBER})(?!/\d\d?/)
+    (?=(?: (?:\s*[,&/+-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )
+# Other ways to write days, each with the same as DAY reads it.
+SPELLINGS = {
+    "[\u2010-\u2015−]": "-",
+    rf"(?<=\d )({MONTH})\.(?= *(?:-|to\b|20\d\d))": r"\1",  # 25 Oct. - 29 Oct.
+    rf" *\({WEEKDAY}\)": "",  # 25 October (Mon)
+    rf"\bthe ({NUMBER})\b": r"\1",  # Monday the 25th
+    rf"\b({NUMBER}) of (?={MONTH})": r"\1 ",  # 25th to 29th of October
+    rf"\bbetween ((?:{WEEKDAY} )?\d[^,]{{0,30}}?) and ": r"\1 to ",
+    r"\b(20\d\d)-(\d\d)-(\d\d)\b": r"\3/\2/\1",  # 2027-10-25
+    rf"\b({NUMBER})([ -])({MONTH})\2(?:20)?([23]\d)\b(?![ -]+{MONTH})": r"\1 \3 20\4",  # 25-Oct-27
+    rf"({NUMBER} )?\b({MONTH}) ({NUMBER})( *(?:[-&]|to|and) *)({NUMBER})(?![\w:./]| {MONTH})": (  # October 25-29
+        lambda found: found[0] if found[1] else found.expand(r"\2 \3\4 \2 \5")
+    ),
+}
+WITHOUT_YEAR = re.compile(r"(?<![\d/])(?!1/2\b)\d\d?/(?:0?[1-9]|1[0-2])\b")
 # The "3" of "INSET day 3 - Friday 12 February" and the "2" of "Spring 2 - 22 February", which count things.
 COUNTED = re.compile(
     rf"\b(?:(?:day|inset)\ \d(?=\ *[-,]\ *{WEEKDAY}) | (?:autumn|spring|summer)\ [12](?=\ *-))",
@@ -51,7 +66,7 @@ UNCLEAR = re.compile(rf"\b(?:day|inset) (\d) *[-,] *(\d\d?)(?:st|nd|rd|th)? +{MO
 MISSPELT = re.compile(rf"\b{WEEKDAY} +{NUMBER}\b(?: +[a-z]+)?", re.IGNORECASE)
 NUMBER_AND_WORD = re.compile(rf"\b{NUMBER} +([a-z]+)", re.IGNORECASE)
 # What stands between the first and the last day of a range.
-TO = {"-", "to", "until", "till", "through to", "up to and including"}
+TO = {"-", "to", "until", "till", "through", "through to", "up to and including"}
 # Why a school is closed if nobody says more.
 INSET = re.compile(r"(?:inset(?: days?)?)?", re.IGNORECASE)
 
@@ -72,12 +87,16 @@ def days_in(line, *, near, to=TO, in_order=True):
 
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
-    line = re.sub("[\u2010-\u2015−]", "-", line.replace("\xa0", " ").replace("\u200b", ""))
+    line = line.replace("\xa0", " ").replace("\u200b", "")
+    for written, same in SPELLINGS.items():
+        line = re.sub(written, same, line, flags=re.IGNORECASE)
     _refuse_unclear(line)
     line = WITHOUT_MONTH.sub(r"\1 \2", COUNTED.sub(r"\g<0>:", line))
     matches = list(DAY.finditer(line))
     if misspelt := _misspelt_in(DAY.sub("|", line)):
         raise ValueError(f"We can’t read “{misspelt[0]}”")
+    if not matches and (figures := WITHOUT_YEAR.search(line)):
+        raise ValueError(f"Write the month of “{figures[0]}” in words, or add its year")
     for match in matches:
         if match["year"] or match["figures"]:
             near, in_order = _date(match, near), True
@@ -172,7 +191,7 @@ def closed_days_in(text, *, today):
 
 
 def _bare(words):
-    return re.sub(r"(?:\band|&)\s*$", "", words).strip(" \t,;:.-–()•*")
+    return re.sub(r"(?:\band|&)\s*$", "", words).strip(" \t,;:.-–()•*/+")
 
 
 # --- term dates ---------------------------------------------------------------------------------------
@@ -203,7 +222,11 @@ MEANING = re.compile(
 TERM = re.compile(r"(?<!half[ -])(?<!mid[ -])\bterm\W*$", re.IGNORECASE)
 # The head of a table whose days are the last and the first at school, not those of the holidays between them.
 CLOSES_AND_REOPENS = re.compile(r"\bclos.*\bre-? ?open", re.IGNORECASE)
-WEEK = re.compile(r"\b(?:week (?:commencing|beginning|of)|w/c)\W*$", re.IGNORECASE)
+WEEK = re.compile(r"\b(?:week (?:commencing|beginning|of)|w/[bc])\W*$", re.IGNORECASE)
+# What a calendar calls a term or holidays, besides the words of MEANING.
+TERM_OR_HOLIDAYS = re.compile(
+    rf"\b(?:terms?|{SEASONS}|winter|christmas|easter|whit|vacation|tymor|gwyliau)", re.IGNORECASE
+)
 REPEATS = ", repeated"
 """Ends the line of an event that a calendar file repeats."""
 
@@ -212,11 +235,11 @@ class TermDates:
     """The `terms` that a text tells, not saved yet, and the lines `left_out`, each with the reason.
 
     Whether days are a term or holidays follows from how many they are, unless they are called a term: councils call
-    both "half term". Later lines correct earlier ones.
+    both "half term". Later lines correct earlier ones. What `is_a_calendar` also has weeks that are neither.
     """
 
-    def __init__(self, text, *, near, nation="ENG"):
-        self.left_out = []
+    def __init__(self, text, *, near, nation="ENG", is_a_calendar=False):
+        self.left_out, self._is_a_calendar = [], is_a_calendar
         self._near, self._nation, self._heading = near, nation, ""
         self._terms, self._holidays = [], []
         # Starts of terms whose end isn't said (yet), and the days after ends whose start isn't said.
@@ -234,6 +257,8 @@ class TermDates:
     def _read(self, line):
         if line.endswith(REPEATS):
             raise ValueError("We can’t read dates that repeat. Write the first and the last day")
+        if self._is_a_calendar and not (MEANING.search(line) or TERM_OR_HOLIDAYS.search(line)):
+            raise ValueError("Its name doesn’t say that it’s a term or a holiday")
         named = SEASON.match(line) or SCHOOL_YEAR.search(DAY.split(line)[0])
         found, rest = _days_in_row(line, self._heading, near=_middle_of(named[0]) if named else self._near)
         if not named and found and self._is_listed_below_its_term(found[0]):

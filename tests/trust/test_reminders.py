@@ -1,6 +1,6 @@
 """A reminder goes out when it helps, and an email that waits isn't thrown away while it's needed."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
@@ -189,3 +189,14 @@ def test_a_head_teacher_who_signs_up_late_doesnt_replace_their_successor(cast, n
     people.accept(offer, by=sitting)
 
     assert list(Post.objects.unanswered_heads_of(cast.ashworth)) == [successor]
+
+
+def test_a_second_address_is_not_invited_again_once_the_head_teacher_has_joined(cast, now):
+    school, ann = factories.school("Quiet Primary School"), factories.person()
+    first = people.offer(school, job="head", email=ann.email, name="Ann Lee", by=cast.officer)
+    now.shift(timedelta(days=2))
+    second = people.offer(school, job="head", email="office@quiet.example", name="Ann Lee", by=cast.officer)
+    people.accept(first, by=ann)
+    now.shift(timedelta(days=40))
+
+    assert second not in Post.objects.unanswered_heads_of(cast.ashworth)

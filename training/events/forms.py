@@ -1,5 +1,6 @@
 """One page that says all about an event."""
 
+import re
 from datetime import datetime
 
 from crispy_forms.layout import Fieldset, Row
@@ -33,6 +34,9 @@ class ProgrammeField(LinesField):
             at = TimeField(called=f"the time in line {number}").clean(said["at"])
         except ValidationError as error:
             raise ValidationError(error.messages) from error
+        evening = re.fullmatch(r"(\d\d?)(?:[:.]\d\d)? ?p.*", said["until"] or "", re.IGNORECASE)
+        if evening and said["at"].strip()[-1].isdigit() and 7 <= at.hour <= int(evening[1]) < 12:
+            at = at.replace(hour=at.hour + 12)  # "7 to 8pm"
         capacity = int(said["capacity"]) if said["capacity"] else None
         item = ProgrammeItem(at=at, title=said["title"].strip(), detail=said["detail"] or "", capacity=capacity)
         try:

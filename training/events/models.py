@@ -200,11 +200,11 @@ class ProgrammeItemQuerySet(models.QuerySet):
 class ProgrammeItem(models.Model):
     """A part of the day. People choose one of those that begin at the same time."""
 
+    TIME = r"(?:12\ ?)?(?:midday|noon)|\d{1,2}(?:[:.]?\d{2})?\s?(?:[ap]m\b|[ap]\.m\b\.?)?"
     LINE = re.compile(
-        r"""(?P<at>midday|noon|\d{1,2}(?:[:.]?\d{2})?\s?(?:[ap]m\b)?)
-        (?:\s*(?:to|[-–—])\s*(?:midday|noon|\d{1,2}(?:[:.]?\d{2})?\s?(?:[ap]m\b)?))?
+        rf"""(?P<at>{TIME})(?:\s*(?:to|[-–—])\s*(?P<until>{TIME}))?
         [\s:,–—-]+(?P<title>[^,]+?)(?:,\s*(?P<detail>.+?))?
-        (?:\s*\((?P<capacity>\d{1,4})(?:\ (?:places?|people))?\))?$""",
+        (?:\s*\((?P<capacity>\d{{1,4}})(?:\ (?:places?|people))?\))?$""",
         re.VERBOSE | re.IGNORECASE,
     )
     """ "11am Twenty words a week, Kasia Nowak, room 4 (24 places)"."""

@@ -5,7 +5,7 @@ from django.utils.text import capfirst
 
 from accounts.models import User
 from common import dates
-from common.forms import OWN_EMAIL, OWN_NAME, Choice
+from common.forms import OWN_EMAIL, OWN_NAME, Choice, EmailField
 from common.validators import refuse_invisible, refuse_links
 from common.wording import count
 
@@ -58,7 +58,7 @@ class GuestForm(TicketForm):
     name = forms.CharField(
         label="Your name", max_length=120, widget=OWN_NAME, validators=[refuse_links, refuse_invisible]
     )
-    email = forms.EmailField(
+    email = EmailField(
         label="Email address",
         max_length=254,
         widget=OWN_EMAIL,

@@ -1,0 +1,151 @@
+"""What people type, or paste from Word, Excel and Outlook, is read as they mean it, or else they are asked."""
+
+from datetime import date, time
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.http import QueryDict
+from django.utils.http import urlencode
+
+from clusters.forms import read_lines
+from clusters.joining.forms import InvitationsForm
+from common import dates
+from common.forms import EmailField, PoundsField, TimeField
+from meetings.agenda import actions as agenda
+from meetings.terms.forms import TermsForm
+from meetings.terms.reading import TermDates, closed_days_in
+from tests import factories
+from training.events.forms import ProgrammeField
+
+TODAY = date(2026, 11, 23)
+MOSS_BANK = "Moss Bank Primary School"
+AUTUMN = "Autumn term: 1 September 2027 to 17 December 2027"
+
+
+def invitations(cast, text):
+    return InvitationsForm(QueryDict(urlencode({"job": "head", "text": text})), {}, authority=cast.ashworth)
+
+
+@pytest.mark.parametrize(
+    ("text", "job"),
+    [
+        (f"School\tName\tEmail\tDesignation\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBusiness manager", "sbm"),
+        (f"School\tName\tEmail\tIs\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBursar", "sbm"),
+        (f"{MOSS_BANK}\tAnn Lee\tSBM\ta@b.uk", "sbm"),
+        (f"{MOSS_BANK}\tAnn Lee\t01204 333444\ta@b.uk", "head"),
+        (f"{MOSS_BANK}\tMrs\tAnn\tLee\ta@b.uk", "head"),
+        (f"School\tName\tSurname\tEmail\n{MOSS_BANK}\tAnn\tLee\ta@b.uk", "head"),
+        (f"Heads 2026\nSchool\tName\tEmail\n{MOSS_BANK}\tAnn Lee\ta@b.uk\u200b", "head"),
+    ],
+)
+def test_the_columns_of_a_list_of_people(cast, text, job):
+    form = invitations(cast, text)
+
+    assert form.is_valid(), form.errors
+    assert [(each["name"], each["job"], each["email"]) for each in form.invitations] == [("Ann Lee", job, "a@b.uk")]
+
+
+@pytest.mark.parametrize("cells", ["Ann Lee\ta@b.uk\toffice@b.uk", "Ann Lee\tOffice Manager\ta@b.uk"])
+def test_a_list_without_headings_is_asked_about_where_two_columns_look_alike(cast, cells):
+    form = invitations(cast, f"{MOSS_BANK}\t{cells}")
+
+    assert "several columns of one kind" in str(form.errors)
+    assert [(person.name, person.email) for person in form.people] == [("Ann Lee", "a@b.uk")]
+
+
+def test_each_urn_of_a_line_counts(cast):
+    lines = read_lines(cast.ashworth, f"{cast.moss_bank.urn}, {cast.ferndale.urn}\nURN {cast.brook_lane.urn}")
+
+    assert [line.school for line in lines] == [cast.moss_bank, cast.ferndale, cast.brook_lane]
+
+
+@pytest.mark.parametrize("text", ["4/5 January", "4th/5th January INSET", "January 4-5", "January 4th and 5th"])
+def test_two_closed_days(text):
+    assert closed_days_in(text, today=TODAY) == {date(2027, 1, 4): "INSET", date(2027, 1, 5): "INSET"}
+
+
+@pytest.mark.parametrize(
+    "days",
+    [
+        "October 25-29",
+        "w/b 25 October",
+        "25 Oct. - 29 Oct.",
+        "25 October (Mon) - 29 October (Fri)",
+        "25 October through 29 October",
+        "between 25 October and 29 October",
+        "Monday the 25th to Friday the 29th of October",
+        "25 Oct 27 - 29 Oct 27",
+        "25-Oct-27 to 29-Oct-27",
+        "2027-10-25 to 2027-10-29",
+    ],
+)
+def test_a_half_term(days):
+    read = TermDates(f"{AUTUMN}\nHalf term: {days}", near=TODAY)
+
+    assert [(term.first_day.day, term.last_day.day) for term in read.terms] == [(1, 22), (1, 17)]
+
+
+def test_days_in_figures_without_a_year_are_not_taken_for_a_heading():
+    [(_, why)] = TermDates(f"{AUTUMN}\nHalf term: 25/10 - 29/10", near=TODAY).left_out
+
+    assert why == "Write the month of “25/10” in words, or add its year"
+
+
+def test_a_week_in_a_calendar_is_no_holiday_unless_it_says_so():
+    events = [("Autumn 1", "20270901", "20271218"), ("Anti-Bullying Week", "20271115", "20271120")]
+    event = "BEGIN:VEVENT\nSUMMARY:{}\nDTSTART;VALUE=DATE:{}\nDTEND;VALUE=DATE:{}\nEND:VEVENT\n"
+    text = f"BEGIN:VCALENDAR\n{''.join(event.format(*each) for each in events)}END:VCALENDAR\n"
+
+    form = TermsForm(QueryDict("text="), {"file": SimpleUploadedFile("dates.ics", text.encode())}, nation="ENG")
+
+    assert form.is_valid()
+    assert (len(form.read.terms), len(form.read.left_out)) == (1, 1)
+
+
+@pytest.mark.parametrize(
+    ("line", "hour"),
+    [("7 – 8pm Meal", 19), ("7.00 p.m. Meal", 19), ("12 noon Meal", 12), ("9 to 1pm Meal", 9), ("11-12pm Meal", 11)],
+)
+def test_a_line_of_a_programme(line, hour):
+    [item] = ProgrammeField(longest=300).clean(line)
+
+    assert (item.at.hour, item.title) == (hour, "Meal")
+
+
+def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-02-11")
+
+    agenda.write(meeting, ["Approval of 2025-26 minutes", "a) Term 1 minutes", "3.1 Budget (10-15 mins)"])
+
+    assert list(meeting.agenda.values_list("text", "minutes")) == [
+        ("Approval of 2025-26 minutes", None),
+        ("Term 1 minutes", None),
+        ("Budget", 15),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("field", "text", "meant"),
+    [
+        (EmailField(), "Ann O’Neill <ann.o’neill@b.uk>;", "ann.o'neill@b.uk"),
+        (EmailField(), "mailto:a@b.uk\u202c", "a@b.uk"),
+        (TimeField(), "12 noon", time(12)),
+        (TimeField(), "2 p.m.", time(14)),
+        (TimeField(), "14:00hrs", time(14)),
+        (PoundsField(), "£ 1 250", 125_000),
+    ],
+)
+def test_a_single_box(field, text, meant):
+    assert field.clean(text) == meant
+
+
+@pytest.mark.parametrize(("field", "text"), [(PoundsField(), "12 50"), (EmailField(), "Ann <a@b.uk>; Tom <t@b.uk>")])
+def test_what_may_mean_two_things_is_refused(field, text):
+    with pytest.raises(ValidationError):
+        field.clean(text)
+
+
+@pytest.mark.parametrize("text", ["31-Aug-30", "31st August 2030"])
+def test_a_day_from_a_spreadsheet(text):
+    assert dates.day_typed(text) == date(2030, 8, 31)
