@@ -20,6 +20,7 @@ from clusters.schools.models import school_names
 from common.wording import listed
 
 NOBODY_TOLD = "Nobody was told, because nobody has signed up there yet. Please contact them."
+SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 ENOUGH_ORGANISERS = 2
 """With fewer, nobody stands in for the one who is away, and nobody is left to hand over when they go."""
 
@@ -244,11 +245,11 @@ def who_is_told(*groups):
 def groups_left_with(post):
     """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
     school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs that
-    they are leaving too don't count."""
+    they are leaving too don't count, and a governor's or clerk's counts only in groups that governors sit in."""
     others = _other_jobs(post).staying()
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
-    by_this = Membership.objects.filter(school=post.school_id).values("group")
-    by_others = Membership.objects.not_ended().filter(school__in=schools.values("school")).values("group")
+    by_this = _memberships_by(Post.objects.filter(pk=post.pk)).values("group")
+    by_others = _memberships_by(schools).not_ended().values("group")
     left = Group.objects.filter(Q(pk__in=by_this) | Q(managed_by__in=by_this))
     left = left.exclude(pk__in=by_others).exclude(managed_by__in=by_others, kind__in=PARTS)
     return left.exclude(authority__in=councils.values("authority"))
@@ -261,9 +262,16 @@ def gone_from(group, post):
 
 def other_jobs_end_on(group, post):
     """The last `ends_on` of the other jobs by which the person of `post` is in `group`; None if there is none."""
-    schools = Membership.objects.not_ended().filter(group__in=_drawn_on_by(group)).values("school")
-    others = _other_jobs(post).filter(Q(school__in=schools) | Q(authority=group.authority_id))
+    inside = Membership.objects.not_ended().filter(group__in=_drawn_on_by(group))
+    counts = ~Q(job__in=GOVERNORS) | Q(school__in=inside.filter(SEATS_GOVERNORS).values("school"))
+    others = _other_jobs(post).filter(Q(counts, school__in=inside.values("school")) | Q(authority=group.authority_id))
     return others.aggregate(last=Max("ends_on"))["last"]
+
+
+def _memberships_by(posts):
+    """The memberships by which `posts` at schools bring their people into groups."""
+    as_staff = Q(school__in=posts.exclude(job__in=GOVERNORS).values("school"))
+    return Membership.objects.filter(as_staff | SEATS_GOVERNORS, school__in=posts.values("school"))
 
 
 def _other_jobs(post):
@@ -383,10 +391,10 @@ def job_titles(people, schools=()):
 
 def main_posts(people, schools=()):
     """{person's id: the post by which they are known}. A post at one of `schools` comes first, then one at another
-    school, then one at an authority."""
+    school, then one at an authority. Being a governor or clerk elsewhere comes last."""
     posts = Post.objects.current().filter(user__in=people, group=None).select_related("school", "authority")
     posts = posts.only("user", "job", "group", "authority__name", *school_names("school")).order_by("starts_on", "pk")
-    posts = sorted(posts, key=lambda post: (not post.school, post.school not in schools))
+    posts = sorted(posts, key=lambda post: (post.school not in schools, post.has_term, not post.school))
     return {post.user_id: post for post in reversed(posts)}
 
 

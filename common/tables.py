@@ -13,8 +13,8 @@ CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, �
 
 
 def tables_of(file):
-    """The rows of each sheet of an uploaded `file`, or of its only table. Raises ValidationError, also on reaching a
-    sheet that is too long."""
+    """The rows of each visible sheet of an uploaded `file`, or of its only table. Raises ValidationError, also on
+    reaching a sheet that is too long."""
     if file.size > MOST_BYTES:
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
@@ -37,7 +37,8 @@ def _sheets(content):
         with zipfile.ZipFile(io.BytesIO(content)) as packed:
             if sum(part.file_size for part in packed.infolist()) > MOST_UNPACKED:
                 raise ValidationError("The file is too large. Choose a smaller one")
-        sheets = load_workbook(io.BytesIO(content), read_only=True, data_only=True).worksheets
+        book = load_workbook(io.BytesIO(content), read_only=True, data_only=True)
+        sheets = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
         return [list(islice(sheet.values, 2 * MOST_ROWS)) for sheet in sheets]

@@ -145,5 +145,5 @@ def has_last_name(person, name):
 def bare_address(text):
     """The email address of `text` as it's copied from Outlook or Word: "Ann O’Neill <ann.o’neill@example.sch.uk>;"."""
     text = "".join(sign for sign in text if unicodedata.category(sign) != "Cf").strip().rstrip(".,;")
-    named = re.fullmatch(r"[^<>]*<([^<>]+)>", text)
+    named = re.fullmatch(r"[^<>@]*<([^<>]+)>", text)
     return (named[1] if named else text).removeprefix("mailto:").replace("’", "'")

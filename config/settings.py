@@ -316,9 +316,9 @@ ACCOUNT_RATE_LIMITS = {
     "contact": "30/h/ip,3/h/key",
     # Requests for a governor group; the key is the cluster, the address that was typed and where from.
     "ask_group": "30/h/ip,3/h/key",
-    # Places at an event for people without an account; the key is the event, the address and where from. A whole staff
-    # room may book from one connection.
-    "book_event": "100/h/ip,3/h/key",
+    # Places at an event for people without an account; the key is the event, the address and where from. All schools of
+    # a council may book from one connection.
+    "book_event": "1000/h/ip,3/h/key",
 }
 MFA_ADAPTER = "accounts.adapter.TwoStepAdapter"
 MFA_FORMS = {

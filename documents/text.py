@@ -20,6 +20,8 @@ PARTS = re.compile(r"word/document\.xml|ppt/slides/slide\d+\.xml|xl/sharedString
 PARAGRAPHS = {"p", "h", "si"}
 # What a reader doesn't see as the text: tracked deletions, comments, field codes, and a second copy of each text box.
 NOT_SHOWN = {"del", "moveFrom", "tracked-changes", "annotation", "instrText", "Fallback"}
+NOT_SHOWN |= {"posOffset", "align", "pctWidth", "pctHeight"}  # where a picture floats
+STRUCK_OUT_OR_HIDDEN = {"strike", "dstrike", "vanish"}
 GAPS = {"tab": " ", "s": " ", "br": "\n", "cr": "\n", "line-break": "\n", "noBreakHyphen": "-"}
 
 
@@ -71,10 +73,15 @@ def _lines_of(part):
 
 
 def _words_in(element):
-    if _name_of(element) in NOT_SHOWN:
+    if _name_of(element) in NOT_SHOWN or (_name_of(element) == "r" and _is_struck_out_or_hidden(element)):
         return ""
     inside = "".join(_words_in(child) + (child.tail or "") for child in element)
     return GAPS.get(_name_of(element), "") + (element.text or "") + inside
+
+
+def _is_struck_out_or_hidden(run):
+    looks = [look for look in run.iterfind("{*}rPr/*") if _name_of(look) in STRUCK_OUT_OR_HIDDEN]
+    return any(not {"0", "false", "off"} & set(look.attrib.values()) for look in looks)
 
 
 def _name_of(element):

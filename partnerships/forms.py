@@ -9,6 +9,9 @@ from common.editing import SharedForm
 from common.forms import Choice, EmailField, LinesField, MarkdownField
 from common.validators import refuse_links
 
+MOST_TICKED = 12
+"""Of more schools, a working party needs only a few."""
+
 
 class SetUpForm(GroupForm):
     """A new partnership and its first organiser."""
@@ -103,4 +106,5 @@ class WorkingPartyForm(GroupForm):
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["schools"].queryset = schools
-        self.initial["schools"] = [school.pk for school in schools]
+        if len(schools) <= MOST_TICKED:
+            self.initial["schools"] = [school.pk for school in schools]

@@ -5,6 +5,7 @@ import zlib
 from crispy_forms.layout import Row
 from django import forms
 from django.core.exceptions import ValidationError
+from openpyxl.cell.cell import ERROR_CODES
 
 from clusters.forms import LEAVE_OUT
 from clusters.lists import people
@@ -30,7 +31,7 @@ class ListForm(forms.Form):
     file = forms.FileField(
         label="Or upload the spreadsheet",
         required=False,
-        help_text="CSV or XLSX, up to 5 MB. It isn’t kept",
+        help_text="CSV or XLSX, up to 5 MB. We read its first sheet, and don’t keep it",
         widget=forms.FileInput({"accept": ".csv,.txt,.tsv,.xlsx"}),
     )
 
@@ -130,12 +131,18 @@ class ListForm(forms.Form):
         return cleaned
 
 
+def _as_pasted(cell):
+    """On one line. A quotation mark at its start would open a cell that swallows the next rows."""
+    text = " ".join(str(cell or "").split())
+    return "" if text in ERROR_CODES else text.replace('"', "”") if text.startswith('"') else text
+
+
 def _rows(data, files):
     """What was sent, with the text of an uploaded file in its place, and its rows."""
     data = data.copy()
     if file := (files or {}).get("file"):
         table = next((rows for rows in tables_of(file) if rows), [])
-        lines = ("\t".join(" ".join(str(cell or "").split()) for cell in row) for row in table)
+        lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)
     rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(cell.strip() for cell in row)]
     return data, rows

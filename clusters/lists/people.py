@@ -30,8 +30,8 @@ HEADINGS = {
     "urn": r"urn|seed",
     "number": r"dfe|laestab|(?<!phone )number",
     "first": r"first|forename|given",
-    "last": r"last|surname|family",
-    "job": r"roles?|post(?! code)|job|position|designation",
+    "last": r"^last$|surname|(last|family)[ -]?names?",
+    "job": r"roles?|post(?! code)|job|position|designation|responsibility",
     "school": r"school|academy|establishment|organisation",
     "": r"^(?!.*name).*title$",  # Mr or Mrs
     "name": r"name|head|head ?teacher|principal|contact",
@@ -73,10 +73,12 @@ class Person:
 
 
 def without_title(rows, headings=HEADINGS):
-    """`rows` without the lines of one cell that stand above their headings."""
-    title = list(takewhile(lambda row: sum(bool(cell.strip()) for cell in row) == 1, rows))
+    """`rows` without the short lines that stand above their headings."""
+    widths = [sum(bool(cell.strip()) for cell in row) for row in rows]
+    title = list(takewhile(lambda width: width < min(3, max(widths)), widths))
     table = rows[len(title) :]
-    return table if table and _are_headings(table[0], headings) else rows
+    is_title = not any("@" in cell for row in rows[: len(title)] for cell in row)
+    return table if is_title and _are_headings(table[0], headings) else rows
 
 
 def kinds_of(rows, headings=HEADINGS, content=CONTENT):
@@ -85,8 +87,8 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     columns = [[row[number].strip() if number < len(row) else "" for row in rows] for number in range(width)]
     if _are_headings(rows[0], headings):
         named = [_by_heading(cells[0], headings) for cells in columns]
-        for number, (_, *cells) in enumerate(columns):
-            if not named[number] and "job" not in named:  # "Title" may mean Mr or Mrs, or a job
+        for number, (heading, *cells) in enumerate(columns):
+            if heading.lower() == "title" and "job" not in named:  # it may mean Mr or Mrs, or a job
                 named[number] = _job_if_any(cells)
         return named, True
     kinds = [_by_content([cell for cell in cells if cell], content) for cells in columns]
@@ -164,7 +166,8 @@ def people_of(rows, kinds, authority, job):
 def _name_in(row):
     """Beside "Surname", a column "Name" holds the first name or the whole."""
     name, last = row.get("name") or row.get("first", ""), row.get("last", "")
-    return name if last.casefold() in row.get("name", "").casefold() else f"{name} {last}".strip()
+    is_whole = f" {last} ".casefold() in f" {row.get('name', '')} ".casefold()
+    return name if is_whole else f"{name} {last}".strip()
 
 
 JOBS = {job.label.lower(): job for job in SCHOOL_JOBS}

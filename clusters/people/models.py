@@ -17,6 +17,7 @@ from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import (
     AT_PARTNERS,
     AUTHORITY_JOBS,
+    BOARD,
     GOVERNORS,
     GROUP_JOBS,
     OVERSEERS,
@@ -80,6 +81,16 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
     def not_expired(self):
         """Those offered so lately that their person can still accept them."""
         return self.offered().filter(offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
+
+    def of_staff(self):
+        """Without those of governors, who don't work at their school."""
+        return self.exclude(job__in=BOARD)
+
+    def at_same_school(self, post):
+        """The other jobs that the person of `post` has at its school, and isn't leaving."""
+        return (
+            self.not_ended().accepted().staying().filter(user=post.user_id, school=post.school_id).exclude(pk=post.pk)
+        )
 
     def leading_a_school(self):
         """Those whose people lead a school today, and can leave a note for the next person."""

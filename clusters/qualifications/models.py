@@ -10,6 +10,7 @@ from django.db.models.lookups import IExact
 from django.utils import timezone
 
 from clusters.people.models import Post
+from clusters.permissions.table import BOARD
 
 PERSON = settings.AUTH_USER_MODEL
 DAYS_OF_NOTICE = 60
@@ -127,3 +128,12 @@ class Qualification(models.Model):
     @property
     def is_due_soon(self):
         return self.renew_by is not None and self.renew_by <= timezone.localdate() + timedelta(days=DAYS_OF_NOTICE)
+
+    def counts_at(self, posts):
+        """The ids of the schools where it counts, given its holder's `posts` at schools. What someone needs for their
+        job doesn't count where they are only a governor."""
+        if not self.user_id:
+            return {self.school_id}
+        everywhere = {post.school_id for post in posts}
+        works_at = {post.school_id for post in posts if post.job not in BOARD}
+        return works_at | (everywhere & {self.school_id}) if works_at else everywhere

@@ -32,7 +32,8 @@ class PanelForm(SharedForm, forms.Form):
     def __init__(self, *args, budget, **kwargs):
         super().__init__(*args, **kwargs)
         seated = members.seated_posts(budget.group)
-        posts = {post.pk: post for posts in seated.values() for post in posts if post.has_holder}
+        once = {(post.user_id, post.school_id): post for posts in seated.values() for post in posts if post.has_holder}
+        posts = {post.pk: post for post in once.values()}
         # Whoever has moved to another school decides nothing until they are ticked again.
         there = {(member.person_id, member.school_id): member for member in budget.panel.all()}
         sitting = {pk: there[key] for pk, post in posts.items() if (key := (post.user_id, post.school_id)) in there}

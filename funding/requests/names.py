@@ -18,7 +18,6 @@ WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.
 MONTH_FIRST = r"[a-z]{3,9}\.? \d{1,2}(?:st|nd|rd|th)?,? (?:19|20)\d\d"
 # It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".
 DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR}|{MONTH_FIRST})\b)", re.IGNORECASE)
-"""What turns "3 Sep 2019" into "3rd of Sept, 2019"."""
 WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")

@@ -50,6 +50,14 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
 
 
 @transaction.atomic
+def end(post, *, leaves_nobody=False, by):
+    """End `post` in a group or at a council today. Whoever is then out of the group no longer takes its notes."""
+    people.end(post, leaves_nobody=leaves_nobody, by=by)
+    if post.group_id and post.user not in members.who_is_told(post.group):
+        minutes.release(post.user, post.group, since=timezone.localdate())
+
+
+@transaction.atomic
 def write_note(post, *, note):
     """Keep what the next person who has the job of `post` should know. It stays out of the school's history:
     colleagues may not know yet that someone is leaving."""

@@ -9,11 +9,12 @@ from django.utils.html import format_html, format_html_join
 import ledger.home
 import resources.home
 import training.home
+from clusters import members
 from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import BOARD, Job, Permission
+from clusters.permissions.table import GOVERNORS, Job, Permission
 from common import dates
 from common.pages import form_page
 from common.wording import count
@@ -36,7 +37,7 @@ def end_post(request, post):
     return form_page(
         request,
         EndForm(request.POST or None, leaves_nobody=is_last and is_officer),
-        lambda form: people.end(post, **form.cleaned_data, by=request.user),
+        lambda form: actions.end(post, **form.cleaned_data, by=request.user),
         refusal=refusal,
         stops=True,
         back=_back(post, by=request.user),
@@ -104,8 +105,9 @@ def _leave(request, post):
 
 def _passes_on(post):
     """(text, detail) of what waits for the person of `post` now, and then for whoever leads the school. Nothing for
-    someone who works at another school too, and keeps what concerns that."""
-    if len(roles_of(post.user).jobs) > 1:
+    a governor, or for someone who works at another school too and keeps what concerns that."""
+    works_at = [school for school, jobs in roles_of(post.user).jobs.items() if jobs - {*GOVERNORS}]
+    if post.has_term or len(works_at) > 1:
         return []
     of_school = [each for each in training.home.waiting_for(post.user) if not isinstance(each.about, Group)]
     things = [*ledger.home.waiting_for(post.user), *of_school]
@@ -120,6 +122,9 @@ def _ending(post, *, by):
     no_head = post.job == Job.HEAD and not Post.objects.current().beside(post).exists()
     first = [f"{post.school} will have no {post.job_in_text} here until the next one accepts"] if no_head else []
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
+    if post.school_id:
+        last += [f"The role as {each.title} ends too" for each in members.offices_that_end_with(post)]
+        last += [f"The role as {each.title} goes on" for each in Post.objects.at_same_school(post)]
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.school_id and _is_shared_through(post):
@@ -148,10 +153,7 @@ def _ending(post, *, by):
 def _is_shared_through(post):
     """Whether other schools share the person of `post`, who has no other job at its school that goes on."""
     shared = SharedPerson.objects.of_person(post.user_id).employed_by(post.school).not_ended()
-    staying = post.user.posts.not_ended().accepted().staying()
-    return shared.exists() and all(
-        each == post or each.school_id != post.school_id or each.job in BOARD for each in staying
-    )
+    return shared.exists() and not Post.objects.at_same_school(post).of_staff().exists()
 
 
 def _withdrawing(post):

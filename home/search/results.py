@@ -25,6 +25,8 @@ SEEN_IN_A_GROUP = {
     "groups": Permission.GROUP_VIEW,
 }
 """Which permission opens what: everything else that one may see in a group, one may only with GROUP_VIEW."""
+ASKING = {"what", "when", "was", "did", "we", "about", "agree", "agreed", "decide", "decided", "decision", "minutes"}
+"""Words of a question, which its answer needn't have."""
 MOST_SCHOOLS = 100
 """So many schools are found, however many have such a name."""
 START, END = "\ue000", "\ue001"
@@ -49,27 +51,42 @@ class Search:
             return
         self.groups, self.may_open = _open_to(user)
         self._find(typed, only, show)
-        if not self.numbers and (words := self._likely_words()) != self.words:
-            self.words, self.meant = words, " ".join(words)
-            self._find(self.meant, only, show)
+        for words in () if self.numbers else self._other_words():
+            self._find(" ".join(words), only, show)
+            if self.numbers:
+                self.meant = " ".join(words)
+                break
+
+    def _other_words(self):
+        """What else may have been meant: the subject of a question, two words as one, and another spelling."""
+        typed = self.words
+        subject = [word for word in typed if word.lower() not in ASKING] or typed
+        if subject != typed:
+            yield subject
+        if len(subject) == 2:
+            yield ["".join(subject)]
+        if (likely := self._likely_words(subject)) != subject:
+            yield likely
 
     def _find(self, typed, only, show):
-        wanted = typed if URN.fullmatch(typed) else " ".join(self.words)  # a number may have a hyphen
+        wanted = typed if URN.fullmatch(typed) else " ".join(re.findall(r"\w+", typed))  # a number may have a hyphen
         schools = School.objects.mentioned_in(wanted).values_list("pk", flat=True)
         self.may_open["schools"] = list(schools[:MOST_SCHOOLS])
         asked = {"query": _query(typed), "only": only, "show": show, "group": self.group}
+        asked["letters"] = typed.upper() if re.fullmatch(r"[A-Za-z]{2}", typed) else ""
         for kind, number, is_shown, *about in _ask(FIND, self.may_open | asked | QUOTED):
             self.numbers[kind] = number
             if is_shown:
                 self.results.append(Result(kind, *about, groups=self.groups))
 
-    def _likely_words(self):
-        """The typed words, each as it is written in a title that the person may open."""
-        typed = " ".join(self.words)
+    def _likely_words(self, words):
+        """`words`, each as it is written in a title that the person may open."""
+        typed = " ".join(words)
         titles = [title for (title,) in _ask(TITLES, self.may_open | {"typed": typed})]
         titles += School.objects.named_like(typed).values_list("name", flat=True)[:MOST_SCHOOLS]
         known = {word for title in titles for word in re.findall(r"\w+", title.lower())}
-        return [next(iter(get_close_matches(word.lower(), known, n=1, cutoff=0.7)), word) for word in self.words]
+        known |= {word for title in titles for word in re.findall(r"\w+-\w+", title.lower())}
+        return [next(iter(get_close_matches(word.lower(), known, n=1, cutoff=0.7)), word) for word in words]
 
 
 def _query(typed):

@@ -112,7 +112,10 @@ WITH meeting AS MATERIALIZED (
 FIND = """, found AS (
     SELECT DISTINCT ON (one) *, weight * ts_rank(words, to_tsquery('english', %(query)s), 1) AS likeness
     FROM open
-    WHERE (%(query)s = '' OR words @@ to_tsquery('english', %(query)s)) AND (%(group)s = 0 OR group_id = %(group)s)
+    WHERE (%(group)s = 0 OR group_id = %(group)s) AND (
+        %(query)s = '' OR words @@ to_tsquery('english', %(query)s)
+        OR %(letters)s <> '' AND title ~ ('[[:<:]]' || %(letters)s || '[[:>:]]')
+    )
     ORDER BY one, likeness DESC
 ), placed AS (
     SELECT *, count(*) OVER (PARTITION BY kind) AS number,
@@ -126,7 +129,7 @@ SELECT kind, number, %(only)s IN ('', kind) AND place <= %(show)s, state, page, 
 FROM placed WHERE place_in_kind = 1 OR place <= %(show)s ORDER BY place
 """
 """Follows OPEN: how many rows of each kind match, and what the list says of the first. Without words, all of them do; a
-`group` of 0 means any."""
+`group` of 0 means any. Two `letters` are also looked for in titles, because PostgreSQL takes "IT" for "it"."""
 
 TITLES = """
 SELECT title FROM open WHERE word_similarity(%(typed)s, title) > 0.3

@@ -21,12 +21,12 @@ from meetings.models import Meeting
 from outbox import actions as outbox
 
 WITH_MINUTES = re.compile(
-    r"""(\W*\w.*?) [\s,:;(–-]+ (?<!\d[–-]) (?<!\bterm\ ) (?<!\bpart\ )
+    r"""(\W*\w.*?) [\s,:;(–-]+ (?<!\d[–-]) (?!\d\ minutes(?<=(?:term|part)\ \d\ minutes))
     (?:\d?[05][–-])? (\d{1,3}) \ ?min(?:s|utes?)? \)?\.?""",
     re.IGNORECASE | re.VERBOSE,
 )
 """A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
-MARKER = re.compile(r"^(?:\d\d?[.)]|\d\.\d(?= [A-Z])|[a-z]\)|[•·*o\uf0a7\uf0b7–-]) +")
+MARKER = re.compile(r"^(?:\d\d?[.)]|[a-z]\)|[•·*o\uf0a7\uf0b7–-]) +")
 """The number or bullet of a line that was pasted from a list. The agenda has its own."""
 
 

@@ -80,7 +80,7 @@ def write(meeting, notes, *, unanswered=(), by):
 
     `unanswered` has (id, text) of what the page sent before without hearing back. If that is stored, it's their own.
 
-    Raises ValidationError once the minutes are agreed, and for a note that is too long.
+    Raises ValidationError once the minutes are agreed, for a note that is too long, and for an item that was held over.
     """
     typed = {pk: texts for pk, texts in notes.items() if texts[0] != texts[1]}
     if not typed:
@@ -88,7 +88,10 @@ def write(meeting, notes, *, unanswered=(), by):
     if any(len(text.replace("\r\n", "\n")) > LONGEST_NOTE for _, text in typed.values()):
         raise ValidationError(f"A note can have {LONGEST_NOTE:,} characters. Shorten it, or put the rest into a paper.")
     meeting = lock_minutes(meeting, by=by)
-    for item in meeting.agenda.accepted().filter(pk__in=typed).select_related("note"):
+    items = meeting.agenda.accepted().select_related("note").in_bulk(typed)
+    if meeting.minutes.sent_at and (lost := [typed[pk][1] for pk in typed if pk not in items]):
+        raise ValidationError(f"Someone has held this item over to the next meeting. Put “{lost[0]}” under another.")
+    for item in items.values():
         note = item.note if hasattr(item, "note") else Note(item=item)
         shown, text = typed[item.pk]
         is_own = (item.pk, note.text) in unanswered

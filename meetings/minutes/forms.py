@@ -2,6 +2,7 @@
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.utils.functional import cached_property
 
 from accounts.models import User
 from common.editing import SharedForm
@@ -157,7 +158,7 @@ class PasteForm(forms.Form):
             raise ValidationError("Paste your notes, or choose a file")
         return cleaned
 
-    @property
+    @cached_property
     def lines(self):
         """What was pasted, and the paragraphs of the file."""
         file, lines = self.cleaned_data["file"], self.cleaned_data["text"].splitlines()
@@ -172,10 +173,10 @@ class FoundForm(forms.Form):
     marks_optional = False
     is_wanted = forms.BooleanField(label="Add this", required=False)
     is_action = forms.BooleanField(required=False, widget=forms.HiddenInput)
-    item = forms.ModelChoiceField(AgendaItem.objects.none(), widget=forms.HiddenInput)
     text = forms.CharField(max_length=300, required=False)
     owner = forms.ModelChoiceField(None, label="Who", required=False)
     due_on = forms.DateField(label="By", required=False, widget=DayInput, validators=[refuse_unlikely])
+    item = forms.ModelChoiceField(AgendaItem.objects.none(), label="Under which item", empty_label=None)
 
     def __init__(self, *args, items, people, **kwargs):
         super().__init__(*args, **kwargs)

@@ -12,15 +12,23 @@ from meetings.models import AgendaItem, Followup
 THEN_WHAT = r"(?: ?[:–]| -|- ) ?(?P<what>.+)"  # but not the hyphen of "decision-making"
 DECISION = re.compile(rf"(?:agreed|decided|decision|resolved){THEN_WHAT}", re.IGNORECASE)
 ACTION = re.compile(rf"(?P<before>.*?)\baction{THEN_WHAT}", re.IGNORECASE)
+NO_ACTION = re.compile(
+    r"\b(?:no|no further|strike|industrial|legal|disciplinary) action\b|\baction\W+(?:none|n/a)\b", re.I
+)
+ONLY_NAMES = re.compile(r"(?:[Aa]ll \w+|(?:[A-Z][\w’']*|and|&)(?:[ ,./]+(?:[A-Z][\w’']*|and|&))*)?(?:,? ?\bby .*)?")
+TITLES = {"Mr", "Mrs", "Ms", "Miss", "Mx", "Dr"}
 BY = re.compile(
     r",?\s*\bby\s+(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
-    rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)})|/(?P<month>\d{{1,2}}))\b"
-    r"(?:[\s/]+(?P<year>\d{4}))?",
+    rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)}|sept)"
+    r"|(?:/(?!(?<=by 1/)2 an? )|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"
+    r"(?:(?:[\s/.]+20|[/.])(?P<year>\d\d)\b)?",
     re.IGNORECASE,
 )
 MOST_SUGGESTIONS = 100
 """Nobody confirms more on one page. What follows stays in the notes."""
 NUMBERED = re.compile(r"^[\s\d.)•*–-]+")
+BULLETS = ("•", "*", "–", "-")
+AROUND_A_HEADING = re.compile(r"^(?:item \d+:?|[a-z]\)) |(?::| \([A-Z]{2,3}\))$", re.IGNORECASE)
 QUANTITY = re.compile(r"(?:[\s\d.)•*–-]*\s)?(?:\d+ \w|[\d.]*\d[ -]?[a-z]|\d+[,:/%])")
 """The number in "2 TAs", "1.5 days", "2nd quote" or "1,000 leaflets" belongs to the words; "3." and "4.2" don't."""
 LONGEST_ACTION = Followup._meta.get_field("text").max_length
@@ -55,15 +63,17 @@ def read(lines, items, rows, *, day):
     """The Notes that `lines` amount to, for the agenda `items` of a meeting on `day`. `rows`: its schools, to find who
     is meant. A line that names an item begins it."""
     notes, item, last_sentences = Notes(), items[0], {}
-    for line in filter(None, (" ".join(line.split()) for line in lines)):
+    lines = list(filter(None, (" ".join(line.split()) for line in lines)))
+    has_headings = any(_item_named(line, items) for line in lines if not line.startswith(BULLETS))
+    for line in lines:
         plain = NUMBERED.sub("", line)
-        if heading := _item_named(line, items):
+        if (heading := _item_named(line, items)) and not (has_headings and line.startswith(BULLETS)):
             item = heading
         elif len(notes.suggestions) == MOST_SUGGESTIONS:
             notes.about.setdefault(item, []).append(line)
         elif decision := DECISION.fullmatch(plain):
             notes.suggestions.append(Suggestion(item, decision["what"]))
-        elif action := ACTION.fullmatch(plain):
+        elif (action := ACTION.fullmatch(plain)) and not NO_ACTION.search(plain, max(action.end("before") - 15, 0)):
             suggestion, has_it_all = _action(item, action, last_sentences.get(item), rows, day)
             notes.suggestions.append(suggestion)
             before = action["before"].strip(" ,(")
@@ -81,8 +91,13 @@ def read(lines, items, rows, *, day):
 
 def _item_named(line, items):
     """The one of `items` that `line` names after any number of its own. An item may begin with one: "2027 budget"."""
-    named = [each for each in items if line.casefold().endswith(each.text.casefold())]
-    named = [each for each in named if not NUMBERED.sub("", line[: -len(each.text)])]
+    bare = AROUND_A_HEADING.sub("", line)
+    named = [
+        each
+        for text in (line, bare, re.sub(r"\bAOB$", "Any other business", bare))
+        for each in items
+        if text.casefold().endswith(each.text.casefold()) and not NUMBERED.sub("", text[: -len(each.text)])
+    ]
     return max(named, key=lambda each: len(each.text), default=None)
 
 
@@ -91,8 +106,9 @@ def _action(item, found, last_sentence, rows, day):
     before them: "Ask for quotes. Action: Moss Bank, by 15 January"."""
     by, what = BY.search(found["what"]), BY.sub("", found["what"])
     owner, called = _person_in(what, rows)
-    rest = re.sub(rf"\b{re.escape(called)}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
-    if len(rest.split()) > 1:
+    name = re.escape(called).replace("'", "['’]")
+    rest = re.sub(rf"\b{name}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
+    if len(rest.split()) > 1 and not (found["before"].strip() and ONLY_NAMES.fullmatch(rest)):
         text, has_the_words = BY.sub("", found["what"], count=1).strip(" ,."), True  # a second date stays in it
     else:
         text = found["before"].strip(" ,(") or last_sentence or rest
@@ -103,29 +119,29 @@ def _action(item, found, last_sentence, rows, day):
 
 
 def _person_in(text, rows):
-    """(who is meant, by which name); of the names that mean one person, that with which `text` begins, or else the
-    longest."""
-    people = defaultdict(set)
+    """(who is meant, by which name); of the names that mean one person, the longest with which `text` begins, or else
+    one that stands apart, as in "Book the hall (Moss Bank)". Whoever is only sent something isn't meant."""
+    people, text = defaultdict(set), text.replace("’", "'")
     for row in (row for row in rows if row.person):
         for name in _beginnings(str(row.person)) | {each for each in _beginnings(str(row.school)) if len(each) > 3}:
             people[name].add(row.person)
     for name in sorted(people, key=lambda name: (text.lstrip().startswith(name), len(name)), reverse=True):
-        if len(people[name]) == 1 and re.search(rf"\b{re.escape(name)}\b", text):
+        if len(people[name]) == 1 and re.search(rf"(?:^|[(,.:–-]) *{re.escape(name)}\b", text):
             return people[name].pop(), name
     return None, ""
 
 
 def _beginnings(name):
     """What people say for short: {"Moss", "Moss Bank", "Moss Bank Primary", …}."""
-    words = name.split()
-    return {" ".join(words[:number]) for number in range(1, len(words) + 1)}
+    words = name.replace("’", "'").split()
+    return {" ".join(words[:number]) for number in range(1, len(words) + 1)} - TITLES
 
 
 def _day_of(found, *, after):
     """The day that was found; without a year, the first one from the meeting on."""
     months = [month[:3] for month in MONTHS]
     month = months.index(found["name"][:3].lower()) + 1 if found["name"] else int(found["month"])
-    for year in [int(found["year"])] if found["year"] else (after.year, after.year + 1):
+    for year in [2000 + int(found["year"])] if found["year"] else (after.year, after.year + 1):
         try:
             day = date(year, month, int(found["day"]))
         except ValueError:

@@ -107,6 +107,8 @@ def send(request, meeting):
     seated = members.seated_posts(meeting.group).items()
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
+    if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
+        to_hold_over = to_hold_over.accepted()  # a note-taker accepts no suggestion
     return form_page(
         request,
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
@@ -328,6 +330,7 @@ def notes_from_word(request, meeting):
             initial=[{"item": item.pk, "text": "\n".join(lines)} for item, lines in read.about.items()],
             form_kwargs={"items": items},
         )
+        page["may_be_confidential"] = any("confidential" in line.lower() for line in form.lines)
         return render(request, "meetings/minutes/found.html", page | {"forms": [found, notes]})
     return form_page(
         request,

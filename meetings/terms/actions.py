@@ -81,7 +81,7 @@ def copy_terms(authority, *, to):
     )
 
 
-def carry_over(schools, *, old, new):
+def change_calendar(schools, *, old, new):
     """For `schools` that have moved from the authority `old` to `new`: keep their recent holidays as closed days, so
     that last month's shared staff aren't charged for them, and tell their leaders which days to come differ. The caller
     opens the transaction."""

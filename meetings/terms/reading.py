@@ -25,6 +25,7 @@ WEEKDAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 WEEKDAY = r"(?:mon|tue(?:s)?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b[.,]*"
 MONTH = rf"(?:{'|'.join(f'{name[:3]}(?:{name[3:]})?' for name in MONTHS)}|sept)\b"
 NUMBER = r"\d\d?(?:st|nd|rd|th)?"
+UNIT = r"(?:days?|weeks?|noon|midday|[ap]\.?m)\b"
 DAY = re.compile(
     rf"""(?:\b(?P<weekday>{WEEKDAY})\s+)?(?<!\d)
     (?: (?P<number>{NUMBER})\ +(?:of\ +)?(?P<month>{MONTH})
@@ -36,7 +37,7 @@ DAY = re.compile(
 )
 # The "13" of "Monday 13 to Friday 17 October", whose month stands with the "17". Not the "1" of "Term 1".
 WITHOUT_MONTH = re.compile(
-    rf"""(?: (?<!term\ ) | (?<=half[\ -]term\ ) ) (?<![\d/.])({NUMBER})(?!/\d\d?/)
+    rf"""(?: (?<!term\ )(?<!terms\ ) | (?<=half[\ -]term\ ) ) (?<![\d/.])({NUMBER})(?!/\d\d?/)
     (?=(?: (?:\s*[,&/+-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )
@@ -49,8 +50,9 @@ SPELLINGS = {
     rf"\b({NUMBER}) of (?={MONTH})": r"\1 ",  # 25th to 29th of October
     rf"\bbetween ((?:{WEEKDAY} )?\d[^,]{{0,30}}?) and ": r"\1 to ",
     r"\b(20\d\d)-(\d\d)-(\d\d)\b": r"\3/\2/\1",  # 2027-10-25
-    rf"\b({NUMBER})([ -])({MONTH})\2(?:20)?([23]\d)\b(?![ -]+{MONTH})": r"\1 \3 20\4",  # 25-Oct-27
-    rf"({NUMBER} )?\b({MONTH}) ({NUMBER})( *(?:[-&]|to|and) *)({NUMBER})(?![\w:./]| {MONTH})": (  # October 25-29
+    rf"\b(\d\d?)-({MONTH})-(?:20)?(\d\d)\b(?!-{MONTH})": r"\1 \2 20\3",  # 25-Oct-27
+    rf"(\d {MONTH}) (\d\d)( (?:-|to) \d\d? {MONTH}) \2$": r"\1 20\2\3 20\2",  # 25 Oct 27 - 29 Oct 27
+    rf"({NUMBER} )?\b({MONTH}) ({NUMBER})( *(?:[-&]|to|and) *)({NUMBER})(?![\w:./]| (?:{MONTH}|{UNIT}))": (  # Oct 25-29
         lambda found: found[0] if found[1] else found.expand(r"\2 \3\4 \2 \5")
     ),
 }
@@ -95,7 +97,7 @@ def days_in(line, *, near, to=TO, in_order=True):
     matches = list(DAY.finditer(line))
     if misspelt := _misspelt_in(DAY.sub("|", line)):
         raise ValueError(f"We can’t read “{misspelt[0]}”")
-    if not matches and (figures := WITHOUT_YEAR.search(line)):
+    if not matches and not YEAR.search(line) and (figures := WITHOUT_YEAR.search(line)):
         raise ValueError(f"Write the month of “{figures[0]}” in words, or add its year")
     for match in matches:
         if match["year"] or match["figures"]:
@@ -225,7 +227,8 @@ CLOSES_AND_REOPENS = re.compile(r"\bclos.*\bre-? ?open", re.IGNORECASE)
 WEEK = re.compile(r"\b(?:week (?:commencing|beginning|of)|w/[bc])\W*$", re.IGNORECASE)
 # What a calendar calls a term or holidays, besides the words of MEANING.
 TERM_OR_HOLIDAYS = re.compile(
-    rf"\b(?:terms?|{SEASONS}|winter|christmas|easter|whit|vacation|tymor|gwyliau)", re.IGNORECASE
+    rf"\b(?:terms?|{SEASONS}|winter|christmas|xmas|easter|whit|michaelmas|lent|hols|vacation|tymor|gwyliau)",
+    re.IGNORECASE,
 )
 REPEATS = ", repeated"
 """Ends the line of an event that a calendar file repeats."""

@@ -7,6 +7,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group
 from common import constraints
+from common.wording import listed
 from outbox import actions as outbox
 from partnerships.models import Story
 from partnerships.stories import actions as stories
@@ -22,9 +23,9 @@ def ask(request, schools, *, by):
     members.refuse_outsiders(request.group, [request.school, *schools], field="schools")
     heads = emails.heads_by_school(schools)
     if missing := [school.short_name for school in schools if not heads[school.pk]]:
-        raise ValidationError(
-            {"schools": f"{missing[0]} has no head teacher on the portal yet. Choose another school."}
-        )
+        have, them = ("has", "another school") if len(missing) == 1 else ("have", "other schools")
+        problem = f"{listed(missing)} {have} no head teacher on the portal yet. Choose {them}."
+        raise ValidationError({"schools": problem})
     request.asked_by = by
     constraints.save(request)
     for school in schools:

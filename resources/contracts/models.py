@@ -313,7 +313,7 @@ class TrainedUserQuerySet(ScopedQuerySet):
 
     def agreed(self):
         """Those who agreed and still work at their school, while it's in the group; by school."""
-        posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
+        posts = Post.objects.current().accepted().of_staff().filter(user=OuterRef("person"), school=OuterRef("school"))
         inside = Membership.objects.current().filter(group=OuterRef("contract__group"), school=OuterRef("school"))
         found = self.filter(Exists(posts), Exists(inside), agreed_at__isnull=False).select_related("person", "school")
         found = found.only("contract", "person__name", "person__email", *school_names("school"))

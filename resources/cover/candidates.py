@@ -32,7 +32,7 @@ def candidates(cover, schools):
     """The Candidates at `schools` who are certified on all days of `cover` and work there then."""
     schools = {school.pk: school for school in schools}
     held = certified(cover.qualification, cover.first_day, cover.last_day)
-    posts = Post.objects.on(cover.last_day).filter(school__in=schools, user__in=held.values("user"))
+    posts = Post.objects.on(cover.last_day).of_staff().filter(school__in=schools, user__in=held.values("user"))
     users = [(post.school_id, post.user) for post in posts.by_name()]
     names = held.filter(school__in=schools, user=None).order_by("name", "pk").values_list("school", "name")
     found = [Candidate(schools[school], user, str(user)) for school, user in users]
@@ -81,6 +81,6 @@ def _miles(school, other):
 def titles_held(group):
     """The names of the qualifications in force today at the schools of `group`."""
     schools = members.member_schools(group).order_by()
-    staff = Post.objects.current().filter(school__in=schools)
+    staff = Post.objects.current().of_staff().filter(school__in=schools)
     held = Qualification.objects.in_force().of_people(staff.values("user"), schools)
     return held.order_by("title").values_list("title", flat=True).distinct()

@@ -94,7 +94,7 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def whose_person_leaves(self):
         """Those whose person will have left the school that was to send them."""
-        there = Post.objects.on(OuterRef("day")).filter(user=OuterRef("person"), school=OuterRef("lender"))
+        there = Post.objects.of_staff().on(OuterRef("day")).filter(user=OuterRef("person"), school=OuterRef("lender"))
         promised = self.still_needed().alias(day=TruncDate("ends_at", tzinfo=dates.LONDON))
         return promised.filter(~Exists(there), person__isnull=False)
 
@@ -128,7 +128,7 @@ class CoverRequestQuerySet(UsedQuerySet):
             "first_day": TruncDate("starts_at", tzinfo=dates.LONDON),
             "last_day": TruncDate("ends_at", tzinfo=dates.LONDON),
         }
-        staff = Post.objects.on(OuterRef(OuterRef("last_day"))).filter(school__in=schools)
+        staff = Post.objects.of_staff().on(OuterRef(OuterRef("last_day"))).filter(school__in=schools)
         staff = staff.exclude(school=OuterRef(OuterRef("school")))
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
         is_held = Exists(held.filter(user__in=staff.values("user"))) | Exists(

@@ -12,7 +12,6 @@ from clusters import history
 from clusters.members import refuse_outsiders
 from clusters.models import Group, Post
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
-from clusters.permissions.table import BOARD
 from common import constraints, dates
 from common.school_days import weekdays
 from outbox import actions as outbox
@@ -206,7 +205,7 @@ def stop(shared, *, last_day, by):
 def stop_with_job(person, school, *, ends_on, by):
     """Stop sharing `person` when their last job at `school` ends: on `ends_on` or later.
     Being a governor doesn't count."""
-    jobs = Post.objects.filter(user=person, school=school, accepted_at__isnull=False).exclude(job__in=BOARD)
+    jobs = Post.objects.filter(user=person, school=school, accepted_at__isnull=False).of_staff()
     for post in jobs.order_by("starts_on"):
         if post.starts_on <= ends_on:
             ends_on = max(ends_on, post.ends_on or date.max)

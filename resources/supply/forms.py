@@ -17,7 +17,7 @@ class StaffField(forms.ModelChoiceField):
 
 def staff_of(schools):
     """The posts from which a StaffField lets people choose."""
-    posts = Post.objects.current().accepted().filter(school__in=schools)
+    posts = Post.objects.current().accepted().of_staff().filter(school__in=schools)
     return posts.select_related("user", "school").order_by("user__name", "pk")
 
 

@@ -19,7 +19,7 @@ PERSON = settings.AUTH_USER_MODEL
 
 def _is_listed():
     """Whether the person still works at the school that added them, and that school is still in the group."""
-    posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
+    posts = Post.objects.current().accepted().of_staff().filter(user=OuterRef("person"), school=OuterRef("school"))
     memberships = Membership.objects.current().filter(group=OuterRef("group"), school=OuterRef("school"))
     return Exists(posts) & Exists(memberships)
 

@@ -1,17 +1,20 @@
 """What people type, or paste from Word, Excel and Outlook, is read as they mean it, or else they are asked."""
 
 from datetime import date, time
+from io import BytesIO
 
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
 from django.utils.http import urlencode
+from openpyxl import Workbook
 
 from clusters.forms import read_lines
 from clusters.joining.forms import InvitationsForm
 from common import dates
 from common.forms import EmailField, PoundsField, TimeField
+from home.search.results import Search
 from meetings.agenda import actions as agenda
 from meetings.terms.forms import TermsForm
 from meetings.terms.reading import TermDates, closed_days_in
@@ -31,7 +34,7 @@ def invitations(cast, text):
     ("text", "job"),
     [
         (f"School\tName\tEmail\tDesignation\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBusiness manager", "sbm"),
-        (f"School\tName\tEmail\tIs\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBursar", "sbm"),
+        (f"School\tName\tEmail\tReports to\tLast updated\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBursar\tMay", "head"),
         (f"{MOSS_BANK}\tAnn Lee\tSBM\ta@b.uk", "sbm"),
         (f"{MOSS_BANK}\tAnn Lee\t01204 333444\ta@b.uk", "head"),
         (f"{MOSS_BANK}\tMrs\tAnn\tLee\ta@b.uk", "head"),
@@ -116,12 +119,12 @@ def test_a_line_of_a_programme(line, hour):
 def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-02-11")
 
-    agenda.write(meeting, ["Approval of 2025-26 minutes", "a) Term 1 minutes", "3.1 Budget (10-15 mins)"])
+    agenda.write(meeting, ["Approval of 2025-26 minutes", "a) Term 1 minutes", "0.6 FTE post (10-15 mins)"])
 
     assert list(meeting.agenda.values_list("text", "minutes")) == [
         ("Approval of 2025-26 minutes", None),
         ("Term 1 minutes", None),
-        ("Budget", 15),
+        ("0.6 FTE post", 15),
     ]
 
 
@@ -140,7 +143,9 @@ def test_a_single_box(field, text, meant):
     assert field.clean(text) == meant
 
 
-@pytest.mark.parametrize(("field", "text"), [(PoundsField(), "12 50"), (EmailField(), "Ann <a@b.uk>; Tom <t@b.uk>")])
+@pytest.mark.parametrize(
+    ("field", "text"), [(PoundsField(), "12 50"), (EmailField(), "ann@b.uk; Office <office@b.uk>")]
+)
 def test_what_may_mean_two_things_is_refused(field, text):
     with pytest.raises(ValidationError):
         field.clean(text)
@@ -149,3 +154,33 @@ def test_what_may_mean_two_things_is_refused(field, text):
 @pytest.mark.parametrize("text", ["31-Aug-30", "31st August 2030"])
 def test_a_day_from_a_spreadsheet(text):
     assert dates.day_typed(text) == date(2030, 8, 31)
+
+
+def test_a_number_behind_a_month_is_not_always_a_year_or_a_day():
+    [term] = TermDates("2026/27\nSpring 1: 4 January to 12 February 30 days", near=TODAY).terms
+
+    assert term.days == (date(2027, 1, 4), date(2027, 2, 12))
+    assert list(closed_days_in("March 5 - 12 noon closure", today=TODAY)) == [date(2027, 3, 5)]
+
+
+def test_a_hidden_sheet_and_a_ditto_mark_do_not_change_who_is_invited(cast):
+    book, file = Workbook(), BytesIO()
+    book.active.append([MOSS_BANK, "Former Head", "old@b.uk"])
+    now = book.create_sheet()
+    now.append(["School", "Name", "Email", "Notes"])
+    now.append([MOSS_BANK, "Ann Lee", "a@b.uk", '"'])
+    now.append([MOSS_BANK, "Tom Hill", "t@b.uk"])
+    book.active, book.worksheets[0].sheet_state = now, "hidden"
+    book.save(file)
+
+    upload = {"file": SimpleUploadedFile("heads.xlsx", file.getvalue())}
+    form = InvitationsForm(QueryDict("job=head"), upload, authority=cast.ashworth)
+
+    assert [person.name for person in form.people] == ["Ann Lee", "Tom Hill"]
+
+
+@pytest.mark.parametrize("typed", ["What was agreed about the minibus?", "mini bus", "IT"])
+def test_a_decision_is_found_as_people_ask_for_it(cast, typed):
+    decision = factories.decision(cast.cluster, cast.organiser, "We share a minibus and an IT technician")
+
+    assert [str(each) for each in Search(cast.member, typed).results] == [decision.text]

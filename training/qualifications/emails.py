@@ -56,7 +56,7 @@ def renewal(qualification):
     if holder:
         if not holder.posts.not_ended().exists():
             return  # they have left
-        schools = School.objects.filter(posts__in=holder.posts.current()).distinct()
+        schools = School.objects.filter(pk__in=qualification.counts_at(holder.posts.current().exclude(school=None)))
     outbox.send(
         "training/qualifications/emails/renewal",
         to=[*filter(None, [holder]), *who_books(schools)],

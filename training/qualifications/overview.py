@@ -42,21 +42,21 @@ def awards_in(group):
     """(the Awards held at the schools of `group`, by name; the day before which those to renew soon run out)."""
     before = months_later(timezone.localdate().replace(day=1), AHEAD)
     schools = {school.pk: school for school in members.member_schools(group)}
-    works_at = defaultdict(set)
-    for user, school in Post.objects.current().filter(school__in=schools).values_list("user", "school"):
-        works_at[user].add(school)
-    held = Qualification.objects.of_people(works_at, schools).not_replaced().select_related("user")
+    posts = defaultdict(list)
+    for post in Post.objects.current().filter(school__in=schools).only("user", "school", "job"):
+        posts[post.user_id].append(post)
+    held = Qualification.objects.of_people(posts, schools).not_replaced().select_related("user")
     by_title = defaultdict(list)
     for each in held.order_by("until", "pk"):
         by_title[each.title.casefold()].append(each)
-    return [_award(those, works_at, schools, before) for _, those in sorted(by_title.items())], before
+    return [_award(those, posts, schools, before) for _, those in sorted(by_title.items())], before
 
 
-def _award(those, works_at, schools, before):
+def _award(those, posts, schools, before):
     in_force, to_renew = defaultdict(list), defaultdict(int)
     soon = [each for each in those if each.renew_by and each.renew_by < before]
     for each in those:
-        for school in works_at[each.user_id] if each.user_id else [each.school_id]:
+        for school in each.counts_at(posts[each.user_id]):
             if not each.is_out_of_date:
                 in_force[school].append(each)
             to_renew[school] += each in soon

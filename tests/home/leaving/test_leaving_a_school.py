@@ -204,10 +204,14 @@ def test_a_role_ends_with_the_last_of_two_jobs_whichever_is_entered_first(cast, 
     assert chairing.successors.get().starts_on == max(first, second) + timedelta(days=1)
 
 
-def test_a_term_of_office_at_another_school_keeps_what_one_does_for_the_group(cast, sign_in, chairing):
+def test_a_term_of_office_at_another_school_keeps_what_one_does_only_for_a_group_of_governors(cast, sign_in, chairing):
     factories.post(cast.member, cast.brook_lane, Job.GOVERNOR, ends_on=timezone.localdate() + timedelta(days=900))
+    among_governors = factories.post(cast.member, cast.governors, Job.CHAIR)
 
-    assert "Who takes over as" not in text(sign_in(cast.member).get(page_of(cast.member, cast.moss_bank)))
+    page = text(sign_in(cast.member).get(page_of(cast.member, cast.moss_bank)))
+
+    assert f"Who takes over as {chairing.title}" in page
+    assert among_governors.title not in page
 
 
 def test_a_late_last_day_does_not_lengthen_a_role_that_ends_sooner(cast, sign_in, chairing):

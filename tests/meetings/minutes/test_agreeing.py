@@ -236,3 +236,11 @@ def test_an_item_that_a_colleague_has_just_written_about_is_not_held_over(cast, 
     with pytest.raises(ValidationError, match="Someone has just written about"):
         send(begun, held_over=[item], by=cast.organiser)
     assert not Minutes.objects.get().sent_at
+
+
+def test_someone_still_typing_about_an_item_that_was_held_over_is_not_told_that_it_is_saved(cast, begun):
+    item = begun.agenda.last()
+    send(begun, held_over=[item], by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="Put “We did get to this” under another"):
+        write(begun, {item.pk: ("", "We did get to this")}, by=cast.organiser)

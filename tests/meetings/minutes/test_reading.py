@@ -180,3 +180,51 @@ def test_a_label_before_one_action_is_not_what_the_next_says(begun):
     read = reading.read(lines, list(begun.agenda.accepted()), rows_of(begun), day=date(2027, 1, 14))
 
     assert read.suggestions[1].text == "Send the figures."
+
+
+def read(begun, *lines):
+    return reading.read(lines, list(begun.agenda.accepted()), rows_of(begun), day=date(2027, 1, 14))
+
+
+@pytest.mark.parametrize("heading", ["2. Moderation:", "Item 4 – Moderation", "5. Moderation (JS)", "b) Moderation"])
+def test_headings_as_clerks_write_them(begun, heading):
+    assert read(begun, heading, "• Transition", "Tom spoke.").about == {
+        begun.agenda.last(): ["• Transition", "Tom spoke."]
+    }
+
+
+@pytest.mark.parametrize(
+    "line", ["No further action - it was withdrawn.", "Possible strike action: March", "Action: None"]
+)
+def test_not_every_action_is_one(begun, line):
+    notes = read(begun, line)
+
+    assert (notes.suggestions, list(notes.about.values())) == ([], [[line]])
+
+
+@pytest.mark.parametrize(
+    ("line", "says", "due_on"),
+    [
+        (
+            "Action: JS to send the audit to Moss Bank by 15/01/28",
+            "JS to send the audit to Moss Bank",
+            date(2028, 1, 15),
+        ),
+        ("Send the dates. Action: Mr Jones, by 3 Sept", "Send the dates.", date(2027, 9, 3)),
+        ("Send the dates. Action: All heads, by 29.01.27", "Send the dates.", date(2027, 1, 29)),
+        ("Action: Lengthen it by 1/2 a day", "Lengthen it by 1/2 a day", None),
+    ],
+)
+def test_what_is_to_be_done_and_by_when(begun, line, says, due_on):
+    assert read(begun, line).suggestions == [Suggestion(begun.agenda.first(), says, True, None, due_on)]
+
+
+def test_what_is_hidden_or_struck_out_in_word_is_not_taken_over(cast, sign_in, begun):
+    looks = {"vanish": "Mr X is ill. ", "strike": "£500 ", 'strike w:val="0"': "Confidential: £300"}
+    runs = "".join(f"</w:t></w:r><w:r><w:rPr><w:{look}/></w:rPr><w:t>{words}" for look, words in looks.items())
+    upload = files.upload("notes.docx", word(runs))
+
+    found = sign_in(cast.organiser).post(reverse("meetings:notes_from_word", args=[begun.pk]), {"file": upload})
+
+    assert found.context["forms"][1][0]["text"].value() == "Confidential: £300"
+    assert "add it to the minutes as a confidential part" in text(found)
