@@ -284,6 +284,20 @@ def offices_that_end_with(post):
     return offices.for_guard().order_by("group__name", "pk")
 
 
+def offices_near(post):
+    """All jobs that the person of `post` has in the groups of its school."""
+    groups = Membership.objects.not_ended().filter(school=post.school_id).values("group")
+    return _other_jobs(post).staying().filter(group__in=groups).for_guard().order_by("group__name", "pk")
+
+
+def seats_lost_with(post):
+    """The groups of its school to whose meetings the person of `post` is no longer invited without it, though they may
+    still work there: a head teacher who goes back to teaching."""
+    groups = Group.objects.filter(pk__in=Membership.objects.not_ended().filter(school=post.school_id).values("group"))
+    others = _other_jobs(post)
+    return [each for each in groups if post.job in each.seats and not others.filter(reduce(or_, _ways_into([each])))]
+
+
 def parts_of(group):
     """Its working parties and networks that are open, by name."""
     return Group.objects.active().filter(managed_by=group, kind__in=PARTS).order_by("name")

@@ -145,5 +145,7 @@ def has_last_name(person, name):
 def bare_address(text):
     """The email address of `text` as it's copied from Outlook or Word: "Ann O’Neill <ann.o’neill@example.sch.uk>;"."""
     text = "".join(sign for sign in text if unicodedata.category(sign) != "Cf").strip().rstrip(".,;")
-    named = re.fullmatch(r"[^<>@]*<([^<>]+)>", text)
-    return (named[1] if named else text).removeprefix("mailto:").replace("’", "'")
+    named = re.fullmatch(r"(?P<name>[^<>]*)<(?:mailto:)?(?P<address>[^<>]+)>", text)
+    if named and "@" not in named["name"].replace(named["address"], ""):  # which would be someone else's
+        text = named["address"]
+    return text.removeprefix("mailto:").replace("’", "'")

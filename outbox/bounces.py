@@ -9,28 +9,45 @@ from outbox.models import DISTRUSTED, Email
 logger = logging.getLogger(__name__)
 
 FAILED = re.compile(rb"^Action:\s*failed", re.I | re.M)
-NOT_AUTHENTICATED = re.compile(rb"\b5\.7\.(2[0-7]|509|515)\b")
+REFUSED = re.compile(rb"\b55\d[ -]")
+NOT_AUTHENTICATED = re.compile(rb"\b(5\.7\.(2[0-7]|509|511|515)|SPF|DKIM|DMARC)\b")
 """What mail servers say when SPF, DKIM or DMARC isn't set up for the portal's address."""
-OUR_ID = re.compile(rb"^(?:X-Portal-)?Message-ID:\s*<([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})@", re.I | re.M)
+OUR_ID = re.compile(
+    rb"^(?:(?:X-Portal-)?Message-ID|In-Reply-To):\s*<([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})@", re.I | re.M
+)
+OF_A_SERVER = re.compile(
+    rb"delivery-status|^X-Failed-Recipients:|^From:.{0,200}(postmaster|mailer-daemon)@", re.I | re.M
+)
 
 
 def take(content):
     """Write down which of our emails the email `content` reports as not delivered. Says whether it is such a report."""
-    if b"delivery-status" not in content:
+    if not OF_A_SERVER.search(content):
         return False
     try:
         email = message_from_bytes(content)
-        if email.get_content_type() != "multipart/report":
-            return False
-        parts = {part.get_content_type(): part.as_bytes() for part in email.get_payload()}
+        parts = {part.get_content_type(): part for part in reversed(list(email.walk()))}  # the first of each kind
+        why, has_failed = _what_went_wrong(email, parts)
+        returned = content + b"\n" + _bytes_of(parts.get("text/rfc822-headers"))
     except Exception as error:  # anyone can write to the address, and what fails would be read again each minute
         logger.info("A report of an email that came back can't be read: %s", type(error).__name__)
         return False
-    status = parts.get("message/delivery-status", b"")
-    returned = parts.get("message/rfc822") or parts.get("text/rfc822-headers") or b""
-    if FAILED.search(status):
-        ids = [found.decode() for found in OUR_ID.findall(returned)[:2]]  # the mail server's own may look like ours
+    if has_failed:
+        ids = [found.decode() for found in OUR_ID.findall(returned)[:5]]  # the mail server's own may look like ours
         sent = Email.objects.filter(message_id__in=ids, state=Email.State.SENT)
-        why = DISTRUSTED if NOT_AUTHENTICATED.search(status) else "The address isn’t accepting emails."
-        sent.update(state=Email.State.FAILED, last_error=why)
-    return True
+        said = DISTRUSTED if NOT_AUTHENTICATED.search(why) else "The address isn’t accepting emails."
+        sent.update(state=Email.State.FAILED, last_error=said)
+    return has_failed or "message/delivery-status" in parts
+
+
+def _what_went_wrong(email, parts):
+    """(what the mail server says, whether it has given up). Not every one sends the standard report."""
+    if status := parts.get("message/delivery-status"):
+        return status.as_bytes(), bool(FAILED.search(status.as_bytes()))
+    said = _bytes_of(parts.get("text/plain"))
+    is_from_server = re.search("(postmaster|mailer-daemon)@", str(email["From"]), re.I)
+    return said, "X-Failed-Recipients" in email or bool(is_from_server and REFUSED.search(said))
+
+
+def _bytes_of(part):
+    return part.get_payload(decode=True) if part else b""

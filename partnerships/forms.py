@@ -10,7 +10,7 @@ from common.forms import Choice, EmailField, LinesField, MarkdownField
 from common.validators import refuse_links
 
 MOST_TICKED = 12
-"""Of more schools, a working party needs only a few."""
+"""In a larger partnership no school is ticked at first: a working party is usually small."""
 
 
 class SetUpForm(GroupForm):

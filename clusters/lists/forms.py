@@ -36,7 +36,7 @@ class ListForm(forms.Form):
     )
 
     def __init__(self, data=None, files=None, *, authority):
-        self.people, self.unreadable, self.is_in_doubt = [], None, False
+        self.people, self.unreadable, self.doubt = [], None, ""
         if data is not None:
             try:
                 data, rows = _rows(data, files)
@@ -54,7 +54,7 @@ class ListForm(forms.Form):
         kinds = [kind if kind not in seen[:number] else "" for number, kind in enumerate(seen)]
         asked_first = list(self.fields)
         are_shown = self._keep_columns_with(kinds)
-        self.is_in_doubt = not are_shown and people.is_in_doubt(seen)
+        self.doubt = "" if are_shown else people.doubt_about(seen, rows[has_headings:])
         for number, kind in enumerate(kinds):
             example = next((row[number] for row in rows[has_headings:] if len(row) > number and row[number]), "")
             name = f"column-{number}"
@@ -123,8 +123,8 @@ class ListForm(forms.Form):
             self.add_error("text", "Paste a list, or choose a file")
         elif len(self.people) > self.MOST:
             self.add_error("text", f"Send {self.MOST} rows or fewer at a time")
-        elif self.is_in_doubt:
-            self.add_error(None, "Your list has several columns of one kind. Check below which are used")
+        elif self.doubt:
+            self.add_error(None, self.doubt)
         for school in {self.school_of(person) for person in self.people} - {None}:
             if school.authority_id != self.authority.pk:
                 self.add_error("text", f"{school} isn’t a school of {self.authority}. Delete that line")

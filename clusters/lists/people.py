@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import dataclass
-from itertools import takewhile
+from itertools import takewhile, zip_longest
 
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
@@ -30,7 +30,7 @@ HEADINGS = {
     "urn": r"urn|seed",
     "number": r"dfe|laestab|(?<!phone )number",
     "first": r"first|forename|given",
-    "last": r"^last$|surname|(last|family)[ -]?names?",
+    "last": r"surname|(last|family)([ -]?names?|$)",
     "job": r"roles?|post(?! code)|job|position|designation|responsibility",
     "school": r"school|academy|establishment|organisation",
     "": r"^(?!.*name).*title$",  # Mr or Mrs
@@ -102,10 +102,14 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     return kinds, False
 
 
-def is_in_doubt(kinds):
-    """Whether two columns are of one kind, and it matters which counts: the office's address may stand before the
-    head's."""
-    return any(kinds.count(kind) > 1 for kind in ("name", "email", "category", "certificate"))
+def doubt_about(kinds, rows):
+    """Why someone must check the `kinds` of the columns of `rows`; empty if nobody need. The office's address may stand
+    before the head's, and a column of roles may say whom people report to."""
+    if any(kinds.count(kind) > 1 for kind in ("name", "email", "job", "category", "certificate")):
+        return "Your list has several columns of one kind. Check below which are used"
+    if "job" not in kinds and any(map(_job_if_any, zip_longest(*rows, fillvalue=""))):
+        return "Your list seems to have a column of roles. If they are these people’s own, choose “Role” for it below"
+    return ""
 
 
 def _are_headings(row, headings):

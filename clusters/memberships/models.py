@@ -52,7 +52,9 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def with_groups(self):
         """With the name and kind of each group of one school; the latest first among those of one name."""
-        of_group = [f"group__{column}" for column in ("name", "slug", "kind", "phase", "state", "closed_at")]
+        of_group = [
+            f"group__{column}" for column in ("name", "slug", "kind", "phase", "state", "closed_at", "features")
+        ]
         rows = self.select_related("group").only("school", "starts_on", "ends_on", *of_group)
         return rows.order_by("group__name", "group_id", "-starts_on")
 

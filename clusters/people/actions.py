@@ -20,7 +20,7 @@ from common import constraints, dates
 from outbox import actions as outbox
 from outbox.models import label_of
 
-IN_CHARGE = (Job.HEAD, Job.ORGANISER, Job.OFFICER)
+IN_CHARGE = (Job.HEAD, Job.CHAIR_OF_GOVERNORS, Job.CHAIR, Job.ORGANISER, Job.OFFICER)
 RESEND_AFTER = timedelta(minutes=1)
 NOT_YOURSELF = "You can’t appoint yourself. Ask a colleague who can, or the governance officer."
 

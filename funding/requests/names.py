@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
+from django.utils.text import slugify
 
 from clusters import members
 from clusters.models import Post
@@ -18,10 +19,15 @@ WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.
 MONTH_FIRST = r"[a-z]{3,9}\.? \d{1,2}(?:st|nd|rd|th)?,? (?:19|20)\d\d"
 # It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".
 DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR}|{MONTH_FIRST})\b)", re.IGNORECASE)
-WORD = r"[A-Z][a-z]+(?:['’-][A-Z][a-z]+)?"
+BORN = re.compile(r"\b(?:dob|d\.o\.b|date of birth)\W{0,3}(?P<day>\d[\w /.'’-]{4,14}\d)", re.IGNORECASE)
+DATED = re.compile(r"\b(?:report|letter|plan|ehcp|assessment) (?:was |is )?(?:dated|issued)(?: on)? $", re.IGNORECASE)
+"""Stands before a day that is no birthday."""
+PART = r"(?:Ma?c|O['’])?[A-Z][a-zà-öø-ÿŵŷł]+"
+WORD = rf"{PART}(?:['’-]{PART})?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
-CALLED = re.compile(rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister) ({WORD})\b")
-TWO_WORDS = re.compile(rf"(?<=[a-z,;] )({WORD}) ({WORD})\b")
+CALLED = re.compile(rf"\b(?i:pupil|child|boy|girl|student|named?|called|brother|sister|son|daughter):? ({WORD})\b")
+# At the start of a sentence, where any word has a capital, only before such words as "is".
+TWO_WORDS = re.compile(rf"(?:(?<=[a-z,;] )|\b(?={WORD} {WORD} (?:is|has|was|needs)\b))({WORD}) ({WORD})\b")
 SURNAME = re.compile(rf" ({WORD})\b")
 INSTEAD = "one child"
 
@@ -65,15 +71,17 @@ Zones Monday Tuesday Wednesday Thursday Friday January February March April May 
 November December Autumn Spring Summer Easter Christmas Ramadan Eid Mind Young Minds
 """
 ORDINARY = set(OF_THE_FIELD.split())
+BEGINNINGS = {"The", "Our", "Their", "His", "Her", "This", "An", "Each", "One", "If", "When", "As"}
 
 
 def refuse_identifiers(text):
     """Raise ValidationError for a pupil number or a date of birth."""
     if found := UPN.search(text):
         raise ValidationError(f"Remove the pupil number {found[0]}. The council’s case reference is enough.")
-    for day in (found["day"] for found in DAY.finditer(text)):
-        if _is_birthday(day):
-            raise ValidationError(f"Remove {day}. It looks like a date of birth: say the school year instead.")
+    birthdays = [found for found in DAY.finditer(text) if _is_birthday(found["day"])]
+    for found in [*birthdays, *BORN.finditer(text)]:
+        if not DATED.search(text, 0, found.start()):
+            raise ValidationError(f"Remove {found['day']}. It looks like a date of birth: say the school year instead.")
 
 
 def _is_birthday(text):
@@ -90,17 +98,24 @@ def possible_names(text, known=()):
     for name in sorted(filter(None, known), key=len, reverse=True):
         text = re.sub(rf"\b{re.escape(name)}\b", " . ", text)
     text = ADULT.sub(" . ", text)
-    found = {match.start(): match[0] for match in re.finditer(WORD, text) if match[0] in FIRST_NAMES}
+    found = {
+        match.start(): match[0] for match in re.finditer(rf"{WORD}|\b[A-Z]{{4,}}\b", text) if _is_first_name(match[0])
+    }
     found |= {match.start(1): match[1] for match in CALLED.finditer(text) if match[1] not in ORDINARY}
     for at, name in found.items():
         surname = SURNAME.match(text, at + len(name))
-        found[at] = name + surname[0] if surname and surname[1] not in ORDINARY else name
+        found[at] = name + surname[0] if surname and surname[1] not in ORDINARY - {"Young", "Street"} else name
     found = {at: name for at, name in found.items() if not any(0 < at - start < len(found[start]) for start in found)}
     for match in TWO_WORDS.finditer(text):
-        if not {match[1], match[2]} & ORDINARY:
+        if not {match[1], match[2]} & ORDINARY and match[1] not in BEGINNINGS:
             found.pop(match.start(1), None), found.pop(match.start(2), None)
             found[match.start()] = match[0]
     return list(dict.fromkeys(found[at] for at in sorted(found)))
+
+
+def _is_first_name(word):
+    """Also in capitals, with accents, or as the first half of "Ellie-Mae"."""
+    return slugify(word).partition("-")[0].title() in FIRST_NAMES
 
 
 def known_in(group):

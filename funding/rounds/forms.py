@@ -30,14 +30,21 @@ class RoundForm(SharedForm, forms.ModelForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        upcoming = Meeting.objects.of_group(self.instance.budget.group).upcoming()
-        self.fields["meeting"].queryset = upcoming
+        meetings = Meeting.objects.of_group(self.instance.budget.group)
+        self.fields["meeting"].queryset = meetings.upcoming() | meetings.not_cancelled().filter(
+            pk=self.instance.meeting_id
+        )
+        if self.instance.pk:
+            self.initial["panel_on"] = self.instance.meets_on
         self.fields["meeting"].empty_label = "None in the diary yet"
 
     def clean(self):
         cleaned = super().clean()
         meeting, closes_on = cleaned.get("meeting"), cleaned.get("closes_on")
         meets_on = timezone.localdate(meeting.starts_at) if meeting else cleaned.get("panel_on")
+        if meeting and "meeting" not in self.changed_data and cleaned.get("panel_on") not in (None, meets_on):
+            problem = "The panel meets when its meeting does. Move the meeting, or choose “None in the diary yet”"
+            self.add_error("panel_on", problem)
         if closes_on and closes_on == meets_on:
             self.add_error("closes_on", "Choose an earlier day, so that the panel has time to read")
         return cleaned

@@ -42,6 +42,8 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     post.refresh_from_db(fields=["ends_on"])
     for group in members.groups_left_with(post):
         minutes.release(post.user, group, since=members.gone_from(group, post))
+    for group in members.seats_lost_with(post):
+        minutes.release(post.user, group, since=post.ends_on)
     staff.stop_with_job(post.user, post.school, ends_on=ends_on, by=by)
     if next_email and by.has_perm(Permission.LEADER_INVITE, post.school):
         people.offer(post.school, job=Job.HEAD, email=next_email, name=next_name, starts_on=ends_on, by=by)

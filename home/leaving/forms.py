@@ -67,7 +67,7 @@ class LeavingForm(NoteForm):
         if post.user == by:
             self.fields["last_on"].label = "When is your last day?"
         self.fields["next_name"].label = f"Who is the next {post.job_in_text}?"
-        if post.job != Job.HEAD:
+        if post.job != Job.HEAD or any(each.is_to_come for each in Post.objects.not_ended().accepted().beside(post)):
             del self.fields["next_name"], self.fields["next_email"]
         elif not by.has_perm(Permission.LEADER_INVITE, post.school):
             asks = "If you already know. Your chair of governors or the governance officer confirms it"

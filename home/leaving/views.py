@@ -95,6 +95,11 @@ def _leave(request, post):
         stops=True,
         back=post.place,
         template="home/leaving/leave.html",
+        warnings=[
+            f"{each.holder} hasn’t yet accepted the role of {each.job_in_text} here. If you wait until then, their "
+            "roles in groups and their actions stay with them."
+            for each in post.school.posts.offered_to(post.user)
+        ],
         post=post,
         passes_on=passes_on,
         summary=f"{count(len(passes_on), 'thing')} that will pass to the next person",
@@ -119,12 +124,9 @@ def _passes_on(post):
 
 
 def _ending(post, *, by):
-    no_head = post.job == Job.HEAD and not Post.objects.current().beside(post).exists()
-    first = [f"{post.school} will have no {post.job_in_text} here until the next one accepts"] if no_head else []
+    first = _who_follows(post) if post.job == Job.HEAD else []
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
-    if post.school_id:
-        last += [f"The role as {each.title} ends too" for each in members.offices_that_end_with(post)]
-        last += [f"The role as {each.title} goes on" for each in Post.objects.at_same_school(post)]
+    last += _other_roles(post, by=by) if post.school_id else []
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.school_id and _is_shared_through(post):
@@ -148,6 +150,27 @@ def _ending(post, *, by):
         title, button = f"Remove {post.holder} as {post.job_in_text}", "Remove"
         done = f"Saved. We’re telling {post.holder}."
     return {"title": title, "happens": [*first, *happens, *last], "button": button, "done": done}
+
+
+def _who_follows(post):
+    others = Post.objects.not_ended().accepted().beside(post)
+    if not others:
+        return [f"{post.school} will have no {post.job_in_text} here until the next one accepts"]
+    return [f"{each.user} {each.news}" for each in others if each.is_to_come]
+
+
+def _other_roles(post, *, by):
+    """What becomes of the person's other roles at the school of `post` and in its groups, if `by` may see them."""
+    ending = members.offices_that_end_with(post)
+    for each in dict.fromkeys([*ending, *Post.objects.at_same_school(post), *members.offices_near(post)]):
+        if not by.has_perm(Permission.POST_VIEW, each):
+            continue
+        if each not in ending:
+            yield f"The role as {each.title} goes on"
+        elif members.other_jobs_end_on(each.group, post):
+            yield f"The role as {each.title} ends with the last job at one of its schools"
+        else:
+            yield f"The role as {each.title} ends too"
 
 
 def _is_shared_through(post):

@@ -1,5 +1,7 @@
 """Who is told what schools answer."""
 
+from django.utils.text import Truncator
+
 from common import dates
 from meetings.invited import invited_to, who_booked
 from outbox import actions as outbox
@@ -32,6 +34,13 @@ def dropped_out(question):
 def suggested(question, starts_at):
     """Tell them that someone would rather meet at another time."""
     line = f"{question.school.short_name} suggests {dates.moment(starts_at)} instead"
+    _tell(line, question.meeting, by=question.person)
+
+
+def commented(question, comment):
+    """Pass on what someone typed with the answer in their calendar, once however often it arrives."""
+    line = f"{question.school.short_name} wrote: “{Truncator(comment).chars(300)}”"
+    outbox.take_back(line, about=question.meeting)
     _tell(line, question.meeting, by=question.person)
 
 

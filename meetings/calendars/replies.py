@@ -38,6 +38,9 @@ class Reply:
     made_at: datetime
     sent_to: str
     """The addresses among which ours is, with its token."""
+    attendee: str
+    """The address of who pressed: an alias of the person whom we invited, or someone they forwarded it to."""
+    comment: str
 
 
 def take(content):
@@ -63,13 +66,17 @@ def read(content):
         (event,) = calendar.events
         # Exchange leaves the organiser out, and a mail server may write another address into To.
         sent_to = [event.get("ORGANIZER"), email["To"], email["Delivered-To"], email["X-Original-To"]]
+        attendee = event.attendees[0]
+        comment = str(event.get("COMMENT") or attendee.params.get("X-RESPONSE-COMMENT", ""))  # the second is Google's
         return Reply(
             uid=str(event["UID"]),
             sequence=int(event.get("SEQUENCE", 0)),
-            status=event.attendees[0].params["PARTSTAT"].upper(),
+            status=attendee.params["PARTSTAT"].upper(),
             suggests=event.start.astimezone(UTC) if calendar["METHOD"] == "COUNTER" else None,
             made_at=min(event["DTSTAMP"].dt, timezone.now()),
             sent_to=" ".join(map(str, sent_to)),
+            attendee=attendee.lower().removeprefix("mailto:"),
+            comment=" ".join(comment.replace("\0", "").split()),
         )
     except Exception as error:  # anyone can write to the address, and whatever they write must not stop the others
         logger.info("An email to the address for replies can't be read: %s", type(error).__name__)
@@ -79,14 +86,20 @@ def read(content):
 def _keep(reply, question):
     """Answer for one school of whoever replied."""
     given, meeting = question.answer, question.meeting
+    is_someone_else = reply.attendee != question.person.email
     if reply.sequence < meeting.schedule_version:
         actions.ask_again(meeting, question.person)
-    elif reply.suggests:
+        return
+    if reply.comment:
+        emails.commented(question, reply.comment)
+    if reply.suggests:
         emails.suggested(question, reply.suggests)
+    if reply.suggests and reply.status != "DECLINED":
+        pass  # whether they come is still open
     elif given and given.choice != Answer.Choice.CANT_COME and _is_from_colleague(given, question):
         pass  # they only said whether they come themselves, and a colleague of theirs does
-    elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
-        pass  # they clear their own diary, and have said who comes instead
+    elif given and given.choice == Answer.Choice.SENDING and (reply.status == "DECLINED" or is_someone_else):
+        pass  # they have said who comes instead, and clear their own diary or have passed the invitation on
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:

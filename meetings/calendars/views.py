@@ -85,6 +85,7 @@ def own_calendar(request):
             own_calendars.refuse_unreadable(own)
         except own_calendars.UnreadableError as problem:
             said = "We can’t read a calendar at this address. Check that you copied all of it, and not the HTML link"
+            said += ". If it’s right, the calendar may be too large: we read up to 5 MB"
             raise ValidationError({"address": said}) from problem
         OwnCalendar.objects.keep(own)
 

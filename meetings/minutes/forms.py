@@ -112,6 +112,10 @@ class AgreeForm(forms.Form):
     def __init__(self, *args, meetings, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["at"].queryset = meetings
+        if meetings and (len(meetings) == 1 or not meetings[0].is_over):
+            self.initial["at"] = meetings[0].pk
+        else:
+            self.fields["at"].empty_label = "Choose a meeting"
         self.fields["at"].label_from_instance = lambda meeting: f"{meeting}, {meeting.when}"
 
 

@@ -1,7 +1,7 @@
 """Notes from Word or an email: what in them belongs to which item, and what looks like a decision or an action."""
 
 import re
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -9,18 +9,17 @@ from accounts.models import User
 from common.forms import MONTHS
 from meetings.models import AgendaItem, Followup
 
-THEN_WHAT = r"(?: ?[:–]| -|- ) ?(?P<what>.+)"  # but not the hyphen of "decision-making"
+THEN_WHAT = r"(?: ?[:–]| -|- )(?! ?(?:none|n/a)\W*$) ?(?P<what>.+)"  # but not the hyphen of "decision-making"
 DECISION = re.compile(rf"(?:agreed|decided|decision|resolved){THEN_WHAT}", re.IGNORECASE)
-ACTION = re.compile(rf"(?P<before>.*?)\baction{THEN_WHAT}", re.IGNORECASE)
-NO_ACTION = re.compile(
-    r"\b(?:no|no further|strike|industrial|legal|disciplinary) action\b|\baction\W+(?:none|n/a)\b", re.I
-)
-ONLY_NAMES = re.compile(r"(?:[Aa]ll \w+|(?:[A-Z][\w’']*|and|&)(?:[ ,./]+(?:[A-Z][\w’']*|and|&))*)?(?:,? ?\bby .*)?")
+NOT_AFTER = "".join(rf"(?<!\b{words} )" for words in ("no", "no further", "strike", "industrial", "disciplinary"))
+ACTION = re.compile(rf"(?P<before>.*?){NOT_AFTER}\baction{THEN_WHAT}", re.IGNORECASE)
+WHO_AND_WHEN = re.compile(r"([Aa]ll \w+|(Mrs?|Ms|Dr)\.? [A-Z]\w+|[A-Z]\w+ (and|&) [A-Z]\w+)?(,? ?by \w+( \w+)?)?")
+"""What says nothing of the task: "All heads", "Mr Jones", "Jane and Sarah by half term"."""
 TITLES = {"Mr", "Mrs", "Ms", "Miss", "Mx", "Dr"}
 BY = re.compile(
     r",?\s*\bby\s+(?:\w+day\s+)?(?P<day>\d{1,2})(?:st|nd|rd|th)?"
     rf"(?:\s+(?P<name>{'|'.join(f'{month[:3]}(?:{month[3:]})?' for month in MONTHS)}|sept)"
-    r"|(?:/(?!(?<=by 1/)2 an? )|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"
+    r"|(?:/(?!2 an? )|\.(?=\d\d?\.\d))(?P<month>\d{1,2}))\b"  # but not "by 1/2 a day" or "by 1.5"
     r"(?:(?:[\s/.]+20|[/.])(?P<year>\d\d)\b)?",
     re.IGNORECASE,
 )
@@ -64,16 +63,18 @@ def read(lines, items, rows, *, day):
     is meant. A line that names an item begins it."""
     notes, item, last_sentences = Notes(), items[0], {}
     lines = list(filter(None, (" ".join(line.split()) for line in lines)))
-    has_headings = any(_item_named(line, items) for line in lines if not line.startswith(BULLETS))
+    named = {(_item_named(line, items), line.startswith(BULLETS)) for line in lines}
+    ways = Counter(has_bullet for heading, has_bullet in named if heading)
+    bullets_are_notes = ways[False] >= ways[True]
     for line in lines:
         plain = NUMBERED.sub("", line)
-        if (heading := _item_named(line, items)) and not (has_headings and line.startswith(BULLETS)):
+        if (heading := _item_named(line, items)) and not (bullets_are_notes and line.startswith(BULLETS)):
             item = heading
         elif len(notes.suggestions) == MOST_SUGGESTIONS:
             notes.about.setdefault(item, []).append(line)
         elif decision := DECISION.fullmatch(plain):
             notes.suggestions.append(Suggestion(item, decision["what"]))
-        elif (action := ACTION.fullmatch(plain)) and not NO_ACTION.search(plain, max(action.end("before") - 15, 0)):
+        elif action := ACTION.fullmatch(plain):
             suggestion, has_it_all = _action(item, action, last_sentences.get(item), rows, day)
             notes.suggestions.append(suggestion)
             before = action["before"].strip(" ,(")
@@ -108,7 +109,7 @@ def _action(item, found, last_sentence, rows, day):
     owner, called = _person_in(what, rows)
     name = re.escape(called).replace("'", "['’]")
     rest = re.sub(rf"\b{name}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
-    if len(rest.split()) > 1 and not (found["before"].strip() and ONLY_NAMES.fullmatch(rest)):
+    if len(rest.split()) > 1 and not (found["before"].strip() and WHO_AND_WHEN.fullmatch(rest)):
         text, has_the_words = BY.sub("", found["what"], count=1).strip(" ,."), True  # a second date stays in it
     else:
         text = found["before"].strip(" ,(") or last_sentence or rest
@@ -126,7 +127,7 @@ def _person_in(text, rows):
         for name in _beginnings(str(row.person)) | {each for each in _beginnings(str(row.school)) if len(each) > 3}:
             people[name].add(row.person)
     for name in sorted(people, key=lambda name: (text.lstrip().startswith(name), len(name)), reverse=True):
-        if len(people[name]) == 1 and re.search(rf"(?:^|[(,.:–-]) *{re.escape(name)}\b", text):
+        if len(people[name]) == 1 and re.search(rf"(?:^|[(\[,.:;–—-]|\b(?:by|Mrs?|Ms|Dr)) *{re.escape(name)}\b", text):
             return people[name].pop(), name
     return None, ""
 

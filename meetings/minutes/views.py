@@ -108,7 +108,7 @@ def send(request, meeting):
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
-        to_hold_over = to_hold_over.accepted()  # a note-taker accepts no suggestion
+        to_hold_over = to_hold_over.accepted()  # only organisers put suggestions on an agenda
     return form_page(
         request,
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
@@ -256,7 +256,7 @@ def agree(request, meeting):
 
     return form_page(
         request,
-        AgreeForm(request.POST or None, meetings=later, initial={"at": later.first()}),
+        AgreeForm(request.POST or None, meetings=later),
         act,
         title=f"Agree the minutes of {dates.near_day(meeting.starts_at)}?",
         happens=["They can’t be changed after this", "Later corrections are added below them, with their date"],

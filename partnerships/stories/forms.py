@@ -26,6 +26,8 @@ class StoryForm(SharedForm, forms.ModelForm):
         story, school = self.instance, self.fields["school"]
         school.queryset = schools
         school.empty_label = f"{story.group} as a whole"
+        if not story.pk and len(schools) == 1:
+            self.initial["school"] = schools[0].pk  # so that its head teacher can take it down
         if story.school and story.school not in schools:
             del self.fields["school"], self.fields["reach"]
 

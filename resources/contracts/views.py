@@ -173,6 +173,7 @@ def join_contract(request, contract):
                 ("Alone", f"{pounds(member.alone_pence)} a year"),
                 ("Together", f"{pounds(member.together_pence)} a year"),
                 ("Saves", f"{pounds(member.saving_pence)} a year"),
+                *([("VAT", f"{contract.vat_percent}% is added")] if contract.vat_percent else []),
                 *((fact.label, fact.value) for fact in facts(contract) if fact.name in BINDING),
             ],
             "warnings": [JOINS_LATE] if member.starts_on > contract.starts_on else [],

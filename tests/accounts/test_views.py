@@ -26,7 +26,7 @@ def test_the_account_page_offers_connected_accounts_where_they_are_configured(si
 
 
 @pytest.mark.parametrize("rows", [1, 5])
-@pytest.mark.parametrize(("address", "queries"), [("/account/settings/", 7), ("/account/settings/name/", 2)])
+@pytest.mark.parametrize(("address", "queries"), [("/account/settings/", 8), ("/account/settings/name/", 2)])
 def test_the_account_pages_take_few_queries(sign_in, cast, django_assert_num_queries, address, queries, rows):
     for _ in range(rows):
         factories.post(cast.member, factories.school())

@@ -91,7 +91,7 @@ def test_a_slip_in_a_name_is_asked_back_with_the_likeliest_first(cast, hill):
 def test_a_number_that_contradicts_the_name_is_asked_back(cast, hill):
     line = only(cast, f"{hill.urn} Moss Bank Primary School")
 
-    assert (line.school, line.problem, line.candidates) == (None, "This URN is another school’s", [hill])
+    assert (line.school, line.problem, line.candidates) == (None, "This is the URN of The Hill School", [hill])
 
 
 def test_the_number_of_a_closed_school_asks_for_those_that_follow_it(cast, hill):

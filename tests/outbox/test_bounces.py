@@ -9,6 +9,7 @@ from django.utils import timezone
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings.calendars import replies
+from outbox import bounces
 from outbox.delivery import deliver, message_of, trouble
 from outbox.models import Email
 from tests import factories
@@ -129,3 +130,17 @@ def test_an_invitation_that_fails_dmarc_is_not_blamed_on_the_heads_address(cast,
 
     assert "Tell your IT team" in page
     assert "invite them at the right address" not in page
+
+
+@pytest.mark.parametrize(
+    "report",
+    [
+        "X-Failed-Recipients: head@schools.example\n\nA permanent error.\nMessage-ID: <{}@council.example>\n",
+        "From: postmaster@gateway.example\nIn-Reply-To: <{}@council.example>\n\n550 Invalid Recipient\n",
+    ],
+)
+def test_a_mail_server_that_sends_no_standard_report_is_understood(sent, report):
+    assert bounces.take(report.format(sent.message_id).encode())
+
+    sent.refresh_from_db()
+    assert sent.came_back

@@ -34,7 +34,7 @@ def invitations(cast, text):
     ("text", "job"),
     [
         (f"School\tName\tEmail\tDesignation\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBusiness manager", "sbm"),
-        (f"School\tName\tEmail\tReports to\tLast updated\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBursar\tMay", "head"),
+        (f"School\tName\tEmail\tLast updated\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tMay", "head"),
         (f"{MOSS_BANK}\tAnn Lee\tSBM\ta@b.uk", "sbm"),
         (f"{MOSS_BANK}\tAnn Lee\t01204 333444\ta@b.uk", "head"),
         (f"{MOSS_BANK}\tMrs\tAnn\tLee\ta@b.uk", "head"),
@@ -79,6 +79,7 @@ def test_two_closed_days(text):
         "between 25 October and 29 October",
         "Monday the 25th to Friday the 29th of October",
         "25 Oct 27 - 29 Oct 27",
+        "25 Oct 27 - 29 Oct 27 (5 days)",
         "25-Oct-27 to 29-Oct-27",
         "2027-10-25 to 2027-10-29",
     ],
@@ -133,6 +134,7 @@ def test_the_minutes_of_an_earlier_meeting_are_not_how_long_an_item_takes(cast):
     [
         (EmailField(), "Ann O’Neill <ann.o’neill@b.uk>;", "ann.o'neill@b.uk"),
         (EmailField(), "mailto:a@b.uk\u202c", "a@b.uk"),
+        (EmailField(), "a@b.uk<mailto:a@b.uk>", "a@b.uk"),
         (TimeField(), "12 noon", time(12)),
         (TimeField(), "2 p.m.", time(14)),
         (TimeField(), "14:00hrs", time(14)),
@@ -184,3 +186,9 @@ def test_a_decision_is_found_as_people_ask_for_it(cast, typed):
     decision = factories.decision(cast.cluster, cast.organiser, "We share a minibus and an IT technician")
 
     assert [str(each) for each in Search(cast.member, typed).results] == [decision.text]
+
+
+def test_a_column_of_roles_under_an_unknown_heading_is_asked_about(cast):
+    form = invitations(cast, f"School\tName\tEmail\tStaff type\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBursar")
+
+    assert "seems to have a column of roles" in str(form.errors)

@@ -4,14 +4,16 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import Post, Qualification
 from meetings.minutes.reading import read
-from meetings.models import AgendaItem
+from meetings.models import AgendaItem, Minutes
 from meetings.schools import rows_of
 from resources.models import Booking
 from tests import factories
-from tests.pages import press, words
+from tests.funding.conftest import give_money
+from tests.pages import day_in, press, submit, words
 from tests.present import now
 from tests.resources.conftest import share
 from tests.training.conftest import course, draft, on, opened, reserve, session
@@ -92,3 +94,25 @@ def test_a_column_of_line_managers_isnt_taken_for_roles(paste):
     rows = "School,Name,Line manager,Email,Role\nMoss Bank,B. Oak,Headteacher,b@moss.example,Site manager"
 
     assert "B. Oak, site manager" in words(paste("invite", rows))
+
+
+def test_a_day_typed_for_a_panel_that_follows_a_meeting_is_not_ignored(cast, sign_in):
+    panel = give_money(cast).round
+    panel.meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2026-12-14")
+    panel.save()
+
+    page = submit(sign_in(cast.organiser), "funding:change_round", panel.pk, **day_in("panel_on", date(2027, 1, 12)))
+
+    assert "The panel meets when its meeting does" in words(page)
+
+
+def test_which_of_several_meetings_agreed_the_minutes_is_not_guessed(cast, sign_in):
+    first, *_ = (
+        factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, f"2026-{month}-10")
+        for month in ("09", "10", "11")
+    )
+    Minutes.objects.create(meeting=first, sent_at=timezone.now(), started_by=cast.organiser)
+
+    submit(sign_in(cast.organiser), "meetings:agree_minutes", first.pk)
+
+    assert not Minutes.objects.get().agreed_at

@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from clusters import members
 from clusters.models import Post, Qualification
+from clusters.people import actions as people
 from clusters.permissions.table import Job
 from funding.panel.forms import PanelForm
 from resources.cover import actions as cover
@@ -111,3 +112,60 @@ def test_someone_with_two_jobs_at_a_school_is_offered_once_for_a_panel(cast):
     labels = [label for _, label in PanelForm(budget=budget).fields["posts"].choices]
 
     assert len(labels) == len(set(labels))
+
+
+def test_the_page_says_that_a_removed_governor_stays_organiser(cast, sign_in):
+    post, office = cast.governor.posts.get(), factories.post(cast.governor, cast.cluster, Job.ORGANISER)
+
+    assert f"The role as {office.title} goes on" in end(sign_in(cast.officer), post)
+
+
+def test_a_head_teacher_does_not_learn_of_a_role_in_a_group_that_they_cannot_see(cast, sign_in):
+    pat = factories.person()
+    factories.post(pat, cast.governors, Job.CLERK)
+
+    assert str(cast.governors) not in end(sign_in(cast.member), factories.post(pat, cast.moss_bank, Job.SENCO))
+
+
+def test_a_head_teacher_who_goes_back_to_teaching_no_longer_takes_the_clusters_notes(cast, sign_in):
+    head = cast.member.posts.get(school=cast.moss_bank)
+    factories.post(cast.member, cast.moss_bank, Job.TEACHER)
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, "2027-01-14", note_taker=cast.member)
+
+    end(sign_in(cast.officer), head)
+
+    meeting.refresh_from_db()
+    assert meeting.note_taker is None
+
+
+def test_a_new_chairs_invitation_stands_when_their_old_role_as_governor_ends(cast, sign_in):
+    old = cast.governor.posts.get()
+    cast.member.posts.filter(job=Job.HEAD).update(ends_on=in_days(40))
+    factories.post(cast.governor, cast.moss_bank, Job.CHAIR_OF_GOVERNORS)
+    offer = people.offer(
+        cast.moss_bank,
+        job=Job.HEAD,
+        email="next@mossbank.example",
+        name="Next",
+        starts_on=in_days(40),
+        by=cast.governor,
+    )
+
+    end(sign_in(cast.officer), old)
+
+    assert Post.objects.get(pk=offer.pk).is_offered
+
+
+def test_a_promotion_is_not_taken_for_leaving(cast, sign_in):
+    dee, client = factories.person(name="Dee"), sign_in(cast.officer)
+    deputy, head = factories.post(dee, cast.moss_bank, Job.DEPUTY), cast.member.posts.get(school=cast.moss_bank)
+    offer = people.offer(
+        cast.moss_bank, job=Job.HEAD, email=dee.email, name="Dee", starts_on=in_days(40), by=cast.officer
+    )
+    assert "hasn’t yet accepted the role of head teacher" in words(client.get(reverse("end_post", args=[deputy.pk])))
+
+    people.accept(offer, by=dee)
+
+    said = words(client.get(reverse("end_post", args=[head.pk])))
+    assert "Dee will be head teacher" in said
+    assert "Who is the next" not in said

@@ -43,12 +43,14 @@ def awards_in(group):
     before = months_later(timezone.localdate().replace(day=1), AHEAD)
     schools = {school.pk: school for school in members.member_schools(group)}
     posts = defaultdict(list)
-    for post in Post.objects.current().filter(school__in=schools).only("user", "school", "job"):
+    people = Post.objects.current().filter(school__in=schools).values("user")
+    for post in Post.objects.current().filter(user__in=people, school__isnull=False).only("user", "school", "job"):
         posts[post.user_id].append(post)
     held = Qualification.objects.of_people(posts, schools).not_replaced().select_related("user")
     by_title = defaultdict(list)
     for each in held.order_by("until", "pk"):
-        by_title[each.title.casefold()].append(each)
+        if each.counts_at(posts[each.user_id]) & set(schools):
+            by_title[each.title.casefold()].append(each)
     return [_award(those, posts, schools, before) for _, those in sorted(by_title.items())], before
 
 
@@ -56,7 +58,7 @@ def _award(those, posts, schools, before):
     in_force, to_renew = defaultdict(list), defaultdict(int)
     soon = [each for each in those if each.renew_by and each.renew_by < before]
     for each in those:
-        for school in each.counts_at(posts[each.user_id]):
+        for school in each.counts_at(posts[each.user_id]) & set(schools):
             if not each.is_out_of_date:
                 in_force[school].append(each)
             to_renew[school] += each in soon

@@ -14,6 +14,16 @@ from funding.requests.names import possible_names, refuse_identifiers, without_n
         ("Oliver Smith finds talking hard, and so does Oliver James.", ["Oliver Smith", "Oliver James"]),
         ("Oliver James waits. Callum Reading Recovery is over.", ["Oliver James", "Callum"]),
         ("We saw that Wojtek Kowalski went quiet.", ["Wojtek Kowalski"]),
+        (
+            "Kacper Nowak is in Year 2. Pupil: Zainab Begum (Y3). Her son Bilal.",
+            ["Kacper Nowak", "Zainab Begum", "Bilal"],
+        ),
+        ("Ellie-Mae bites. JAYDEN hits. Zoë runs.", ["Ellie-Mae", "JAYDEN", "Zoë"]),
+        (
+            "Callum McDonald waits. Liam O'Brien and Oliver Young too.",
+            ["Callum McDonald", "Liam O'Brien", "Oliver Young"],
+        ),
+        ("The Senco is away. Our Deputy has asked.", []),
         ("Mrs Emily Grant leads Talk Boost in Reception at Moss Bank on Mondays.", []),
         ("An Educational Psychologist and Ruth Ashworth met the family in Key Stage 1.", []),
     ],
@@ -28,7 +38,10 @@ def test_a_name_becomes_one_child():
     assert without_name(said, "Callum") == "One child waits. We told one child's teacher, and Callumina."
 
 
-@pytest.mark.parametrize("said", ["UPN A123456789012 needs help", "Born 3 May 2019, in year 2", "DOB 03/05/2019"])
+@pytest.mark.parametrize(
+    "said",
+    ["UPN A123456789012 needs help", "Born 3 May 2019, in year 2", "DOB 03/05/2019", "DOB 03-May-19", "dob:03052019"],
+)
 def test_pupil_numbers_and_dates_of_birth_are_refused(said):
     with pytest.raises(ValidationError, match="Remove"):
         refuse_identifiers(said)
@@ -36,6 +49,7 @@ def test_pupil_numbers_and_dates_of_birth_are_refused(said):
 
 def test_other_numbers_and_days_are_fine():
     refuse_identifiers("Since 12/10/2026 we have paid £1,250 for case 2291 and ring 01632 960144.")
+    refuse_identifiers("EP report dated 12/03/2024. EHCP issued on 4 September 2023.")
 
 
 @pytest.mark.parametrize(

@@ -362,3 +362,30 @@ def test_a_new_head_declines_what_the_one_who_left_had_accepted(cast, meeting, p
     replies.take(pressed(new_head, "DECLINED"))
 
     assert given() == {"Moss Bank": CANT_COME}
+
+
+def test_declining_and_proposing_another_time_is_declining(cast, meeting, pressed, now):
+    replies.take(pressed(cast.member))
+    now.shift(timedelta(hours=1))
+
+    replies.take(pressed(cast.member, "DECLINED", program=EXCHANGE, method="COUNTER"))
+
+    assert given() == {"Moss Bank": CANT_COME}
+
+
+def test_a_substitute_who_accepts_the_forwarded_invitation_stays_the_substitute(cast, meeting, pressed, now):
+    answer(meeting, cast.moss_bank, choice=SENDING, substitute="Dee Deputy", by=cast.member)
+    now.shift(timedelta(hours=1))
+
+    replies.take(pressed(cast.member, sender="deputy@mossbank.example", program=EXCHANGE))
+
+    assert given() == {"Moss Bank": SENDING}
+
+
+def test_what_is_typed_with_a_reply_reaches_the_organiser_once(cast, meeting, pressed, news_to):
+    reply = pressed(cast.member, "DECLINED", program=EXCHANGE).replace(b"en-GB:\\n", b"en-GB:Ofsted are in\\n")
+
+    replies.take(reply)
+    replies.take(reply)
+
+    assert str(news_to(cast.organiser)).count("Moss Bank wrote: “Ofsted are in”") == 1

@@ -157,6 +157,7 @@ def test_a_strangers_number_is_tried_a_few_times_a_day(reader, taken):
 def test_without_a_key_there_are_no_texts(sign_in, reader, send):
     with pytest.raises(Text.DoesNotExist):
         send()
+    texts.stop(by=reader)  # a number that is still saved is shown, to be removed
     assert "Texts" not in text(sign_in(reader).get("/account/settings/"))
 
 
