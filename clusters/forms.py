@@ -208,11 +208,14 @@ def read_lines(authority, text, *, most=MOST_LINES):
                 if is_certain
                 else PastedLine(line, None, f"This is the URN of {school}", [school])
             )
-        same = by_name.get(name) or called(name)
+        # The register tells some schools of one name apart by their place, and leaves one without.
+        longer = [school for known in by_name if known.startswith(f"{name} ") for school in by_name[known]]
+        same = list(dict.fromkeys([*by_name[name], *longer])) if name in by_name else called(name)
         if len(same) == 1 and not urn:
             return PastedLine(line, same[0])
+        without_place = called(name.rpartition(" ")[0])[:5]  # "St Peter's Farnworth"
         problem = f"{len(same)} schools have this name" if same else "No school matches exactly"
-        return PastedLine(line, None, problem, same or like(name))
+        return PastedLine(line, None, problem, same or list(dict.fromkeys([*without_place, *like(name)])))
 
     def called(name):
         """The schools with the words of `name`, such as "low fold", in one of theirs."""

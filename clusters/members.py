@@ -284,7 +284,7 @@ def offices_that_end_with(post):
     return offices.for_guard().order_by("group__name", "pk")
 
 
-def offices_near(post):
+def offices_in_groups_of_school(post):
     """All jobs that the person of `post` has in the groups of its school."""
     groups = Membership.objects.not_ended().filter(school=post.school_id).values("group")
     return _other_jobs(post).staying().filter(group__in=groups).for_guard().order_by("group__name", "pk")
@@ -295,7 +295,12 @@ def seats_lost_with(post):
     still work there: a head teacher who goes back to teaching."""
     groups = Group.objects.filter(pk__in=Membership.objects.not_ended().filter(school=post.school_id).values("group"))
     others = _other_jobs(post)
-    return [each for each in groups if post.job in each.seats and not others.filter(reduce(or_, _ways_into([each])))]
+
+    def keeps_seat(group):
+        schools = group.memberships.not_ended().values("school")
+        return others.filter(reduce(or_, _ways_into([group], schools))).exists()
+
+    return [group for group in groups if post.job in group.seats and not keeps_seat(group)]
 
 
 def parts_of(group):

@@ -6,7 +6,8 @@ import unicodedata
 from django.core.exceptions import ValidationError
 
 TITLES = {"mr", "mrs", "ms", "miss", "mx", "dr", "prof", "professor", "cllr", "councillor", "sir", "dame"}
-TITLES |= {"revd", "rev", "fr", "father", "sister"}
+TITLES |= {"revd", "rev", "fr", "father", "sister", "reverend", "canon", "the", "sr", "imam", "rabbi", "lady", "lord"}
+NO_NAME = re.compile(r"\(.*?\)|,? \b(?:[OMCD]BE|PhD|JP|NPQH|NLE)\b")
 LABELS = {
     "Authenticator code": "Code from your authenticator app",
     "Confirmation code": "Code",
@@ -127,19 +128,19 @@ def comparable(text):
 
 
 def short_school_name(name):
-    """ "Moss Bank" for "Moss Bank Primary School"."""
-    return name.removesuffix(" School").removesuffix(" Primary")
+    """ "Moss Bank" for "Moss Bank Primary School". "Sharples School" stays, because there may be a primary too."""
+    return name if name.partition(" ")[2] == "School" else name.removesuffix(" School").removesuffix(" Primary")
 
 
 def names_of(person):
-    """["Ann", "Tate"] for Mrs Ann Tate."""
-    return [name for name in str(person).split() if name.rstrip(".").lower() not in TITLES]
+    """["Ann", "Tate"] for Mrs Ann Tate OBE."""
+    return [name for name in NO_NAME.sub("", str(person)).split() if name.rstrip(".").lower() not in TITLES]
 
 
 def has_last_name(person, name):
-    """Whether the last name of `person` is part of `name`."""
-    names = person.name.lower().split()
-    return bool(names) and names[-1] in name.lower().split()
+    """Whether `name` ends in the last name of `person`, or is written like "Tate, Ann" and begins with it."""
+    theirs, typed = (comparable(" ".join(names_of(each)).partition(",")[0]).split() for each in (person.name, name))
+    return bool(theirs) and theirs[-1:] == typed[-1:]
 
 
 def bare_address(text):

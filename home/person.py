@@ -124,7 +124,8 @@ def _weeks_ahead(user, diary=()):
 def greeting(user):
     """ "Good morning, Ruth", or "Good morning, Mrs Tate" where no first name is known."""
     hour, names = dates.in_london(timezone.now()).hour, names_of(user)
-    name = names[0] if len(names) > 1 and len(names[0].rstrip(".")) > 1 else user
+    is_first_name = len(names) > 1 and names[0][0].isupper() and names[0][-1].islower()  # not "de", "JA" or "Tate,"
+    name = names[0] if is_first_name else user
     return f"Good {'morning' if hour < 12 else 'afternoon' if hour < 18 else 'evening'}, {name}"
 
 

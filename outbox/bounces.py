@@ -9,12 +9,11 @@ from outbox.models import DISTRUSTED, Email
 logger = logging.getLogger(__name__)
 
 FAILED = re.compile(rb"^Action:\s*failed", re.I | re.M)
-REFUSED = re.compile(rb"\b55\d[ -]")
+REFUSED = re.compile(rb"\b55\d[ -]#?5\.\d\.\d|(^|:)[ \t]*550[ -]", re.M)
+COPY_BEGINS = re.compile(rb"^(?:Return-path|Received|DKIM-Signature|Message-ID|Subject):", re.I | re.M)
 NOT_AUTHENTICATED = re.compile(rb"\b(5\.7\.(2[0-7]|509|511|515)|SPF|DKIM|DMARC)\b")
 """What mail servers say when SPF, DKIM or DMARC isn't set up for the portal's address."""
-OUR_ID = re.compile(
-    rb"^(?:(?:X-Portal-)?Message-ID|In-Reply-To):\s*<([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})@", re.I | re.M
-)
+OUR_ID = re.compile(rb"^(?:X-Portal-)?Message-ID:\s*<([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})@", re.I | re.M)
 OF_A_SERVER = re.compile(
     rb"delivery-status|^X-Failed-Recipients:|^From:.{0,200}(postmaster|mailer-daemon)@", re.I | re.M
 )
@@ -26,9 +25,10 @@ def take(content):
         return False
     try:
         email = message_from_bytes(content)
-        parts = {part.get_content_type(): part for part in reversed(list(email.walk()))}  # the first of each kind
+        parts = {part.get_content_type(): part for part in reversed(list(_parts_of(email)))}  # the first of each kind
         why, has_failed = _what_went_wrong(email, parts)
-        returned = content + b"\n" + _bytes_of(parts.get("text/rfc822-headers"))
+        answers = f"Message-ID: {email['In-Reply-To']}".encode()
+        returned = b"\n".join([answers, _bytes_of(parts.get("text/rfc822-headers")), content])
     except Exception as error:  # anyone can write to the address, and what fails would be read again each minute
         logger.info("A report of an email that came back can't be read: %s", type(error).__name__)
         return False
@@ -44,9 +44,18 @@ def _what_went_wrong(email, parts):
     """(what the mail server says, whether it has given up). Not every one sends the standard report."""
     if status := parts.get("message/delivery-status"):
         return status.as_bytes(), bool(FAILED.search(status.as_bytes()))
-    said = _bytes_of(parts.get("text/plain"))
+    said = COPY_BEGINS.split(_bytes_of(parts.get("text/plain")))[0]
     is_from_server = re.search("(postmaster|mailer-daemon)@", str(email["From"]), re.I)
     return said, "X-Failed-Recipients" in email or bool(is_from_server and REFUSED.search(said))
+
+
+def _parts_of(email):
+    """Also where a gateway has wrapped them, but not those of an email that is attached."""
+    if email.get_content_maintype() == "multipart":
+        for part in email.get_payload():
+            yield from _parts_of(part)
+    else:
+        yield email
 
 
 def _bytes_of(part):

@@ -62,7 +62,8 @@ class GrantForm(forms.ModelForm):
         self.instance.ends_on = last and last + timedelta(days=1)
         if cleaned.get("reader") not in (None, "person"):
             self.instance.to_group = self.matched
-            cleaned["name"] = cleaned["email"] = ""
+            if cleaned.get("name") or cleaned.get("email"):
+                self.add_error("reader", "Choose “One person”, or clear the name and email address")
         elif not self.errors and not (cleaned["name"] and cleaned["email"]):
             self.add_error("email", "Enter the person’s full name and email address")
         return cleaned

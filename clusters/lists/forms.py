@@ -141,6 +141,8 @@ def _rows(data, files):
     """What was sent, with the text of an uploaded file in its place, and its rows."""
     data = data.copy()
     if file := (files or {}).get("file"):
+        if data.get("text", "").strip() and "recognised" not in data:  # once it was read, a corrected file replaces it
+            raise ValidationError("Paste a list or choose a file, not both. You can send the other one afterwards")
         table = next((rows for rows in tables_of(file) if rows), [])
         lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)

@@ -120,6 +120,8 @@ class InvitationForm(forms.Form):
         if cleaned.get("job") not in BOARD:
             cleaned.pop("category", None)
         if person := cleaned.pop("user", None):
+            if cleaned.get("email", "").lower() not in ("", person.email):
+                self.add_error("user", "Choose a person or enter someone else’s email address, not both")
             return cleaned | {"name": person.name, "email": person.email}
         if not self.errors and not (cleaned["name"] and cleaned["email"]):
             self.add_error("user", "Choose a person, or enter the name and email address of someone else")

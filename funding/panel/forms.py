@@ -44,6 +44,13 @@ class PanelForm(SharedForm, forms.Form):
         if not budget.reserve_pence:
             del self.fields["reserve"]
 
+    def clean(self):
+        cleaned = super().clean()
+        for post in cleaned.get("reserve", ()):
+            if "posts" in cleaned and post not in cleaned["posts"]:
+                self.add_error("reserve", f"{post.user} isn’t on the panel. Tick them above too, or untick them here")
+        return cleaned
+
 
 class VoteForm(forms.Form):
     """What a button of the panel's page sends, or a score by itself."""

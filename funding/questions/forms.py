@@ -22,3 +22,9 @@ class QuestionForm(forms.ModelForm):
         fields = ["text", "kind", "choices", "is_needed"]
         widgets = {"kind": forms.RadioSelect}
         help_texts = {"text": "For example, Does the pupil have an education, health and care plan?"}
+
+    def clean(self):
+        cleaned = super().clean()
+        if cleaned.get("choices") and cleaned.get("kind") not in (None, Question.Kind.CHOICE):
+            self.add_error("kind", f"Choose “{Question.Kind.CHOICE.label}”, or clear the answers to choose from")
+        return cleaned

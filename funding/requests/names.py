@@ -19,13 +19,17 @@ WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.
 MONTH_FIRST = r"[a-z]{3,9}\.? \d{1,2}(?:st|nd|rd|th)?,? (?:19|20)\d\d"
 # It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".
 DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR}|{MONTH_FIRST})\b)", re.IGNORECASE)
-BORN = re.compile(r"\b(?:dob|d\.o\.b|date of birth)\W{0,3}(?P<day>\d[\w /.'’-]{4,14}\d)", re.IGNORECASE)
+BORN = re.compile(
+    r"\b(?:dob|d\.o\.b|date of birth)\W{0,3}(?P<day>\d\d?[ /.-]*(?:\d\d?|[a-z]{3,9})[ /.'’-]*\d{2,4})", re.IGNORECASE
+)
 DATED = re.compile(r"\b(?:report|letter|plan|ehcp|assessment) (?:was |is )?(?:dated|issued)(?: on)? $", re.IGNORECASE)
 """Stands before a day that is no birthday."""
 PART = r"(?:Ma?c|O['’])?[A-Z][a-zà-öø-ÿŵŷł]+"
 WORD = rf"{PART}(?:['’-]{PART})?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
-CALLED = re.compile(rf"\b(?i:pupil|child|boy|girl|student|named?|called|brother|sister|son|daughter):? ({WORD})\b")
+CALLED = re.compile(
+    rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister|son|daughter|(?:Pupil|Child|Name):) ({WORD})\b"
+)
 # At the start of a sentence, where any word has a capital, only before such words as "is".
 TWO_WORDS = re.compile(rf"(?:(?<=[a-z,;] )|\b(?={WORD} {WORD} (?:is|has|was|needs)\b))({WORD}) ({WORD})\b")
 SURNAME = re.compile(rf" ({WORD})\b")
@@ -68,7 +72,7 @@ Primary Profile Programme Psychologist Psychology Pupil Reading Reception Recove
 Service Sign Skills Social Special Specialist Speech Stage Steps Street Stories Strategies Support Syndrome Talk
 Teacher Teaching Team Therapist Therapy Thinking Thrive Time Toe Toolkit Town Traveller Trust Unit Welcomm Word Year
 Zones Monday Tuesday Wednesday Thursday Friday January February March April May June July August September October
-November December Autumn Spring Summer Easter Christmas Ramadan Eid Mind Young Minds
+November December Autumn Spring Summer Easter Christmas Ramadan Eid Mind Young Minds Mum Dad He She They Mutism Up
 """
 ORDINARY = set(OF_THE_FIELD.split())
 BEGINNINGS = {"The", "Our", "Their", "His", "Her", "This", "An", "Each", "One", "If", "When", "As"}
@@ -99,7 +103,9 @@ def possible_names(text, known=()):
         text = re.sub(rf"\b{re.escape(name)}\b", " . ", text)
     text = ADULT.sub(" . ", text)
     found = {
-        match.start(): match[0] for match in re.finditer(rf"{WORD}|\b[A-Z]{{4,}}\b", text) if _is_first_name(match[0])
+        match.start(): match[0]
+        for match in re.finditer(rf"\b(?:{WORD}|[A-Z]{{4,}})\b", text)
+        if _is_first_name(match[0])
     }
     found |= {match.start(1): match[1] for match in CALLED.finditer(text) if match[1] not in ORDINARY}
     for at, name in found.items():
@@ -107,7 +113,10 @@ def possible_names(text, known=()):
         found[at] = name + surname[0] if surname and surname[1] not in ORDINARY - {"Young", "Street"} else name
     found = {at: name for at, name in found.items() if not any(0 < at - start < len(found[start]) for start in found)}
     for match in TWO_WORDS.finditer(text):
-        if not {match[1], match[2]} & ORDINARY and match[1] not in BEGINNINGS:
+        begins_sentence = not re.search(r"[a-z,;] $", text[: match.start()])
+        if begins_sentence and (match[1] in BEGINNINGS or match.start(2) in found):
+            continue  # "Yesterday Callum was"
+        if not {match[1], match[2]} & ORDINARY:
             found.pop(match.start(1), None), found.pop(match.start(2), None)
             found[match.start()] = match[0]
     return list(dict.fromkeys(found[at] for at in sorted(found)))

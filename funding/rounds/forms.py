@@ -3,6 +3,7 @@
 from django import forms
 from django.utils import timezone
 
+from common import dates
 from common.editing import SharedForm
 from common.forms import DateField
 from common.validators import refuse_unlikely
@@ -42,8 +43,8 @@ class RoundForm(SharedForm, forms.ModelForm):
         cleaned = super().clean()
         meeting, closes_on = cleaned.get("meeting"), cleaned.get("closes_on")
         meets_on = timezone.localdate(meeting.starts_at) if meeting else cleaned.get("panel_on")
-        if meeting and "meeting" not in self.changed_data and cleaned.get("panel_on") not in (None, meets_on):
-            problem = "The panel meets when its meeting does. Move the meeting, or choose “None in the diary yet”"
+        if meeting and "panel_on" in self.changed_data and cleaned.get("panel_on") not in (None, meets_on):
+            problem = f"The panel meets when its meeting does. Enter {dates.day(meets_on)}, or choose another meeting"
             self.add_error("panel_on", problem)
         if closes_on and closes_on == meets_on:
             self.add_error("closes_on", "Choose an earlier day, so that the panel has time to read")

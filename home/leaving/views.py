@@ -96,9 +96,10 @@ def _leave(request, post):
         back=post.place,
         template="home/leaving/leave.html",
         warnings=[
-            f"{each.holder} hasn’t yet accepted the role of {each.job_in_text} here. If you wait until then, their "
-            "roles in groups and their actions stay with them."
-            for each in post.school.posts.offered_to(post.user)
+            f"The invitation to be {each.job_in_text} here isn’t accepted yet. Wait until it is, or roles in groups "
+            "and open actions will pass to others."
+            for each in post.school.posts.of_staff().offered_to(post.user)
+            if not post.has_term
         ],
         post=post,
         passes_on=passes_on,
@@ -137,7 +138,7 @@ def _ending(post, *, by):
     if post.user == by:
         happens = [
             "You’ll lose the access that came with this role, and leave any groups you’re in because of it",
-            "You keep your account, your training record and your other roles",
+            "You keep your account, your training record and roles that don’t depend on this one",
         ]
         title, button = f"Leaving {post.place}", "Leave"
         done = f"Your last day as {post.title} is saved." if post.school_id else f"You’re no longer {post.title}."
@@ -145,7 +146,7 @@ def _ending(post, *, by):
         happens = [
             f"{post.holder} gets an email saying that you removed them",
             "They’ll lose the access that came with this role, and leave any groups they’re in because of it",
-            "They keep their account and any other roles",
+            "They keep their account, and roles that don’t depend on this one",
         ]
         title, button = f"Remove {post.holder} as {post.job_in_text}", "Remove"
         done = f"Saved. We’re telling {post.holder}."
@@ -162,13 +163,15 @@ def _who_follows(post):
 def _other_roles(post, *, by):
     """What becomes of the person's other roles at the school of `post` and in its groups, if `by` may see them."""
     ending = members.offices_that_end_with(post)
-    for each in dict.fromkeys([*ending, *Post.objects.at_same_school(post), *members.offices_near(post)]):
+    for each in dict.fromkeys(
+        [*ending, *Post.objects.at_same_school(post), *members.offices_in_groups_of_school(post)]
+    ):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue
         if each not in ending:
             yield f"The role as {each.title} goes on"
         elif members.other_jobs_end_on(each.group, post):
-            yield f"The role as {each.title} ends with the last job at one of its schools"
+            yield f"The role as {each.title} ends later, when the job at another of its schools does"
         else:
             yield f"The role as {each.title} ends too"
 

@@ -56,13 +56,14 @@ def payments_near(lines, recharges):
     return near.filter(recharge__in=recharges).select_related("recharge")
 
 
-def match(lines, recharges, *, own=(), payments=()):
+def match(lines, recharges, *, own=(), payments=(), neighbours=()):
     """A Match for each of the open `recharges` that any of `lines` pays, in the order of `lines`.
 
     A line pays the recharge whose reference it says; without one, that of the school it names, if the amount fits. What
     is among the `payments` already is left out, and what may be is in doubt. `own`: the schools whose account it is.
+    `neighbours`: the schools of their groups, one of which a line may name better.
     """
-    open_, today = _Open(recharges, own), timezone.localdate()
+    open_, today = _Open(recharges, own, neighbours), timezone.localdate()
     said, recorded = {(line.day, line.reference) for line in lines}, Counter()
     others, together = defaultdict(list), defaultdict(list)
     for payment in payments:
@@ -133,8 +134,9 @@ def ticked(values, recharges):
 class _Open:
     """Recharges with what is left of them while lines are matched, those to be paid first before the others."""
 
-    def __init__(self, recharges, own):
+    def __init__(self, recharges, own, neighbours):
         self.own = own = set(own)
+        self.neighbours = {school: set(_words(str(school))) for school in neighbours if school not in own}
         self.left = {recharge: recharge.unrecorded_pence for recharge in recharges}
         self.by_code = {"".join(_words(recharge.reference)): recharge for recharge in recharges}
         self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
@@ -158,8 +160,10 @@ class _Open:
         """Why `line` may not pay the `recharges` although it has their school's name; empty otherwise."""
         if len({self.others[recharge] for recharge in recharges}) > 1:
             return "Several schools have that name"
+        words = set(_words(line.text))
         for recharge in recharges:
-            if _differ(_words(line.text), self.names[recharge]):
+            fits = (_fit(name, words) for school, name in self.neighbours.items() if school != self.others[recharge])
+            if _differ(words, self.names[recharge]) or any(fit >= _fit(self.names[recharge], words) for fit in fits):
                 return "It may be from another school of that name"
             if line.pence < 0 and not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
                 return "Money went out, but this school is to pay"
@@ -174,8 +178,8 @@ class _Open:
         """The recharges of the school whose name the line says best."""
         words, fits = set(_words(line.text)), {}
         for recharge, name in self.names.items():
-            if self.left[recharge] and name & words and (name - ORDINARY or name) <= words:
-                fits[recharge] = len(name - ORDINARY), len(name & words)
+            if self.left[recharge] and (fit := _fit(name, words)):
+                fits[recharge] = fit
         named = [recharge for recharge, number in fits.items() if number == max(fits.values())]
         return [recharge for recharge in named if not self.why_unlikely(line, recharge)] or named
 
@@ -209,6 +213,12 @@ class _Open:
 
     def _total(self, recharges):
         return sum(self.left[recharge] for recharge in recharges)
+
+
+def _fit(name, words):
+    """How well the `words` of a line say `name`, to compare with others; empty if they don't say it."""
+    is_said = name & words and (name - ORDINARY or name) <= words
+    return (len(name - ORDINARY), len(name & words)) if is_said else ()
 
 
 def _differ(words, others):

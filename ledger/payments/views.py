@@ -51,7 +51,9 @@ def match(request):
     if form.is_valid():
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
         payments = matching.payments_near(lines, recharges)
-        matches = matching.match(lines, recharges.unrecorded().for_paying(), own=own, payments=payments)
+        unpaid = recharges.unrecorded().for_paying()
+        neighbours = School.objects.in_groups({each.invoice.group_id for each in unpaid})
+        matches = matching.match(lines, unpaid, own=own, payments=payments, neighbours=neighbours)
         parties = [party for each in matches for party in (each.recharge.payer, each.recharge.payee)]
         tell_apart(filter(is_member, parties))
         others = len(set(lines) - {each.line for each in matches})

@@ -44,6 +44,8 @@ class AnswerForm(forms.Form):
             raise forms.ValidationError(CHANGED)
         if cleaned.get("answer") == "query" and not cleaned.get("reason") and "reason" not in self.errors:
             self.add_error("reason", "Enter your question, so that it can be answered")
+        if cleaned.get("answer") == "agree" and cleaned.get("reason"):
+            self.add_error("reason", "Nobody reads this if you agree. Choose “No, we have a question”, or clear it")
         return cleaned
 
 

@@ -1,8 +1,7 @@
 """Who is told what schools answer."""
 
-from django.utils.text import Truncator
-
 from common import dates
+from common.wording import cut
 from meetings.invited import invited_to, who_booked
 from outbox import actions as outbox
 
@@ -37,11 +36,17 @@ def suggested(question, starts_at):
     _tell(line, question.meeting, by=question.person)
 
 
-def commented(question, comment):
-    """Pass on what someone typed with the answer in their calendar, once however often it arrives."""
-    line = f"{question.school.short_name} wrote: “{Truncator(comment).chars(300)}”"
-    outbox.take_back(line, about=question.meeting)
+def commented(question, comment, *, address):
+    """Pass on what someone typed with the answer in their calendar. `address` is theirs if it wasn't invited."""
+    school = question.school.short_name
+    line = f"{f'{address}, for {school},' if address else school} wrote: “{cut(comment, 300)}”"
+    outbox.take_back(line, about=question.meeting)  # the same email may arrive twice
     _tell(line, question.meeting, by=question.person)
+
+
+def accepted_from(question, address):
+    """Tell them that another address has accepted for a school that sends someone."""
+    _tell(f"{address} accepted the invitation for {question.school.short_name}", question.meeting, by=question.person)
 
 
 def _tell(line, meeting, *, by):

@@ -22,6 +22,8 @@ logger = logging.getLogger(__name__)
 CHOICES = {"ACCEPTED": Answer.Choice.COMING, "DECLINED": Answer.Choice.CANT_COME}
 LARGEST = 2_000_000
 """Bytes of an email. A reply has a few thousand, and perhaps the picture in someone's signature."""
+MOST_SEMICOLONS = 10_000
+"""A header with many more would take Python half an hour to read."""
 
 
 @dataclass(frozen=True)
@@ -47,6 +49,8 @@ def take(content):
     """Keep what the email `content` answers to an invitation, or that it brings back one of ours. Any other changes
     nothing, nor does one that comes twice. Who sent it doesn't matter: only the address that we gave to the person we
     invited does."""
+    if content.count(b";") > MOST_SEMICOLONS:
+        return
     reply = None if bounces.take(content[:LARGEST]) else read(content)
     for question in read_reply_address(reply.sent_to) if reply else []:
         if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
@@ -86,20 +90,22 @@ def read(content):
 def _keep(reply, question):
     """Answer for one school of whoever replied."""
     given, meeting = question.answer, question.meeting
-    is_someone_else = reply.attendee != question.person.email
+    other_address = "" if reply.attendee == question.person.email else reply.attendee[:100]
     if reply.sequence < meeting.schedule_version:
         actions.ask_again(meeting, question.person)
         return
     if reply.comment:
-        emails.commented(question, reply.comment)
+        emails.commented(question, reply.comment, address=other_address)
     if reply.suggests:
         emails.suggested(question, reply.suggests)
     if reply.suggests and reply.status != "DECLINED":
         pass  # whether they come is still open
     elif given and given.choice != Answer.Choice.CANT_COME and _is_from_colleague(given, question):
         pass  # they only said whether they come themselves, and a colleague of theirs does
-    elif given and given.choice == Answer.Choice.SENDING and (reply.status == "DECLINED" or is_someone_else):
-        pass  # they have said who comes instead, and clear their own diary or have passed the invitation on
+    elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
+        pass  # they clear their own diary, and have said who comes instead
+    elif given and given.choice == Answer.Choice.SENDING and reply.status == "ACCEPTED" and other_address:
+        emails.accepted_from(question, other_address)  # probably the substitute, but perhaps an alias
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:

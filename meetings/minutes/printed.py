@@ -28,7 +28,7 @@ def _facts(meeting, minutes, came, missed):
         "When": meeting.when,
         "Where": meeting.where or "Online",
         "There": ", ".join([*there, *minutes.guests.splitlines()]),
-        "Not there": ", ".join(each.school.short_name for each in missed),
+        "Not there": "; ".join(each.school.short_name for each in missed),
         "Notes": str(minutes.taken_by),
     }
     return [(label, text) for label, text in facts.items() if text]

@@ -41,8 +41,6 @@ WITHOUT_MONTH = re.compile(
     (?=(?: (?:\s*[,&/+-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )
-# After these, the 25 of "2 September 25" is a day or counts something.
-NO_YEAR = rf"(?:[ -]+|-\d\d? | (?:&|and) \d\d? ){MONTH}| {UNIT}"
 # Other ways to write days, each with the same as DAY reads it.
 SPELLINGS = {
     "[\u2010-\u2015−]": "-",
@@ -52,7 +50,8 @@ SPELLINGS = {
     rf"\b({NUMBER}) of (?={MONTH})": r"\1 ",  # 25th to 29th of October
     rf"\bbetween ((?:{WEEKDAY} )?\d[^,]{{0,30}}?) and ": r"\1 to ",
     r"\b(20\d\d)-(\d\d)-(\d\d)\b": r"\3/\2/\1",  # 2027-10-25
-    rf"\b({NUMBER})([ -])({MONTH})\2(?:20)?([23]\d)\b(?!{NO_YEAR})": r"\1 \3 20\4",  # 25-Oct-27
+    rf"\b(\d\d?)-({MONTH})-(?:20)?(\d\d)\b(?!-{MONTH})": r"\1 \2 20\3",  # 25-Oct-27
+    rf"(\d {MONTH}) (\d\d)( (?:-|to) \d\d? {MONTH}) \2\b(?! {MONTH})": r"\1 20\2\3 20\2",  # 25 Oct 27 - 29 Oct 27
     rf"({NUMBER} )?\b({MONTH}) ({NUMBER})( *(?:[-&]|to|and) *)({NUMBER})(?![\w:./]| (?:{MONTH}|{UNIT}))": (  # Oct 25-29
         lambda found: found[0] if found[1] else found.expand(r"\2 \3\4 \2 \5")
     ),

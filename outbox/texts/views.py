@@ -20,6 +20,7 @@ def mobile(request):
             title=f"Remove {chosen}?",
             lead="This portal doesn’t send texts at the moment.",
             button="Remove it",
+            stops=True,
             done="Your number has been removed.",
             back="accounts:settings",
             back_name="Your account",

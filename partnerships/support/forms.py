@@ -60,6 +60,8 @@ class AskForm(forms.ModelForm):
             cleaned["theme"] = cleaned.get("other", "")
             if not cleaned["theme"] and "other" not in self.errors:
                 self.add_error("other", "Enter what you need help with")
+        elif cleaned.get("theme") and cleaned.get("other"):
+            self.add_error("other", "Choose “Something else”, or clear this")
         self.instance.theme = cleaned.get("theme", "")
         return cleaned
 

@@ -127,6 +127,12 @@ class DecideForm(forms.Form):
     )
     seen = forms.CharField(widget=forms.HiddenInput, required=False)
 
+    def clean(self):
+        cleaned = super().clean()
+        if cleaned.get("decision") == "approve" and cleaned.get("reason"):
+            self.add_error("reason", "This is only sent if you reject it. Clear it, and tell the school yourself")
+        return cleaned
+
 
 class CancelForm(ReasonForm):
     """Why a booking is cancelled, and whether the `later` ones of the same series are too."""

@@ -76,6 +76,8 @@ class ShareForm(PeriodForm):
     def clean(self):
         cleaned = super().clean()
         shared, post = self.instance, cleaned.get("post")
+        if post and cleaned.get("person_name"):
+            self.add_error("person_name", f"Clear this name, or choose “{self.fields['post'].empty_label}”")
         if post:
             shared.person, cleaned["employer"], cleaned["person_name"] = post.user, post.school, ""
         if cleaned.get("rate_pence") is not None:

@@ -144,3 +144,11 @@ def test_a_mail_server_that_sends_no_standard_report_is_understood(sent, report)
 
     sent.refresh_from_db()
     assert sent.came_back
+
+
+def test_a_delay_notice_with_a_phone_number_is_no_failure(sent):
+    notice = (
+        f"From: postmaster@gateway.example\nIn-Reply-To: <{sent.message_id}@council.example>\n\nDelayed. Ring 555 123"
+    )
+
+    assert not bounces.take(notice.encode())

@@ -10,10 +10,12 @@ from django.http import QueryDict
 from django.utils.http import urlencode
 from openpyxl import Workbook
 
+from accounts.models import User
 from clusters.forms import read_lines
 from clusters.joining.forms import InvitationsForm
 from common import dates
 from common.forms import EmailField, PoundsField, TimeField
+from common.wording import has_last_name
 from home.search.results import Search
 from meetings.agenda import actions as agenda
 from meetings.terms.forms import TermsForm
@@ -192,3 +194,19 @@ def test_a_column_of_roles_under_an_unknown_heading_is_asked_about(cast):
     form = invitations(cast, f"School\tName\tEmail\tStaff type\n{MOSS_BANK}\tAnn Lee\ta@b.uk\tBursar")
 
     assert "seems to have a column of roles" in str(form.errors)
+
+
+def test_a_name_that_begins_another_schools_name_is_asked_about(cast):
+    schools = [factories.school(f"Sacred Heart Primary School{place}") for place in ("", ", Leigh")]
+
+    [line] = read_lines(cast.ashworth, "Sacred Heart Primary School")
+
+    assert (line.school, line.candidates) == (None, schools)
+
+
+@pytest.mark.parametrize(
+    ("has", "typed", "is_same"),
+    [("Sarah James", "James Brown", False), ("Al Day OBE", "Jo Fox OBE", False), ("Jo O’Neill", "O'Neill, Jo", True)],
+)
+def test_whether_a_list_names_the_person_who_has_an_address(has, typed, is_same):
+    assert has_last_name(User(name=has), typed) == is_same

@@ -1,5 +1,7 @@
 """Lines of a bank file find the recharges that they pay."""
 
+from tests.pages import words
+from ledger.payments.actions import record
 from datetime import date, timedelta
 
 import pytest
@@ -264,3 +266,16 @@ def test_schools_with_nearly_the_same_name_arent_mixed_up(recharges, names, said
         recharge.payer.name = name
 
     assert found(recharges, (said, pence)) == expected
+
+
+def test_a_line_that_names_a_neighbour_better_is_not_ticked(seven, sign_in):
+    for school, name in zip(seven.schools[2:4], ("Sharples Primary School", "Sharples School"), strict=True):
+        school.name = name
+        school.save()
+    paid = of(seven.issued(), seven.schools[2])
+    record(paid, pence=paid.left_pence, paid_on=timezone.localdate(), reference="BACS 1", by=seven.heads[2])
+
+    page, ticked = upload(sign_in(seven.heads[0]), [f"{today()},SHARPLES PRIMARY SCHOOL,178.57"])
+
+    assert not ticked
+    assert "It may be from another school of that name" in words(page)

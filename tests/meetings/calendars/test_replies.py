@@ -388,4 +388,4 @@ def test_what_is_typed_with_a_reply_reaches_the_organiser_once(cast, meeting, pr
     replies.take(reply)
     replies.take(reply)
 
-    assert str(news_to(cast.organiser)).count("Moss Bank wrote: “Ofsted are in”") == 1
+    assert str(news_to(cast.organiser)).count("for Moss Bank, wrote: “Ofsted are in”") == 1
