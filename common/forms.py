@@ -135,7 +135,9 @@ class DateField(forms.Field):
 
     def __init__(self, *, called="", **kwargs):
         label = kwargs.get("label") or "date"
-        called = called or ("the date" if label.endswith(("?", " on")) else f"the {label[:1].lower()}{label[1:]}")
+        called = called or (
+            "the date" if label.endswith(("?", " on", " by")) else f"the {label[:1].lower()}{label[1:]}"
+        )
         self.called = called[:1].upper() + called[1:]
         kwargs.setdefault("error_messages", {}).setdefault("required", f"Enter {called}")
         super().__init__(**kwargs)

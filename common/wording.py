@@ -2,6 +2,7 @@
 
 import re
 import unicodedata
+from itertools import dropwhile
 
 from django.core.exceptions import ValidationError
 
@@ -43,6 +44,7 @@ PLAIN = {
 }
 # Labels that begin like this need no "the" before them.
 OWN_ARTICLES = ("the ", "a ", "an ", "your ", "our ", "my ", "this ", "who", "what", "when", "where", "why", "how")
+OWN_ARTICLES += ("which",)
 CHOOSING = {"radios", "checkboxes", "select", "file"}
 
 # What marks a browser or a system in a User-Agent header. The first that is found wins: most browsers also claim to be
@@ -134,13 +136,14 @@ def short_school_name(name):
 
 def names_of(person):
     """["Ann", "Tate"] for Mrs Ann Tate OBE."""
-    return [name for name in NO_NAME.sub("", str(person)).split() if name.rstrip(".").lower() not in TITLES]
+    names = NO_NAME.sub("", str(person)).split()
+    return [*dropwhile(lambda name: name.rstrip(".").lower() in TITLES, names[:-1]), *names[-1:]]
 
 
 def has_last_name(person, name):
     """Whether `name` ends in the last name of `person`, or is written like "Tate, Ann" and begins with it."""
-    theirs, typed = (comparable(" ".join(names_of(each)).partition(",")[0]).split() for each in (person.name, name))
-    return bool(theirs) and theirs[-1:] == typed[-1:]
+    theirs, typed = (" ".join(names_of(each)).partition(",")[0].split() for each in (person.name, name))
+    return bool(theirs and typed) and comparable(theirs[-1]) == comparable(typed[-1])
 
 
 def bare_address(text):

@@ -32,13 +32,19 @@ def nobody_issues(invoice):
 
 
 def withdrawn(invoice, *, by):
-    """The schools that were asked read in their daily summary that there is nothing to pay."""
+    """The schools that were asked read in their daily summary that there is nothing to pay, and those that paid the
+    supplier that nobody pays them."""
     schools = [share.school for share in invoice.shares.by_member() if share.needs_agreement]
     to = members.budget_holders(schools)
     line = "Withdrawn: there is nothing to agree or pay for this one"
     if invoice.corrects_id:
         line = "The correction was withdrawn. The shared invoice stays as it was issued"
     outbox.tell(line, to=to, about=invoice, by=by)
+    if schools and not invoice.corrects_id:
+        payers = members.budget_holders([paid.school for paid in invoice.paid_lines.by_member()])
+        outbox.tell(
+            "Withdrawn: the other schools won’t pay you for this one", to=payers, about=invoice, must_act=True, by=by
+        )
 
 
 def lowered(invoice, shares, before, *, by):
@@ -65,7 +71,8 @@ def changed_for_payers(invoice, shares, before, *, by):
     changed = [school for school in payers if was.get(school, 0) != now.get(school, 0)]
     for school, leaders in members.budget_holders_by_school(changed):
         line = f"{by} changed the share of {school} from {pounds(was.get(school, 0))} to {pounds(now.get(school, 0))}"
-        outbox.tell(f"{line}, including any VAT", to=leaders, about=invoice, url=invoice.shares_url, by=by)
+        line, rose = f"{line}, including any VAT", now.get(school, 0) > was.get(school, 0)
+        outbox.tell(line, to=leaders, about=invoice, url=invoice.shares_url, must_act=rose, by=by)
 
 
 def left_out(invoice, shares, *, by):

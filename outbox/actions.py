@@ -115,7 +115,7 @@ def tell(line, *, to, about, url="", title="", must_act=False, by=None):
     if must_act and without_summary:  # not on behalf of `by`, who may not be allowed to read its title
         send("outbox/emails/line", to=without_summary, about=about, line=line, title=title, url=url)
     News.objects.bulk_create(
-        News(reader=user, about=label_of(about), title=title, url=url, line=line[:500])
+        News(reader=user, about=label_of(about), title=title, url=url, line=line[:500], must_act=must_act)
         for user in sorted(readers, key=lambda user: user.pk)
     )
 
@@ -210,9 +210,12 @@ def who_want_no_summary(users):
 
 @transaction.atomic
 def choose_summary(user_id, *, is_wanted):
-    """Send the user a daily summary, or none."""
+    """Send the user a daily summary, or none. What waited for it and needs them to act comes as an email."""
     if is_wanted:
         Unsubscribed.objects.filter(user=user_id).delete()
     else:
         Unsubscribed.objects.get_or_create(user_id=user_id)
-        News.objects.filter(reader=user_id).delete()
+        waiting = News.objects.filter(reader=user_id)
+        for news in waiting.filter(must_act=True).select_related("reader").select_for_update(of=["self"]):
+            send("outbox/emails/line", to=[news.reader], line=news.line, title=news.title, url=news.url)
+        waiting.delete()

@@ -9,8 +9,8 @@ from outbox.models import DISTRUSTED, Email
 logger = logging.getLogger(__name__)
 
 FAILED = re.compile(rb"^Action:\s*failed", re.I | re.M)
-REFUSED = re.compile(rb"\b55\d[ -]#?5\.\d\.\d|(^|:)[ \t]*550[ -]", re.M)
-COPY_BEGINS = re.compile(rb"^(?:Return-path|Received|DKIM-Signature|Message-ID|Subject):", re.I | re.M)
+REFUSED = re.compile(rb"\b55[0-4][ -]#?5\.\d\.\d|(^|:|--)[ \t]*55[0-4][ -][A-Za-z]", re.M)
+COPY_BEGINS = re.compile(rb"^(?:Return-path|Received|DKIM-Signature|Message-ID):", re.I | re.M)
 NOT_AUTHENTICATED = re.compile(rb"\b(5\.7\.(2[0-7]|509|511|515)|SPF|DKIM|DMARC)\b")
 """What mail servers say when SPF, DKIM or DMARC isn't set up for the portal's address."""
 OUR_ID = re.compile(rb"^(?:X-Portal-)?Message-ID:\s*<([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})@", re.I | re.M)

@@ -131,6 +131,7 @@ class News(models.Model):
     title = models.CharField(max_length=250)
     url = models.CharField(max_length=250)
     line = models.CharField(max_length=500)
+    must_act = models.BooleanField(default=False, db_default=False)
     created_at = models.DateTimeField(default=timezone.now)
 
     def __str__(self):

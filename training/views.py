@@ -239,11 +239,13 @@ def confirm(request, course):
         happens=[
             "Each school is told which places it has, and says who’s going",
             "Each person named gets an email with the session for their calendar",
-        ],
+        ]
+        if course.sessions.open().exists()
+        else ["It has already begun, so the schools only see this in their daily summary"],
         warnings=warnings,
         button="Confirm the course",
         refusal=course.why_closed,
-        done="The course is confirmed. We’re telling the schools and the people named.",
+        done="The course is confirmed. We’re telling the schools.",
         back=course,
         course=course,
     )

@@ -142,7 +142,7 @@ def _rows(data, files):
     data = data.copy()
     if file := (files or {}).get("file"):
         if data.get("text", "").strip() and "recognised" not in data:  # once it was read, a corrected file replaces it
-            raise ValidationError("Paste a list or choose a file, not both. You can send the other one afterwards")
+            raise ValidationError("Use the box or a file, not both. Clear the box to use the file")
         table = next((rows for rows in tables_of(file) if rows), [])
         lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)

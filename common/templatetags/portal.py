@@ -158,12 +158,12 @@ def button_group(content):
 
 @register.simple_block_tag
 def details(content, summary, open_=False):
-    """More about something, for those who want it."""
+    """More about something, for those who want it. It's open where a field in it has a mistake."""
     return format_html(
         '<details class="govuk-details"{}><summary class="govuk-details__summary">'
         '<span class="govuk-details__summary-text">{}</span></summary>'
         '<div class="govuk-details__text">{}</div></details>',
-        " open" if open_ else "",
+        " open" if open_ or "govuk-error-message" in content else "",
         summary,
         content,
     )

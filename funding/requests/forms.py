@@ -6,6 +6,7 @@ from django import forms
 
 from common.forms import PoundsField
 from funding.models import CostLine, FundingRequest, Question
+from funding.requests.actions import LEFT_EMPTY
 from funding.requests.models import Need, Support
 from funding.requests.names import known_in, possible_names, refuse_identifiers
 
@@ -84,9 +85,15 @@ class RequestForm(forms.ModelForm):
         return [self[f"{QUESTION}{question.pk}"] for question in self.questions]
 
     @property
+    def has_lines(self):
+        """Advice costs nothing, so the page hides them."""
+        return self.data.get("kind") != FundingRequest.Kind.ADVICE
+
+    @property
     def new_lines(self):
         """The cost lines that are filled in and make sense."""
-        return [CostLine(**line.cleaned_data) for line in self.lines if line.is_valid() and line.cleaned_data]
+        lines = self.lines if self.has_lines else []
+        return [CostLine(**line.cleaned_data) for line in lines if line.is_valid() and line.cleaned_data]
 
     def clean_own_share_pence(self):
         """0 where nothing was entered."""
@@ -95,7 +102,8 @@ class RequestForm(forms.ModelForm):
     def clean(self):
         """Look through what people wrote for children's names."""
         cleaned = super().clean()
-        if not self.lines.is_valid():
+        self._drop_what_is_hidden(cleaned)
+        if self.has_lines and not self.lines.is_valid():
             self.add_error(None, "Check what it costs: each line needs a name, how many, and pounds each")
         known = known_in(self.instance.budget.group) | set(cleaned.get("not_names") or ())
         texts = [(name, cleaned.get(name)) for name in self.fields if name in TEXTS or name.startswith(QUESTION)]
@@ -110,6 +118,18 @@ class RequestForm(forms.ModelForm):
         answers = earlier | dict(pairs)
         self.instance.answers = [(text, str(answer)) for text, answer in answers.items() if answer not in (None, "")]
         return cleaned
+
+    def _drop_what_is_hidden(self, cleaned):
+        """Nobody can correct a box that the chosen kind hides."""
+        kind = cleaned.get("kind")
+        hidden = dict.fromkeys(LEFT_EMPTY.get(kind, ()), "")
+        if kind != FundingRequest.Kind.SEVERAL:
+            hidden["pupils"] = None
+        if kind == FundingRequest.Kind.ADVICE:
+            hidden["own_share_pence"] = 0
+        for name in hidden:
+            self.errors.pop(name, None)
+        cleaned |= hidden
 
 
 def _field_for(question, answer):

@@ -20,7 +20,9 @@ MONTH_FIRST = r"[a-z]{3,9}\.? \d{1,2}(?:st|nd|rd|th)?,? (?:19|20)\d\d"
 # It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".
 DAY = re.compile(rf"\b(?=(?P<day>{SHORT_OR_ISO}|{WITH_WHOLE_YEAR}|{MONTH_FIRST})\b)", re.IGNORECASE)
 BORN = re.compile(
-    r"\b(?:dob|d\.o\.b|date of birth)\W{0,3}(?P<day>\d\d?[ /.-]*(?:\d\d?|[a-z]{3,9})[ /.'’-]*\d{2,4})", re.IGNORECASE
+    r"\b(?:dob|d\.o\.b|date of birth)\W{0,3}"
+    r"(?P<day>\d\d?(?:st|nd|rd|th)?[ /.-]*(?:\d\d?|[a-z]{3,9})[ /.'’-]*\d{2,4})",
+    re.IGNORECASE,
 )
 DATED = re.compile(r"\b(?:report|letter|plan|ehcp|assessment) (?:was |is )?(?:dated|issued)(?: on)? $", re.IGNORECASE)
 """Stands before a day that is no birthday."""
@@ -28,7 +30,8 @@ PART = r"(?:Ma?c|O['’])?[A-Z][a-zà-öø-ÿŵŷł]+"
 WORD = rf"{PART}(?:['’-]{PART})?"
 ADULT = re.compile(rf"\b(?:Mr|Mrs|Ms|Miss|Mx|Dr|Sir|Dame|Professor)\.? (?:{WORD} )?{WORD}")
 CALLED = re.compile(
-    rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister|son|daughter|(?:Pupil|Child|Name):) ({WORD})\b"
+    rf"\b(?:pupil|child|boy|girl|student|named|called|brother|sister|son|daughter"
+    rf"|(?i:pupil|child|student|name):) ({WORD})\b"
 )
 # At the start of a sentence, where any word has a capital, only before such words as "is".
 TWO_WORDS = re.compile(rf"(?:(?<=[a-z,;] )|\b(?={WORD} {WORD} (?:is|has|was|needs)\b))({WORD}) ({WORD})\b")

@@ -44,7 +44,8 @@ class RoundForm(SharedForm, forms.ModelForm):
         meeting, closes_on = cleaned.get("meeting"), cleaned.get("closes_on")
         meets_on = timezone.localdate(meeting.starts_at) if meeting else cleaned.get("panel_on")
         if meeting and "panel_on" in self.changed_data and cleaned.get("panel_on") not in (None, meets_on):
-            problem = f"The panel meets when its meeting does. Enter {dates.day(meets_on)}, or choose another meeting"
+            problem = f"The panel meets when its meeting does: {dates.day(meets_on)}. For another day, "
+            problem += "move the meeting or choose “None in the diary yet”"
             self.add_error("panel_on", problem)
         if closes_on and closes_on == meets_on:
             self.add_error("closes_on", "Choose an earlier day, so that the panel has time to read")

@@ -126,7 +126,9 @@ class LeavingForm(NoteForm):
         """A day that is not over: what someone did until now, they did in that role."""
         day = self.cleaned_data["last_on"]
         if not timezone.localdate() <= day <= timezone.localdate() + FURTHEST_AHEAD:
-            raise ValidationError("The last day must be today or later, within the next two years")
+            raise ValidationError(
+                "The last day must be today or later, within the next two years. If it has passed, enter today"
+            )
         return day
 
     def clean(self):

@@ -96,8 +96,8 @@ def _leave(request, post):
         back=post.place,
         template="home/leaving/leave.html",
         warnings=[
-            f"The invitation to be {each.job_in_text} here isn’t accepted yet. Wait until it is, or roles in groups "
-            "and open actions will pass to others."
+            f"The invitation to be {each.job_in_text} here hasn’t been accepted yet. Wait for that, or roles in "
+            "groups and open actions will pass to others."
             for each in post.school.posts.of_staff().offered_to(post.user)
             if not post.has_term
         ],

@@ -20,6 +20,7 @@ class TermsForm(SharedForm, PayToForm):
     decision = DecisionField(help_text="Needed if small amounts wait for the next recharge")
     closed_until = DateField(
         label="The books are closed up to",
+        called="the day",
         required=False,
         help_text="Nothing is issued with an earlier posting date. Leave this empty while the year is open",
     )

@@ -45,7 +45,7 @@ class AnswerForm(forms.Form):
         if cleaned.get("answer") == "query" and not cleaned.get("reason") and "reason" not in self.errors:
             self.add_error("reason", "Enter your question, so that it can be answered")
         if cleaned.get("answer") == "agree" and cleaned.get("reason"):
-            self.add_error("reason", "Nobody reads this if you agree. Choose “No, we have a question”, or clear it")
+            self.add_error("reason", "This isn’t sent if you agree. Choose “No, we have a question”, or clear it")
         return cleaned
 
 

@@ -44,9 +44,11 @@ def commented(question, comment, *, address):
     _tell(line, question.meeting, by=question.person)
 
 
-def accepted_from(question, address):
-    """Tell them that another address has accepted for a school that sends someone."""
-    _tell(f"{address} accepted the invitation for {question.school.short_name}", question.meeting, by=question.person)
+def answered_from(question, address, status):
+    """Tell them that another address has answered for a school that sends someone."""
+    line = f"{address} {'accepted' if status == 'ACCEPTED' else 'may come'} for {question.school.short_name}"
+    outbox.take_back(line, about=question.meeting)
+    _tell(line, question.meeting, by=question.person)
 
 
 def _tell(line, meeting, *, by):

@@ -104,8 +104,8 @@ def _keep(reply, question):
         pass  # they only said whether they come themselves, and a colleague of theirs does
     elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
         pass  # they clear their own diary, and have said who comes instead
-    elif given and given.choice == Answer.Choice.SENDING and reply.status == "ACCEPTED" and other_address:
-        emails.accepted_from(question, other_address)  # probably the substitute, but perhaps an alias
+    elif given and given.choice == Answer.Choice.SENDING and other_address:
+        emails.answered_from(question, other_address, reply.status)  # probably the substitute, but perhaps an alias
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:

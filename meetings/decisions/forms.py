@@ -25,7 +25,7 @@ class ReplyForm(forms.ModelForm):
         if cleaned.get("choice") == Reply.Choice.OBJECT and not cleaned.get("reason"):
             self.add_error("reason", "Say why you object")
         if cleaned.get("choice") == Reply.Choice.AGREE and cleaned.get("reason") and "reason" in self.changed_data:
-            self.add_error("reason", "Nobody reads this if you agree. Clear it, or choose to object")
+            self.add_error("reason", "This isn’t sent if you agree. Clear it, or choose to object")
         return cleaned
 
 

@@ -5,6 +5,7 @@ from django.core.exceptions import ValidationError
 from django.utils.functional import cached_property
 
 from accounts.models import User
+from common import dates
 from common.editing import SharedForm
 from common.forms import DayInput, ReasonField
 from common.validators import refuse_unlikely
@@ -196,6 +197,9 @@ class FoundForm(forms.Form):
         cleaned = super().clean()
         if cleaned.get("is_wanted") and cleaned.get("text") == "":
             self.add_error("text", "Enter what it says, or untick “Add this”")
+        due_on, item = cleaned.get("due_on"), cleaned.get("item")
+        if cleaned.get("is_wanted") and due_on and item and due_on < dates.in_london(item.meeting.starts_at).date():
+            self.add_error("due_on", "Choose a day after the meeting")
         return cleaned
 
     @property

@@ -51,11 +51,11 @@ SPELLINGS = {
     rf"\bbetween ((?:{WEEKDAY} )?\d[^,]{{0,30}}?) and ": r"\1 to ",
     r"\b(20\d\d)-(\d\d)-(\d\d)\b": r"\3/\2/\1",  # 2027-10-25
     rf"\b(\d\d?)-({MONTH})-(?:20)?(\d\d)\b(?!-{MONTH})": r"\1 \2 20\3",  # 25-Oct-27
-    rf"(\d {MONTH}) (\d\d)( (?:-|to) \d\d? {MONTH}) \2\b(?! {MONTH})": r"\1 20\2\3 20\2",  # 25 Oct 27 - 29 Oct 27
     rf"({NUMBER} )?\b({MONTH}) ({NUMBER})( *(?:[-&]|to|and) *)({NUMBER})(?![\w:./]| (?:{MONTH}|{UNIT}))": (  # Oct 25-29
         lambda found: found[0] if found[1] else found.expand(r"\2 \3\4 \2 \5")
     ),
 }
+SHORT_YEAR = re.compile(rf"\b({NUMBER} {MONTH}) (\d\d)\b(?! {MONTH})", re.IGNORECASE)
 WITHOUT_YEAR = re.compile(r"(?<![\d/])(?!1/2\b)\d\d?/(?:0?[1-9]|1[0-2])\b")
 # The "3" of "INSET day 3 - Friday 12 February" and the "2" of "Spring 2 - 22 February", which count things.
 COUNTED = re.compile(
@@ -89,7 +89,7 @@ def days_in(line, *, near, to=TO, in_order=True):
 
     Raises ValueError, in a sentence, for a day that can't be read or doesn't exist.
     """
-    line = line.replace("\xa0", " ").replace("\u200b", "")
+    line = _with_whole_years(line.replace("\xa0", " ").replace("\u200b", ""))
     for written, same in SPELLINGS.items():
         line = re.sub(written, same, line, flags=re.IGNORECASE)
     _refuse_unclear(line)
@@ -116,6 +116,14 @@ def days_in(line, *, near, to=TO, in_order=True):
             found.append(Days(day, day, words))
         near, end = day if in_order else near, match.end()
     return found, line[end:]
+
+
+def _with_whole_years(line):
+    """ "21 Dec 2026 - 1 Jan 2027" for "21 Dec 26 - 1 Jan 27". After only one of its days, such a number may as well be
+    another day, or say how many there are."""
+    years = [int(year) for _, year in SHORT_YEAR.findall(line)]
+    are_years = 1 < len(years) == len(DAY.findall(line)) and max(years) - min(years) <= 1
+    return SHORT_YEAR.sub(r"\1 20\2", line) if are_years else line
 
 
 def _refuse_unclear(line):

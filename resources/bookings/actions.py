@@ -1,5 +1,7 @@
 """What can be done with bookings. Whoever takes a time locks the resource first, so that one at a time looks for it."""
 
+from collections import defaultdict
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -134,15 +136,17 @@ def tell_of_open_days(school, days, *, by):
 def warn_of_papers(before, after, *, by):
     """Tell the schools that have booked the resource `after` for a day on which it now lacks a paper, while it had them
     all `before` it was changed; and the other way round."""
-    for booking in Booking.objects.to_cancel_with(after).for_guard():
-        if booking.is_own:
-            continue
+    lacking, in_order = defaultdict(list), defaultdict(list)
+    for booking in Booking.objects.to_cancel_with(after).for_guard().order_by("starts_at"):
         day = dates.in_london(booking.starts_at).date()
         expired, had_expired = after.expired_on(day), before.expired_on(day)
-        if expired and not had_expired:
-            emails.paper_expires(booking, expired[0], by=by)
-        elif had_expired and not expired:
-            emails.papers_in_order(booking, by=by)
+        if not booking.is_own and bool(expired) != bool(had_expired):
+            (lacking if expired else in_order)[booking.school_id].append(booking)
+    for bookings in lacking.values():
+        paper, *_ = after.expired_on(dates.in_london(bookings[0].starts_at).date())
+        emails.paper_expires(bookings, paper, by=by)
+    for bookings in in_order.values():
+        emails.papers_in_order(bookings, by=by)
 
 
 def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):

@@ -80,27 +80,33 @@ def closed_that_day(booking, why, *, by):
     outbox.take_back(OPEN_AFTER_ALL.format(booking.resource.owner), about=booking)
 
 
-def paper_expires(booking, paper, *, by):
-    """A document expires before the day of `booking`."""
-    _in_doubt(booking, f"A required document expires before then: {paper}.", by=by)
-    outbox.take_back(PAPERS_IN_ORDER, about=booking)
+def paper_expires(bookings, paper, *, by):
+    """A document expires before the days of `bookings`, which one school made: one email for them all."""
+    first, *later = bookings
+    _in_doubt(first, f"A required document expires before then: {paper}.", later=later, by=by)
+    for booking in bookings:
+        outbox.take_back(PAPERS_IN_ORDER, about=booking)
 
 
-def _in_doubt(booking, why, *, by):
+def _in_doubt(booking, why, *, later=(), by):
     """Say `why` the school may not be able to have what it booked, and where something else is free then."""
     template = "resources/bookings/emails/in_doubt"
-    to, elsewhere = borrowers(booking), _elsewhere(booking)
-    outbox.send(template, to=to, about=booking, by=by, booking=booking, why=why, elsewhere=elsewhere)
+    to = list(dict.fromkeys(person for each in [booking, *later] for person in borrowers(each)))
+    said = {"booking": booking, "why": why, "later": later, "elsewhere": _elsewhere(booking)}
+    outbox.send(template, to=to, about=booking, by=by, **said)
 
 
 def open_after_all(booking, *, by):
     """Take back that the owner is closed on the day of `booking`."""
-    outbox.tell(OPEN_AFTER_ALL.format(booking.resource.owner), to=borrowers(booking), about=booking, by=by)
+    outbox.tell(
+        OPEN_AFTER_ALL.format(booking.resource.owner), to=borrowers(booking), about=booking, must_act=True, by=by
+    )
 
 
-def papers_in_order(booking, *, by):
-    """Take back that a document expires before the day of `booking`."""
-    outbox.tell(PAPERS_IN_ORDER, to=borrowers(booking), about=booking, by=by)
+def papers_in_order(bookings, *, by):
+    """Take back that a document expires before the days of `bookings`. Without a summary, one email is enough."""
+    for booking in bookings:
+        outbox.tell(PAPERS_IN_ORDER, to=borrowers(booking), about=booking, must_act=booking == bookings[0], by=by)
 
 
 def resource_changed(resource, news, *, by):
@@ -108,7 +114,7 @@ def resource_changed(resource, news, *, by):
     coming = Booking.objects.to_cancel_with(resource).exclude(school=resource.owner).for_guard().order_by("-starts_at")
     for booking in {booking.school_id: booking for booking in coming}.values():
         line = f"{by} changed what you booked: {news}"
-        outbox.tell(line, to=borrowers(booking), about=resource, url=booking.get_absolute_url(), by=by)
+        outbox.tell(line, to=borrowers(booking), about=resource, url=booking.get_absolute_url(), must_act=True, by=by)
 
 
 def _is_out_of_reach(booking):

@@ -229,7 +229,9 @@ def earliest(resource):
 def refuse_unlikely(starts_at):
     """Raise ValidationError for a start that has gone, or is so far ahead that the year must be mistyped."""
     if starts_at <= timezone.now():
-        raise ValidationError({"date": "The start must be in the future"})
+        raise ValidationError(
+            {"date": "The start must be in the future. To charge for what has happened, add a shared invoice"}
+        )
     if starts_at > timezone.now() + FURTHEST:
         raise ValidationError({"date": "The date must be within the next 2 years. Check the year"})
 

@@ -28,7 +28,8 @@ def joined(member, *, is_back, by):
         to = {*to, *(members.budget_holders([contract.payer]) if contract.payer else [])}
     if is_back:
         line += f". If it was invoiced for leaving early, credit the days from {dates.day(member.starts_on)}"
-    outbox.tell(line, to=to, about=contract, must_act=is_back, by=by)
+    is_cheaper = member.together_pence < contract.together_pence
+    outbox.tell(line, to=to, about=contract, must_act=is_back or is_cheaper, by=by)
 
 
 def left(member, owed_pence, *, by):

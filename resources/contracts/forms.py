@@ -81,6 +81,13 @@ class RecordForm(ContractForm):
         super().__init__(*args, **kwargs)
         self.fields["schools"].queryset = self.initial["schools"] = schools
 
+    def clean_last_day(self):
+        """No school can join a contract that is over."""
+        day = self.cleaned_data["last_day"]
+        if self.cleaned_data.get("starts_on", day) <= day < timezone.localdate():
+            raise forms.ValidationError("This day has passed. To share what an old contract cost, add a shared invoice")
+        return day
+
 
 class ChangeForm(SharedForm, ContractForm):
     """The same for a contract that is recorded, with what a colleague changed meanwhile."""
@@ -128,7 +135,9 @@ class JoinForm(forms.ModelForm):
 
 
 class LeaveForm(forms.Form):
-    last_day = DateField(label="Your school’s last day", help_text="For example, 31 3 2027")
+    last_day = DateField(
+        label="Your school’s last day", called="your school’s last day", help_text="For example, 31 3 2027"
+    )
 
 
 class TrainedUserForm(forms.ModelForm):

@@ -159,7 +159,7 @@ def leave(sharing, *, by):
     staying = shared.schools.filter(school=sharing.school, agreed_at__isnull=False, ends_on=None)
     staying.update(ends_on=sharing.ends_on)
     _record(f"stops sharing someone after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
-    emails.answered(sharing, f"is leaving on {dates.day(sharing.last_day)}", by=by)
+    emails.answered(sharing, f"is leaving on {dates.day(sharing.last_day)}", must_act=True, by=by)
 
 
 @transaction.atomic

@@ -25,11 +25,11 @@ def no_longer_asked(sharing, shared, *, by):
         outbox.tell(line, to=members.budget_holders([sharing.school]), about=shared.group, by=by)
 
 
-def answered(sharing, news, *, by):
+def answered(sharing, news, *, must_act=False, by):
     """The employer and the person read what a school answered."""
     shared = sharing.shared
     to = [*members.budget_holders([shared.employer]), *filter(None, [shared.person])]
-    outbox.tell(f"{sharing.school} {news}", to=to, about=shared, by=by)
+    outbox.tell(f"{sharing.school} {news}", to=to, about=shared, must_act=must_act, by=by)
 
 
 def ended(shared, times, last_day, *, by):
@@ -48,7 +48,10 @@ def away(absence, *, by, is_back=False):
     shared = absence.shared
     if absence.school_id != shared.employer_id:
         line = f"{by} has withdrawn this: {absence}" if is_back else f"{absence.school} says: {absence}"
-        outbox.tell(line, to=members.budget_holders([shared.employer, absence.school]), about=shared, by=by)
+        to = members.budget_holders([shared.employer, absence.school])
+        if shared.person and absence.last_day >= timezone.localdate():
+            to = [*to, shared.person]  # who would otherwise travel there
+        outbox.tell(line, to=to, about=shared, must_act=True, by=by)
         return
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):
@@ -83,7 +86,7 @@ def promised_twice(shared):
         if is_at_work(shared.person, cover.starts_at, cover.ends_at):
             line = f"{shared.person} is now also due at another school then, by their timetable. Please choose one"
             outbox.take_back(line, about=cover)
-            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover)
+            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover, must_act=True)
 
 
 def _send(template, about, *, to, by, **context):

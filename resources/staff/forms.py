@@ -23,7 +23,11 @@ USUAL_VAT = "The usual rate is 20% for site and office staff, and none for other
 class PeriodForm(forms.ModelForm):
     """Asks for the first and the last day, and puts them into its row."""
 
-    starts_on = DateField(label="First day", validators=[refuse_unlikely])
+    starts_on = DateField(
+        label="First day",
+        validators=[refuse_unlikely],
+        help_text="A school pays only for visits after it agrees. For earlier ones, add a shared invoice",
+    )
     last_day = DateField(label="Last day", validators=[refuse_unlikely])
 
     def clean(self):

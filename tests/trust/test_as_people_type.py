@@ -82,6 +82,7 @@ def test_two_closed_days(text):
         "Monday the 25th to Friday the 29th of October",
         "25 Oct 27 - 29 Oct 27",
         "25 Oct 27 - 29 Oct 27 (5 days)",
+        "Mon 25th Oct 27 - Fri 29th Oct 27",
         "25-Oct-27 to 29-Oct-27",
         "2027-10-25 to 2027-10-29",
     ],
@@ -206,7 +207,13 @@ def test_a_name_that_begins_another_schools_name_is_asked_about(cast):
 
 @pytest.mark.parametrize(
     ("has", "typed", "is_same"),
-    [("Sarah James", "James Brown", False), ("Al Day OBE", "Jo Fox OBE", False), ("Jo O’Neill", "O'Neill, Jo", True)],
+    [
+        ("Sarah James", "James Brown", False),
+        ("Ann Smith-Jones", "Tom Jones", False),
+        ("Sarah Lord", "Mrs Lord", True),
+        ("Al Day OBE", "Jo Fox OBE", False),
+        ("Jo O’Neill", "O'Neill, Jo", True),
+    ],
 )
 def test_whether_a_list_names_the_person_who_has_an_address(has, typed, is_same):
     assert has_last_name(User(name=has), typed) == is_same

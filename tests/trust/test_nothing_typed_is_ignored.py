@@ -1,16 +1,17 @@
 """Where one answer on a form would make another count for nothing, the form says so."""
 
-from clusters.models import Grant
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import QueryDict
+from django.urls import reverse
 
 from clusters.joining.forms import InvitationsForm
+from clusters.models import Grant
 from funding.panel.forms import PanelForm
 from funding.questions.forms import QuestionForm
 from resources.bookings.forms import DecideForm
 from tests.funding.conftest import give_money
 from tests.ledger.conftest import seven
-from tests.pages import submit, words
+from tests.pages import send, submit, words
 
 __all__ = ["seven"]
 
@@ -20,7 +21,7 @@ def test_a_condition_is_not_dropped_from_an_agreement_to_pay(seven, sign_in):
 
     page = submit(sign_in(seven.heads[1]), "ledger:agree", share.pk, answer="agree", reason="Only after April")
 
-    assert "Nobody reads this if you agree" in words(page)
+    assert "This isn’t sent if you agree" in words(page)
 
 
 def test_a_file_does_not_wipe_a_pasted_list(cast):
@@ -52,5 +53,7 @@ def test_a_note_with_an_approval_is_not_taken_for_sent():
 def test_a_whole_group_does_not_get_what_was_meant_for_one_person(cast, sign_in):
     typed = {"reader": cast.governors.pk, "what": "accounts", "name": "An Auditor", "email": "auditor@firm.example"}
 
-    assert "or clear the name" in words(submit(sign_in(cast.organiser), "clusters:grants", cast.cluster.slug, **typed))
+    page = send(sign_in(cast.organiser), reverse("clusters:grants", args=[cast.cluster.slug]), **typed)
+
+    assert "or clear the name" in words(page)
     assert not Grant.objects.exists()

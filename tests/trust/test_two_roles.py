@@ -162,7 +162,9 @@ def test_a_promotion_is_not_taken_for_leaving(cast, sign_in):
     offer = people.offer(
         cast.moss_bank, job=Job.HEAD, email=dee.email, name="Dee", starts_on=in_days(40), by=cast.officer
     )
-    assert "to be head teacher here isn’t accepted yet" in words(client.get(reverse("end_post", args=[deputy.pk])))
+    assert "to be head teacher here hasn’t been accepted yet" in words(
+        client.get(reverse("end_post", args=[deputy.pk]))
+    )
 
     people.accept(offer, by=dee)
 

@@ -31,6 +31,9 @@ def record_attendance(session, marks, *, by):
     session = Session.objects.for_guard().get(pk=session.pk)
     if session.cancelled_at or not session.is_on_last_day:
         raise ValidationError(f"You can record who came from {dates.moment(session.marked_from)}.")
+    came = [place.pk for place, (attendance, _) in marks.items() if attendance == Place.Attendance.ATTENDED]
+    with constraints.checked(Place):  # whoever chose no session, and simply came
+        course.places.held().without_session().filter(pk__in=came).update(session=session)
     changed = [place for place in session.places.for_listing() if place in marks and _mark(place, *marks[place], by)]
     if changed:
         came = count(session.places.attended().count(), "person", "people")

@@ -8,6 +8,7 @@ from training.places.models import Place
 LIST_CHANGED = (
     "The course or the people on this list have changed since you opened the page. Check it, then save again."
 )
+CAME_ANYWAY = [(Place.Attendance.ATTENDED, "Chose no session, but came to this one")]
 
 
 class AttendanceForm(forms.Form):
@@ -23,7 +24,7 @@ class AttendanceForm(forms.Form):
             is_own = place.person == by
             self.fields[f"mark_{place.pk}"] = forms.ChoiceField(
                 label=f"{place.school}: {place.who or 'nobody named'}",
-                choices=Place.Attendance.choices,
+                choices=Place.Attendance.choices if place.session_id else CAME_ANYWAY,
                 required=False,
                 disabled=is_own,
                 help_text=OWN_PLACE if is_own else "",

@@ -9,7 +9,7 @@ from common.pages import checksum, form_page
 from common.wording import count
 from training.attendance import actions
 from training.attendance.forms import LIST_CHANGED, AttendanceForm, StandInForm
-from training.models import Session
+from training.models import Place, Session
 
 
 def _why_no_attendance(session, places):
@@ -24,7 +24,7 @@ def _why_no_attendance(session, places):
 @requires(Permission.COURSE_RUN, on=Session)
 def attendance(request, session):
     """Record who came. Whoever did gets the qualification that the course awards."""
-    course, places = session.course, session.places.for_listing()
+    course, places = session.course, Place.objects.that_may_come_to(session).for_listing()
     if course.pass_mark:
         awards = f"Anyone who scores at least {course.pass_mark}% gets a qualification, once you enter the results"
     else:
@@ -44,8 +44,8 @@ def attendance(request, session):
         done=lambda awarded: f"Attendance is recorded. New qualifications: {len(awarded)}.",
         back=course,
         session=session,
-        unmarked=[place for place in places if not place.attendance],
-        has_names=any(place.is_named for place in places),
+        unmarked=[place for place in places if place.session_id and not place.attendance],
+        has_names=any(place.is_named and place.session_id for place in places),
     )
 
 

@@ -62,6 +62,11 @@ class PlaceQuerySet(ScopedQuerySet):
         places = self.not_cancelled().filter(Exists(deserted), course__cancelled_at=None)
         return places.exclude(session__starts_at__lte=timezone.now())
 
+    def that_may_come_to(self, session):
+        """Those in `session`, and those of its course for which nobody has chosen one."""
+        of_course = self.filter(course=session.course_id)
+        return of_course.filter(session=session) | of_course.held().without_session()
+
     def of_leavers(self):
         """Those on courses to come whose person has left the school, or will have by their session, unless that has
         begun. The people of a school that has closed or become an academy keep theirs: they have usually moved on

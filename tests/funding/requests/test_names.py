@@ -24,6 +24,7 @@ from funding.requests.names import possible_names, refuse_identifiers, without_n
             ["Callum McDonald", "Liam O'Brien", "Oliver Young"],
         ),
         ("The Senco is away. However Mum is here. Pupil Premium pays. Child: He is shy.", []),
+        ("Pupil name: Tyreese. Student: Zaviyar.", ["Tyreese", "Zaviyar"]),
         ("Yesterday Callum was excluded.", ["Callum"]),
         ("Mrs Emily Grant leads Talk Boost in Reception at Moss Bank on Mondays.", []),
         ("An Educational Psychologist and Ruth Ashworth met the family in Key Stage 1.", []),

@@ -126,3 +126,17 @@ def test_another_cost_line_survives_a_forged_count(cast, money, sign_in):
     sent = {"step": "line", "line-TOTAL_FORMS": "x"}
 
     assert sign_in(cast.member).post(reverse("funding:ask", args=[money.budget.pk]), sent).status_code == 200
+
+
+@pytest.mark.parametrize(
+    "hidden",
+    [
+        {"kind": "pupil", "case_reference": "AB12", "title": "Support for Callum"},
+        {"kind": "advice", "worked_if": "Callum stays in class", "line-0-number": ""},
+        {"kind": "project", "pupils": "about 30"},
+    ],
+)
+def test_a_box_that_the_kind_of_request_hides_does_not_stop_it(money, cast, sign_in, hidden):
+    sign_in(cast.member).post(f"/funding/{money.budget.pk}/ask/?later=yes", TYPED | hidden)
+
+    assert "Callum" not in str(FundingRequest.objects.values().get())

@@ -151,7 +151,8 @@ def test_a_room_is_announced_only_once_its_owner_approves(cast, sign_in, meeting
     assert Meeting.objects.get().place == meeting.place
     assert not Email.objects.about(meeting).exists()
 
-    send(sign_in(cast.lender), reverse("resources:decide", args=[booking.pk]), decision=decision, reason="Exams")
+    reason = "Exams" if decision == "reject" else ""
+    send(sign_in(cast.lender), reverse("resources:decide", args=[booking.pk]), decision=decision, reason=reason)
 
     assert (Meeting.objects.get().place == "Library") == Email.objects.about(meeting).exists() == is_named
 

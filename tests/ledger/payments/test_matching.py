@@ -1,7 +1,5 @@
 """Lines of a bank file find the recharges that they pay."""
 
-from tests.pages import words
-from ledger.payments.actions import record
 from datetime import date, timedelta
 
 import pytest
@@ -138,7 +136,7 @@ def test_nobody_records_what_they_may_not(seven, recharges, sign_in):
 def test_queries_of_the_preview(seven, recharges, sign_in, lines, django_assert_num_queries):
     client = sign_in(seven.organiser)
     assert queries(client, reverse("ledger:match")) == 2
-    with django_assert_num_queries(5):
+    with django_assert_num_queries(6):
         upload(client, [f"14/01/2026,{recharge.reference},178.58" for recharge in recharges[:lines]])
 
 

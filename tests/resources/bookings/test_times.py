@@ -87,7 +87,10 @@ def test_the_nearest_free_times_are_as_long(cast, booking, draft, start, end, ex
         ({"start": 7}, "Minibus can be booked 8am to 6pm, Monday to Friday"),
         ({"end": 19}, "Minibus can be booked 8am to 6pm, Monday to Friday"),
         ({"starts_at": at(14, 17), "ends_at": at(15, 9)}, "Minibus can be booked 8am to 6pm, Monday to Friday"),
-        ({"starts_at": at(14, 9).replace(year=2026)}, "The start must be in the future"),
+        (
+            {"starts_at": at(14, 9).replace(year=2026)},
+            "The start must be in the future. To charge for what has happened, add a shared invoice",
+        ),
         (
             {"starts_at": at(14, 9).replace(year=2072), "ends_at": at(14, 10).replace(year=2072)},
             "The date must be within the next 2 years. Check the year",
