@@ -68,4 +68,5 @@ def page_of(school, user):
 def _former(school, job, user):
     """The posts of those who had `job` at `school`, the last first, with what they wanted the next person to know."""
     posts = Post.objects.filter(school=school, job=job, accepted_at__isnull=False, ends_on__isnull=False)
+    posts = posts.filter(starts_on__lte=timezone.localdate())
     return posts.not_called_off().exclude(user=user).select_related("user").order_by("-ends_on", "-pk")

@@ -54,9 +54,9 @@ def confirmed(course, *, is_short=False, free_until=None, by):
     """Each school is told its places and names who comes. The people named are told when and where. If it `is_short`
     of people, schools may be able to cancel `free_until` a day."""
     places = [*course.places.held().for_listing(), *course.queue().for_listing()]
-    if not course.sessions.open().exists():
+    if not course.sessions.not_over().exists():
         line = f"{by} confirmed that it went ahead"
-        line += ". Fewer people came than the minimum, so each place costs more than planned" if is_short else ""
+        line += ". Fewer places were booked than the minimum, so each costs more than planned" if is_short else ""
         outbox.tell(line, to=_who_books_for(course.places.held()), about=course, must_act=is_short, by=by)
         return
     for school in dict.fromkeys(place.school for place in places):

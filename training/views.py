@@ -240,8 +240,8 @@ def confirm(request, course):
             "Each school is told which places it has, and says who’s going",
             "Each person named gets an email with the session for their calendar",
         ]
-        if course.sessions.open().exists()
-        else ["It has already begun, so the schools only see this in their daily summary"],
+        if course.sessions.not_over().exists()
+        else ["It has taken place, so the schools only see this in their daily summary"],
         warnings=warnings,
         button="Confirm the course",
         refusal=course.why_closed,

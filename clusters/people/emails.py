@@ -24,6 +24,7 @@ def invitation(post, *, token, by, is_reminder=False):
         to=post.user.email,
         about=post,
         by=by,
+        once=f"at {timezone.now()}",  # sent again on purpose, it may have the same words
         reply_to="" if has_left else None,
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         is_reminder=is_reminder,

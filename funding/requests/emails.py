@@ -1,5 +1,7 @@
 """The emails about a request until it's decided."""
 
+from django.utils import timezone
+
 from clusters import members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import who_awards_reserve
@@ -14,7 +16,8 @@ def asked(request, *, by):
 def urgent(request, *, by):
     """Those who award the reserve and have no interest, now. If there is none, those who choose them."""
     if to := who_awards_reserve(request):
-        outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, request=request)
+        once = f"sent at {timezone.now()}"  # it may be sent back, and come again within the hour
+        outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, once=once, request=request)
     else:
         nobody_decides(request.budget, about=request, is_urgent=True)
 

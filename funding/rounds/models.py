@@ -2,12 +2,16 @@
 
 from django.db import models
 from django.db.models import Count, F, Q
+from django.db.models.functions import Coalesce, TruncDate
 from django.db.models.lookups import GreaterThan
 from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
+
+MEETS_ON = Coalesce(TruncDate("meeting__starts_at", tzinfo=dates.LONDON), "panel_on")
+"""`Round.meets_on`, to sort by."""
 
 
 class RoundQuerySet(ScopedQuerySet):
@@ -16,7 +20,7 @@ class RoundQuerySet(ScopedQuerySet):
 
     def open(self):
         """Those for which schools can still send requests, the next first."""
-        return self.to_meet().filter(closes_on__gte=timezone.localdate()).order_by("closes_on", "pk")
+        return self.to_meet().filter(closes_on__gte=timezone.localdate()).order_by(MEETS_ON, "pk")
 
     def to_meet(self):
         """Without those whose meeting is over: it may have moved to before the last day to ask."""
@@ -35,7 +39,7 @@ class RoundQuerySet(ScopedQuerySet):
         return rows.with_undecided().filter(has_undecided=True).select_related("budget__group").order_by("pk")
 
     def for_listing(self):
-        return self.select_related("meeting").order_by("panel_on", "pk")
+        return self.select_related("meeting").order_by(MEETS_ON, "pk")
 
     def with_undecided(self):
         """Each says whether it `has_undecided` requests."""

@@ -38,7 +38,8 @@ def write(meeting, lines):
         text, minutes = found.groups() if found else (line, None)
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
-    waiting = AgendaItem.objects.filter(meeting__group=meeting.group).put_off()
+    waiting = AgendaItem.objects.filter(meeting__group=meeting.group).put_off().select_related("meeting")
+    waiting = [item for item in waiting if _is_next_after(meeting, item.meeting)]
     for _, of_one_meeting in groupby(waiting, key=lambda item: item.meeting_id):
         planned = list(meeting.agenda.accepted())
         for item in of_one_meeting:
@@ -46,6 +47,14 @@ def write(meeting, lines):
                 item.delete()
             else:
                 _put_last(item, meeting)
+
+
+def _is_next_after(meeting, former):
+    """Whether `meeting` takes what was put off at `former`: it comes later, or replaces that cancelled one."""
+    if former.starts_at < meeting.starts_at:
+        return True
+    between = Meeting.objects.following(meeting).filter(starts_at__lt=former.starts_at)
+    return bool(former.cancelled_at) and not between.exists()
 
 
 @transaction.atomic

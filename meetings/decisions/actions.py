@@ -62,7 +62,8 @@ def discuss_again(decision, *, by):
     following = Meeting.objects.of_group(decision.meeting.group).open().first()
     if not following:
         raise ValidationError("No meeting is booked yet. Book one, then put this on its agenda.")
-    meeting, text = Meeting.objects.locked(following), f"Again: {decision}"[:300]
+    subject = f"{decision.item}: " if decision.item and len(decision.text.split()) < 3 else ""  # "Approved"
+    meeting, text = Meeting.objects.locked(following), f"Again: {subject}{decision}"[:300]
     if not meeting.agenda.filter(text=text).exists():
         agenda.add(AgendaItem(meeting=meeting, text=text), by=by)
     return meeting

@@ -141,7 +141,7 @@ def warn_of_papers(before, after, *, by):
         day = dates.in_london(booking.starts_at).date()
         expired, had_expired = after.expired_on(day), before.expired_on(day)
         if not booking.is_own and bool(expired) != bool(had_expired):
-            (lacking if expired else in_order)[booking.school_id].append(booking)
+            (lacking if expired else in_order)[booking.school_id, booking.booked_by_id].append(booking)
     for bookings in lacking.values():
         paper, *_ = after.expired_on(dates.in_london(bookings[0].starts_at).date())
         emails.paper_expires(bookings, paper, by=by)

@@ -15,6 +15,7 @@ from resources.models import Booking
 
 OPEN_AFTER_ALL = "{} is open that day after all"
 PAPERS_IN_ORDER = "The required documents are now valid for that day"
+LATER_PAPERS_IN_ORDER = f"{PAPERS_IN_ORDER}, and for your later bookings until they next run out"
 
 State = Booking.State
 STATUS = {State.ASKED: "TENTATIVE", State.BOOKED: "CONFIRMED"}
@@ -81,19 +82,19 @@ def closed_that_day(booking, why, *, by):
 
 
 def paper_expires(bookings, paper, *, by):
-    """A document expires before the days of `bookings`, which one school made: one email for them all."""
+    """A document expires before the days of `bookings`, which one person made: one email for them all."""
     first, *later = bookings
     _in_doubt(first, f"A required document expires before then: {paper}.", later=later, by=by)
     for booking in bookings:
         outbox.take_back(PAPERS_IN_ORDER, about=booking)
+        outbox.take_back(LATER_PAPERS_IN_ORDER, about=booking)
 
 
 def _in_doubt(booking, why, *, later=(), by):
     """Say `why` the school may not be able to have what it booked, and where something else is free then."""
     template = "resources/bookings/emails/in_doubt"
-    to = list(dict.fromkeys(person for each in [booking, *later] for person in borrowers(each)))
     said = {"booking": booking, "why": why, "later": later, "elsewhere": _elsewhere(booking)}
-    outbox.send(template, to=to, about=booking, by=by, **said)
+    outbox.send(template, to=borrowers(booking), about=booking, by=by, **said)
 
 
 def open_after_all(booking, *, by):
@@ -104,9 +105,10 @@ def open_after_all(booking, *, by):
 
 
 def papers_in_order(bookings, *, by):
-    """Take back that a document expires before the days of `bookings`. Without a summary, one email is enough."""
-    for booking in bookings:
-        outbox.tell(PAPERS_IN_ORDER, to=borrowers(booking), about=booking, must_act=booking == bookings[0], by=by)
+    """Take back that a document expires before the days of `bookings`. One line does for them all."""
+    first, *later = bookings
+    line = LATER_PAPERS_IN_ORDER if later else PAPERS_IN_ORDER
+    outbox.tell(line, to=borrowers(first), about=first, must_act=True, by=by)
 
 
 def resource_changed(resource, news, *, by):

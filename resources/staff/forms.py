@@ -23,11 +23,7 @@ USUAL_VAT = "The usual rate is 20% for site and office staff, and none for other
 class PeriodForm(forms.ModelForm):
     """Asks for the first and the last day, and puts them into its row."""
 
-    starts_on = DateField(
-        label="First day",
-        validators=[refuse_unlikely],
-        help_text="A school pays only for visits after it agrees. For earlier ones, add a shared invoice",
-    )
+    starts_on = DateField(label="First day", validators=[refuse_unlikely])
     last_day = DateField(label="Last day", validators=[refuse_unlikely])
 
     def clean(self):
@@ -73,6 +69,8 @@ class ShareForm(PeriodForm):
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
         ask_which_school(self, schools, name="employer")
+        hint = "A school pays only for visits after it agrees. For earlier ones, add a shared invoice"
+        self.fields["starts_on"].help_text = hint
         self.fields["post"].queryset = staff_of(schools).exclude(job__in=GOVERNORS)  # whom it doesn't employ
         self.fields["vat_percent"].choices = USUAL_OR_CHOSEN_VAT
         self.fields["work"].choices = self.fields["work"].choices[1:]

@@ -1,9 +1,19 @@
 """Busy schools do things first, and tell the portal afterwards."""
 
+from datetime import datetime, timedelta
+
+from clusters.models import Qualification
+from funding.models import Round
+from funding.rounds import actions as rounds
+from meetings import actions as meetings
+from meetings.agenda import actions as agenda
+from meetings.models import Meeting
+from tests.funding.conftest import give_money
 from tests.pages import submit
-from tests.present import now
+from tests.present import in_days, now
 from tests.training.conftest import course, draft, on, opened, reserve
 from training import actions
+from training.attendance.actions import record_attendance
 from training.models import Place
 from training.places import actions as places
 
@@ -37,3 +47,46 @@ def test_a_course_that_is_confirmed_after_it_ran_is_not_announced(cast, course, 
 
     assert len(emails_to(cast.sbm)) == before
     assert "confirmed that it went ahead" in news_to(cast.sbm)[-1]
+
+
+def test_someone_who_missed_their_session_and_came_to_a_full_one_is_recorded(cast, opened, on, now):
+    course = opened(on(14), on(21, capacity=1))
+    first, second = course.sessions.order_by("starts_at")
+    [missed] = places.reserve(course, cast.moss_bank, session=first, by=cast.organiser)
+    places.reserve(course, cast.brook_lane, session=second, by=cast.organiser)
+    now.move_to(AFTERWARDS)
+    record_attendance(first, {missed: ("absent", "")}, by=cast.organiser)
+
+    record_attendance(second, {missed: ("attended", "Sam Fox")}, by=cast.organiser)
+
+    assert list(second.places.attended()) == [missed]
+
+
+def book(cast, day, *items):
+    starts_at = datetime.fromisoformat(f"{day}T13:30Z")
+    times = {"starts_at": starts_at, "ends_at": starts_at + timedelta(hours=1)}
+    meeting = Meeting(group=cast.cluster, title=f"On {day}", host_school=cast.brook_lane, **times)
+    return meetings.schedule(meeting, agenda=items, by=cast.organiser)
+
+
+def test_an_item_that_was_put_off_does_not_go_to_an_earlier_meeting(cast):
+    agenda.put_off(book(cast, "2027-03-11", "Budget").agenda.get(), by=cast.organiser)
+
+    assert not book(cast, "2026-12-03").agenda.exists()
+    assert book(cast, "2027-05-06").agenda.get().text == "Budget"
+
+
+def test_an_old_certificate_that_is_entered_late_does_not_replace_a_newer_one(cast):
+    held = {"user": cast.sbm, "school": cast.moss_bank, "title": "Safeguarding"}
+    newer = Qualification.objects.create(awarded_on="2024-01-10", renew_by="2027-01-10", **held)
+    Qualification.objects.create(awarded_on="2015-03-01", **held)
+
+    assert list(cast.sbm.qualifications.not_replaced()) == [newer]
+
+
+def test_a_request_goes_to_the_panel_that_meets_first(cast):
+    money = give_money(cast)
+    extra = Round(budget=money.budget, closes_on=in_days(16), panel_on=in_days(18))
+    rounds.plan([extra], by=cast.organiser)
+
+    assert money.request().round == extra

@@ -200,3 +200,12 @@ def test_a_second_address_is_not_invited_again_once_the_head_teacher_has_joined(
     now.shift(timedelta(days=40))
 
     assert second not in Post.objects.unanswered_heads_of(cast.ashworth)
+
+
+def test_an_invitation_that_is_sent_again_reaches_someone_who_has_an_account(cast, now):
+    post = people.offer(cast.ferndale, job="teacher", email=cast.governor.email, name="Gil", by=cast.officer)
+    now.shift(timedelta(minutes=20))
+
+    people.resend(post, by=cast.officer)
+
+    assert Email.objects.about(post).count() == 2

@@ -21,7 +21,7 @@ OWN_PLACE = "You can’t record that you attended yourself. Ask another organise
 @transaction.atomic
 def record_attendance(session, marks, *, by):
     """Keep who came: `marks` is {place: (Place.Attendance, the name of someone who came for an unnamed place)}. Other
-    places stay as they are. Return the new qualifications.
+    places stay as they are. Whoever came without being in `session` is put into it. Return the new qualifications.
 
     Whoever attended gets the qualification that the course awards, unless it has a pass mark; a correction takes it
     back. Raises ValidationError before the last day of the session, for someone who attended without a name, and where
@@ -31,9 +31,7 @@ def record_attendance(session, marks, *, by):
     session = Session.objects.for_guard().get(pk=session.pk)
     if session.cancelled_at or not session.is_on_last_day:
         raise ValidationError(f"You can record who came from {dates.moment(session.marked_from)}.")
-    came = [place.pk for place, (attendance, _) in marks.items() if attendance == Place.Attendance.ATTENDED]
-    with constraints.checked(Place):  # whoever chose no session, and simply came
-        course.places.held().without_session().filter(pk__in=came).update(session=session)
+    _take_in(session, [place.pk for place, (mark, _) in marks.items() if mark == Place.Attendance.ATTENDED])
     changed = [place for place in session.places.for_listing() if place in marks and _mark(place, *marks[place], by)]
     if changed:
         came = count(session.places.attended().count(), "person", "people")
@@ -70,6 +68,15 @@ def record_everyone(session, *, by):
     marks = {place: (Place.Attendance.ATTENDED, "") for place in unmarked if not place.is_of(by)}
     record_attendance(session, marks, by=by)
     return len(marks)
+
+
+def _take_in(session, ids):
+    """They did come, so there was room for them even if `session` was full."""
+    others = Place.objects.that_may_come_to(session).exclude(session=session).filter(pk__in=ids)
+    if (more := others.count()) > session.room_left:
+        Session.objects.filter(pk=session.pk).update(capacity=session.capacity + more - session.room_left)
+    with constraints.checked(Place):
+        others.update(session=session)
 
 
 def _person_called(name, place):

@@ -8,7 +8,7 @@ from training.places.models import Place
 LIST_CHANGED = (
     "The course or the people on this list have changed since you opened the page. Check it, then save again."
 )
-CAME_ANYWAY = [(Place.Attendance.ATTENDED, "Chose no session, but came to this one")]
+CAME_ANYWAY = [("", "Not in this session"), (Place.Attendance.ATTENDED, "Came to this session anyway")]
 
 
 class AttendanceForm(forms.Form):
@@ -17,21 +17,22 @@ class AttendanceForm(forms.Form):
 
     marks_optional = False
 
-    def __init__(self, *args, places, by, **kwargs):
+    def __init__(self, *args, session, places, by, **kwargs):
         super().__init__(*args, **kwargs)
         self.places = places
         for place in places:
-            is_own = place.person == by
+            is_own, is_booked = place.person == by, place.session_id == session.pk
+            mark = place.attendance if is_booked else ""
             self.fields[f"mark_{place.pk}"] = forms.ChoiceField(
                 label=f"{place.school}: {place.who or 'nobody named'}",
-                choices=Place.Attendance.choices if place.session_id else CAME_ANYWAY,
+                choices=Place.Attendance.choices if is_booked else CAME_ANYWAY,
                 required=False,
                 disabled=is_own,
                 help_text=OWN_PLACE if is_own else "",
-                initial=place.attendance,
+                initial=mark,
                 widget=forms.RadioSelect,
             )
-            was = forms.CharField(required=False, initial=place.attendance, widget=forms.HiddenInput)
+            was = forms.CharField(required=False, initial=mark, widget=forms.HiddenInput)
             self.fields[f"was_{place.pk}"] = was
             if not place.is_named:
                 label = f"Who came for {place.school}?"

@@ -25,13 +25,14 @@ def _why_no_attendance(session, places):
 def attendance(request, session):
     """Record who came. Whoever did gets the qualification that the course awards."""
     course, places = session.course, Place.objects.that_may_come_to(session).for_listing()
+    booked = [place for place in places if place.session_id == session.pk]
     if course.pass_mark:
         awards = f"Anyone who scores at least {course.pass_mark}% gets a qualification, once you enter the results"
     else:
         awards = f"Everyone who attended gets a qualification: {course.award}. They and their schools are told"
     return form_page(
         request,
-        AttendanceForm(request.POST or None, places=places, by=request.user),
+        AttendanceForm(request.POST or None, session=session, places=places, by=request.user),
         lambda form: actions.record_attendance(session, form.marks, by=request.user),
         title="Who came?",
         lead=f"{course}, {session}",
@@ -44,8 +45,8 @@ def attendance(request, session):
         done=lambda awarded: f"Attendance is recorded. New qualifications: {len(awarded)}.",
         back=course,
         session=session,
-        unmarked=[place for place in places if place.session_id and not place.attendance],
-        has_names=any(place.is_named and place.session_id for place in places),
+        unmarked=[place for place in booked if not place.attendance],
+        has_names=any(place.is_named for place in booked),
     )
 
 

@@ -63,9 +63,9 @@ class PlaceQuerySet(ScopedQuerySet):
         return places.exclude(session__starts_at__lte=timezone.now())
 
     def that_may_come_to(self, session):
-        """Those in `session`, and those of its course for which nobody has chosen one."""
-        of_course = self.filter(course=session.course_id)
-        return of_course.filter(session=session) | of_course.held().without_session()
+        """Those in `session`, and those of its course that are in none or have missed theirs."""
+        free = IS_HELD & (Q(session=None) | Q(attendance=Place.Attendance.ABSENT))
+        return self.filter(Q(session=session) | free, course=session.course_id)
 
     def of_leavers(self):
         """Those on courses to come whose person has left the school, or will have by their session, unless that has

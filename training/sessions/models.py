@@ -41,6 +41,9 @@ class SessionQuerySet(ScopedQuerySet):
         """Sessions that can still be changed and have people put in."""
         return self.not_cancelled().filter(starts_at__gt=timezone.now())
 
+    def not_over(self):
+        return self.not_cancelled().filter(ends_at__gt=timezone.now())
+
     def begun(self):
         return self.not_cancelled().filter(starts_at__lte=timezone.now())
 

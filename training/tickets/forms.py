@@ -62,7 +62,7 @@ class GuestForm(TicketForm):
         label="Email address",
         max_length=254,
         widget=OWN_EMAIL,
-        help_text="We’ll email you a link to confirm your place",
+        help_text="We’ll email you a link to confirm your place. Each person needs their own address",
     )
     organisation = forms.CharField(
         label="School or organisation",
