@@ -7,7 +7,7 @@ LARGEST = 10**11
 """In pence. A thousand million pounds: more than any school is asked for, and less than the database can hold."""
 TYPED = re.compile(r"(?P<sign>[-−]?)(?P<pounds>\d{1,3}(?:,\d{3})+|\d*)(?:\.(?P<pence>\d*))?")
 SPACE = re.compile(r"(?<![\d\s])\s+|\s+(?![\d\s])|\s(?=\d{3}\b)")
-"""One that means nothing. That of "12 50" may stand for a point."""
+"""Spaces to ignore. The one in "12 50" stays, so that it's refused: it may stand for a decimal point."""
 
 
 class NotAnAmount(ValueError):

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 
 TITLES = {"mr", "mrs", "ms", "miss", "mx", "dr", "prof", "professor", "cllr", "councillor", "sir", "dame"}
 TITLES |= {"revd", "rev", "fr", "father", "sister", "reverend", "canon", "the", "sr", "imam", "rabbi", "lady", "lord"}
-NO_NAME = re.compile(r"\(.*?\)|,? \b(?:[OMCD]BE|PhD|JP|NPQH|NLE)\b")
+AFTER_A_NAME = re.compile(r"\(.*?\)|,? \b(?:[OMCD]BE|PhD|JP|NPQH|NLE)\b")
 LABELS = {
     "Authenticator code": "Code from your authenticator app",
     "Confirmation code": "Code",
@@ -136,7 +136,7 @@ def short_school_name(name):
 
 def names_of(person):
     """["Ann", "Tate"] for Mrs Ann Tate OBE."""
-    names = NO_NAME.sub("", str(person)).split()
+    names = AFTER_A_NAME.sub("", str(person)).split()
     return [*dropwhile(lambda name: name.rstrip(".").lower() in TITLES, names[:-1]), *names[-1:]]
 
 

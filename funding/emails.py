@@ -34,13 +34,7 @@ def set_up(budget, *, by):
     """Whoever runs it, and whoever holds the money."""
     line = f"The group can award {budget.amount}. Next, plan when a panel meets"
     outbox.tell(line, to=who_runs(budget), about=budget, by=by)
-    _holds(budget, by=by)
-
-
-def _holds(budget, *, by):
-    holder, authority = budget.holder, budget.group.authority
-    line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
-    outbox.tell(line, to=_who_holds(budget), about=budget, must_act=True, by=by)
+    _tell_holder(budget, by=by)
 
 
 def amount_changed(budget, before, *, by):
@@ -54,7 +48,7 @@ def rules_changed(budget, before, rules, *, by):
     to = [*who_runs(budget), *_who_holds(budget), *_who_holds(before)]
     outbox.tell(f"{by} changed it: {rules}", to=to, about=budget, by=by)
     if budget.holder_id != before.holder_id:
-        _holds(budget, by=by)
+        _tell_holder(budget, by=by)
 
 
 def to_be_sent(budget, pence, *, by):
@@ -64,6 +58,12 @@ def to_be_sent(budget, pence, *, by):
         line += f". {budget.holder}, which held the money, has closed: change the budget to say who holds it now"
     to = [*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)]
     outbox.tell(line, to=to, about=budget, must_act=True, by=by)
+
+
+def _tell_holder(budget, *, by):
+    holder, authority = budget.holder, budget.group.authority
+    line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
+    outbox.tell(line, to=_who_holds(budget), about=budget, must_act=True, by=by)
 
 
 def _who_holds(budget):

@@ -73,8 +73,9 @@ def changed_for_payers(invoice, shares, before, *, by):
     changed = [school for school in payers if was.get(school, 0) != now.get(school, 0)]
     for school, leaders in members.budget_holders_by_school(changed):
         line = f"{by} changed the share of {school} from {pounds(was.get(school, 0))} to {pounds(now.get(school, 0))}"
-        line, rose = f"{line}, including any VAT", now.get(school, 0) > was.get(school, 0)
-        outbox.tell(line, to=leaders, about=invoice, url=invoice.shares_url, must_act=rose, by=by)
+        line += ", including any VAT"
+        has_risen = now.get(school, 0) > was.get(school, 0)
+        outbox.tell(line, to=leaders, about=invoice, url=invoice.shares_url, must_act=has_risen, by=by)
 
 
 def left_out(invoice, shares, *, by):

@@ -29,6 +29,7 @@ def send(
     by=None,
     each=None,
     once="",
+    may_repeat=False,
     attachments=(),
     reply_to=None,
     expires_at=None,
@@ -49,7 +50,8 @@ def send(
     - The text of one that `is_secret`, such as a code to sign in with, is not kept once it is sent. Links that let
       someone in never are.
 
-    An email that repeats the last one about the same thing within the hour is a second press, and is not sent.
+    An email that repeats the last one about the same thing within the hour is a second press, and is not sent,
+    unless it `may_repeat`.
     """
     if isinstance(to, str):
         readers = {to: None}
@@ -78,7 +80,7 @@ def send(
                 expires_at=expires_at or in_a_month(),
             )
         )
-    emails = emails if once else _without_repeats(emails, about)
+    emails = emails if once or may_repeat else _without_repeats(emails, about)
     Email.objects.bulk_create(emails, ignore_conflicts=bool(once))
     if emails:
         logger.info("%s waits to be sent: %s", template, ", ".join(str(email.message_id) for email in emails))
@@ -210,7 +212,7 @@ def who_want_no_summary(users):
 
 @transaction.atomic
 def choose_summary(user_id, *, is_wanted):
-    """Send the user a daily summary, or none. What waited for it and needs them to act comes as an email."""
+    """Send the user a daily summary, or none. If they stop it, waiting news that they must act on is emailed now."""
     if is_wanted:
         Unsubscribed.objects.filter(user=user_id).delete()
     else:

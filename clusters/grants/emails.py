@@ -22,7 +22,7 @@ def invitation(grant, *, token, by):
         to=grant.to_person.email,
         about=grant,
         by=by,
-        once=f"at {timezone.now()}",  # sent again on purpose, it may have the same words
+        may_repeat=True,  # someone asked for it to be sent again
         expires_at=timezone.now() + settings.INVITATION_LIFETIME,
         grant=grant,
         link=reverse("clusters:open_invitation", kwargs={"token": token}) if token else grant.page,

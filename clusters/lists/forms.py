@@ -134,7 +134,9 @@ class ListForm(forms.Form):
 def _as_pasted(cell):
     """On one line. A quotation mark at its start would open a cell that swallows the next rows."""
     text = " ".join(str(cell or "").split())
-    return "" if text in ERROR_CODES else text.replace('"', "”") if text.startswith('"') else text
+    if text in ERROR_CODES:  # such as #N/A
+        return ""
+    return text.replace('"', "”") if text.startswith('"') else text
 
 
 def _rows(data, files):

@@ -39,8 +39,8 @@ HEADINGS = {
 """What stands above a column, in small letters. The first that fits counts."""
 CONTENT = {"email": r".+@.*", "urn": r"\d{5,7}|\d{3}-\d{4}", "number": r"(\d{3}/?)?\d{4}"}
 """What stands in most cells of a column without a heading."""
-NO_NAME = re.compile(r"[\W\d]+|(mr|mrs|ms|miss|mx|dr)\.?", re.I)
-"""A phone number, say, or what stands before a name."""
+NUMBER_OR_TITLE = re.compile(r"[\W\d]+|(mr|mrs|ms|miss|mx|dr)\.?", re.I)
+"""A cell such as a phone number or "Mrs"."""
 SCHOOLS = re.compile(
     r"school|primary|infant|junior|academy|high|college|nursery|c ?of ?e|catholic|\bst\b|saint|ysgol|s[cg]oil", re.I
 )
@@ -127,7 +127,7 @@ def _by_content(cells, content):
     for kind, pattern in content.items():
         if sum(bool(re.fullmatch(pattern, cell)) for cell in cells) > len(cells) / 2:
             return kind
-    if all(NO_NAME.fullmatch(cell) for cell in cells):
+    if all(NUMBER_OR_TITLE.fullmatch(cell) for cell in cells):
         return ""
     is_school = sum(bool(SCHOOLS.search(cell)) for cell in cells) > len(cells) / 3
     return _job_if_any(cells) or ("school" if is_school else "name")

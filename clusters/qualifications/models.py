@@ -46,11 +46,14 @@ class QualificationQuerySet(models.QuerySet):
         return self.order_by("renew_by", "title", "pk")
 
     def not_replaced(self):
-        """Without those that the same person has renewed: they have another of the same name that was awarded later, or
-        on the same day and holds longer."""
+        """Without those that the same person has renewed: they have another of the same name that holds longer. One
+        without a renewal date may just be old, so it replaces none that was awarded after it."""
         until = Coalesce("renew_by", Value(date.max))
-        longer = Q(until__gt=OuterRef("until")) | Q(until=OuterRef("until"), pk__gt=OuterRef("pk"))
-        newer = Q(awarded_on__gt=OuterRef("awarded_on")) | Q(longer, awarded_on=OuterRef("awarded_on"))
+        later = Q(awarded_on__gt=OuterRef("awarded_on")) | Q(awarded_on=OuterRef("awarded_on"), pk__gt=OuterRef("pk"))
+        longer = Q(until__gt=OuterRef("until")) & (
+            Q(renew_by__isnull=False) | Q(awarded_on__gte=OuterRef("awarded_on"))
+        )
+        newer = longer | Q(later, until=OuterRef("until"))
         newer = Qualification.objects.annotate(until=until).filter(newer, title__iexact=OuterRef("title"))
         of_user = newer.filter(user=OuterRef("user"))
         of_name = newer.filter(

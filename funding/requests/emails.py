@@ -1,7 +1,5 @@
 """The emails about a request until it's decided."""
 
-from django.utils import timezone
-
 from clusters import members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import who_awards_reserve
@@ -16,8 +14,8 @@ def asked(request, *, by):
 def urgent(request, *, by):
     """Those who award the reserve and have no interest, now. If there is none, those who choose them."""
     if to := who_awards_reserve(request):
-        once = f"sent at {timezone.now()}"  # it may be sent back, and come again within the hour
-        outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, once=once, request=request)
+        # It may be sent back, and come again within the hour.
+        outbox.send("funding/requests/emails/urgent", to=to, about=request, by=by, may_repeat=True, request=request)
     else:
         nobody_decides(request.budget, about=request, is_urgent=True)
 

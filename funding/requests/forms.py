@@ -86,7 +86,7 @@ class RequestForm(forms.ModelForm):
 
     @property
     def has_lines(self):
-        """Advice costs nothing, so the page hides them."""
+        """Whether the page shows cost lines. Advice has none."""
         return self.data.get("kind") != FundingRequest.Kind.ADVICE
 
     @property
@@ -100,7 +100,7 @@ class RequestForm(forms.ModelForm):
         return self.cleaned_data["own_share_pence"] or 0
 
     def clean(self):
-        """Look through what people wrote for children's names."""
+        """Ignore hidden fields, check the cost lines, and look for children's names."""
         cleaned = super().clean()
         self._drop_what_is_hidden(cleaned)
         if self.has_lines and not self.lines.is_valid():

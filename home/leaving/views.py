@@ -96,8 +96,8 @@ def _leave(request, post):
         back=post.place,
         template="home/leaving/leave.html",
         warnings=[
-            f"The invitation to be {each.job_in_text} here hasn’t been accepted yet. Wait for that, or roles in "
-            "groups and open actions will pass to others."
+            f"The invitation to be {each.job_in_text} here hasn’t been accepted yet. If you save this first, "
+            "roles in groups and open actions will pass to someone else."
             for each in post.school.posts.of_staff().offered_to(post.user)
             if not post.has_term
         ],
@@ -169,9 +169,9 @@ def _other_roles(post, *, by):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue
         if each not in ending:
-            yield f"The role as {each.title} goes on"
+            yield f"The role as {each.title} continues"
         elif members.other_jobs_end_on(each.group, post):
-            yield f"The role as {each.title} ends later, when the job at another of its schools does"
+            yield f"The role as {each.title} ends later, with the job at another school in the group"
         else:
             yield f"The role as {each.title} ends too"
 

@@ -51,7 +51,9 @@ class Search:
             return
         self.groups, self.may_open = _open_to(user)
         self._find(typed, only, show)
-        for words in () if self.numbers else self._other_words():
+        if self.numbers:
+            return
+        for words in self._other_words():
             self._find(" ".join(words), only, show)
             if self.numbers:
                 self.meant = " ".join(words)

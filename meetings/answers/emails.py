@@ -39,7 +39,8 @@ def suggested(question, starts_at):
 def commented(question, comment, *, address):
     """Pass on what someone typed with the answer in their calendar. `address` is theirs if it wasn't invited."""
     school = question.school.short_name
-    line = f"{f'{address}, for {school},' if address else school} wrote: “{cut(comment, 300)}”"
+    who = f"{address}, for {school}," if address else school
+    line = f"{who} wrote: “{cut(comment, 300)}”"
     outbox.take_back(line, about=question.meeting)  # the same email may arrive twice
     _tell(line, question.meeting, by=question.person)
 

@@ -98,9 +98,9 @@ def _keep(reply, question):
         emails.commented(question, reply.comment, address=other_address)
     if reply.suggests:
         emails.suggested(question, reply.suggests)
-    if reply.suggests and reply.status != "DECLINED":
-        pass  # whether they come is still open
-    elif given and given.choice != Answer.Choice.CANT_COME and _is_from_colleague(given, question):
+        if reply.status != "DECLINED":
+            return  # whether they come is still open
+    if given and given.choice != Answer.Choice.CANT_COME and _is_from_colleague(given, question):
         pass  # they only said whether they come themselves, and a colleague of theirs does
     elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
         pass  # they clear their own diary, and have said who comes instead

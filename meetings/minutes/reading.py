@@ -1,7 +1,7 @@
 """Notes from Word or an email: what in them belongs to which item, and what looks like a decision or an action."""
 
 import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import date
 
@@ -63,9 +63,10 @@ def read(lines, items, rows, *, day):
     is meant. A line that names an item begins it."""
     notes, item, last_sentences = Notes(), items[0], {}
     lines = list(filter(None, (" ".join(line.split()) for line in lines)))
-    named = {(_item_named(line, items), line.startswith(BULLETS)) for line in lines}
-    ways = Counter(has_bullet for heading, has_bullet in named if heading)
-    bullets_are_notes = ways[False] >= ways[True]
+    # A bullet that names an item is a heading only if most headings have bullets.
+    bulleted = {_item_named(line, items) for line in lines if line.startswith(BULLETS)} - {None}
+    unbulleted = {_item_named(line, items) for line in lines if not line.startswith(BULLETS)} - {None}
+    bullets_are_notes = len(unbulleted) >= len(bulleted)
     for line in lines:
         plain = NUMBERED.sub("", line)
         if (heading := _item_named(line, items)) and not (bullets_are_notes and line.startswith(BULLETS)):

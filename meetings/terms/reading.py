@@ -246,7 +246,8 @@ class TermDates:
     """The `terms` that a text tells, not saved yet, and the lines `left_out`, each with the reason.
 
     Whether days are a term or holidays follows from how many they are, unless they are called a term: councils call
-    both "half term". Later lines correct earlier ones. What `is_a_calendar` also has weeks that are neither.
+    both "half term". Later lines correct earlier ones. With `is_a_calendar`, events that aren't named like terms
+    or holidays are left out.
     """
 
     def __init__(self, text, *, near, nation="ENG", is_a_calendar=False):

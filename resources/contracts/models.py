@@ -193,7 +193,8 @@ class Contract(Dated, models.Model):
 
     @property
     def usual_price(self):
-        vat = f" plus {self.vat_percent}% VAT" if self.vat_percent else " with no VAT" if self.payer_id else ""
+        no_vat = " with no VAT" if self.payer_id else ""
+        vat = f" plus {self.vat_percent}% VAT" if self.vat_percent else no_vat
         return (
             f"{pounds(self.together_pence)}{vat} a year for each school; alone it would be {pounds(self.alone_pence)}"
         )

@@ -185,13 +185,13 @@ def coming_months(shared, sharing):
 
 
 def unknown_terms(shared, sharing):
-    """A sentence, in a list, if `sharing` has visits ahead that may be in holidays which nobody has entered yet."""
+    """A warning, in a list, if `sharing` may be charged for visits in holidays that we don't know of."""
     school, known = sharing.school, closures.terms_of([sharing.school])
     _, terms = known[school.authority_id]
     if school.is_partner and not shared.is_free:
-        return [f"{school} has no term dates, so it also pays for visits to it in school holidays."]
+        return [f"{school} has no term dates, so it’s charged for visits in the school holidays too."]
     if not terms and not shared.is_free:
-        return ["We don’t have your term dates, so you pay in the holidays unless you enter them as closed days."]
+        return ["We don’t have your term dates. Enter your holidays as closed days, or you’ll be charged for them."]
     return closures.beyond_terms([school], {visit.day for visit in _coming(shared, sharing)}, known)
 
 

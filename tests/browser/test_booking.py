@@ -112,7 +112,7 @@ def test_after_back_the_page_is_as_it_was_left_and_knows_that_it_was_sent(open_p
     day = date.fromisoformat(page.locator("#id_day_7").get_attribute("value"))
     stay_and_click(page.locator("#id_day_7"))
     choose(page, "9am to 11am")
-    page.get_by_label("Host school").select_option(label="Elm")
+    page.get_by_label("Host school").select_option(label="Elm School")
     expect(page.locator("#sum-more")).to_contain_text("9am to 11am, Elm")
     page.get_by_label("Agenda").fill("Transition")
 

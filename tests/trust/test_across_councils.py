@@ -70,8 +70,8 @@ def test_a_partner_does_not_take_a_turn_at_hosting_a_series(cast, sign_in):
 @pytest.mark.parametrize(
     ("school", "leader", "warning"),
     [
-        ("college", "principal", "also pays for visits to it in school holidays"),
-        ("far_away", "outsider", "so you pay in the holidays unless"),
+        ("college", "principal", "charged for visits in the school holidays too"),
+        ("far_away", "outsider", "Enter your holidays as closed days"),
     ],
 )
 def test_whoever_would_pay_for_shared_staff_in_the_holidays_is_warned(

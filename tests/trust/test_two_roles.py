@@ -49,7 +49,7 @@ def test_a_head_teacher_who_is_removed_does_not_keep_the_cluster_by_being_a_gove
 
     assert Post.objects.get(pk=office.pk).is_over
     assert f"The role as {office.title} ends too" in said
-    assert f"The role as {governor.title} goes on" in said
+    assert f"The role as {governor.title} continues" in said
 
 
 @pytest.mark.parametrize("job", [Job.DEPUTY, Job.CLERK])
@@ -117,7 +117,7 @@ def test_someone_with_two_jobs_at_a_school_is_offered_once_for_a_panel(cast):
 def test_the_page_says_that_a_removed_governor_stays_organiser(cast, sign_in):
     post, office = cast.governor.posts.get(), factories.post(cast.governor, cast.cluster, Job.ORGANISER)
 
-    assert f"The role as {office.title} goes on" in end(sign_in(cast.officer), post)
+    assert f"The role as {office.title} continues" in end(sign_in(cast.officer), post)
 
 
 def test_a_head_teacher_does_not_learn_of_a_role_in_a_group_that_they_cannot_see(cast, sign_in):

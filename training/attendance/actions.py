@@ -71,7 +71,7 @@ def record_everyone(session, *, by):
 
 
 def _take_in(session, ids):
-    """They did come, so there was room for them even if `session` was full."""
+    """Move the places with `ids` into `session`, raising its capacity if needed: these people did come."""
     others = Place.objects.that_may_come_to(session).exclude(session=session).filter(pk__in=ids)
     if (more := others.count()) > session.room_left:
         Session.objects.filter(pk=session.pk).update(capacity=session.capacity + more - session.room_left)

@@ -1,7 +1,6 @@
 """Who is told what about places: the head teacher and business manager of the school, and the people who come."""
 
 from django.db.models import Sum
-from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.roles import roles_of
@@ -29,7 +28,7 @@ def moved_up(course, places):
             to=[*books, *own],
             about=course,
             each=lambda person, own=own: {"is_own": person in own},
-            once=f"place {theirs[0].pk} at {timezone.now()}",  # the words are the same for another place
+            may_repeat=True,  # the words are the same for another place
             reply_to=next((person.email for person in course.organisers()), ""),
             course=course,
             school=school,

@@ -28,7 +28,7 @@ def accepted(swap, day, *, by):
         to=who_books([swap.from_school, swap.to_school]),
         about=swap.place.course,
         by=by,
-        once=f"swap {swap.pk}",  # the words are the same for a second place
+        may_repeat=True,  # the words are the same for a second place
         swap=swap,
         day_in_return=day,
         course=swap.place.course,

@@ -211,7 +211,7 @@ def test_a_term_of_office_at_another_school_keeps_what_one_does_only_for_a_group
     page = text(sign_in(cast.member).get(page_of(cast.member, cast.moss_bank)))
 
     assert f"Who takes over as {chairing.title}" in page
-    assert f"The role as {among_governors.title} goes on" in page
+    assert f"The role as {among_governors.title} continues" in page
 
 
 def test_a_late_last_day_does_not_lengthen_a_role_that_ends_sooner(cast, sign_in, chairing):
