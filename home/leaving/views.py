@@ -163,9 +163,8 @@ def _who_follows(post):
 def _other_roles(post, *, by):
     """What becomes of the person's other roles at the school of `post` and in its groups, if `by` may see them."""
     ending = members.offices_that_end_with(post)
-    for each in dict.fromkeys(
-        [*ending, *Post.objects.at_same_school(post), *members.offices_in_groups_of_school(post)]
-    ):
+    others = [*Post.objects.at_same_school(post), *members.offices_in_groups_of_school(post)]
+    for each in dict.fromkeys([*ending, *others]):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue
         if each not in ending:

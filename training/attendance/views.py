@@ -26,6 +26,7 @@ def attendance(request, session):
     """Record who came. Whoever did gets the qualification that the course awards."""
     course, places = session.course, Place.objects.that_may_come_to(session).for_listing()
     booked = [place for place in places if place.session_id == session.pk]
+    places = [*booked, *(place for place in places if place not in booked)]
     if course.pass_mark:
         awards = f"Anyone who scores at least {course.pass_mark}% gets a qualification, once you enter the results"
     else:
