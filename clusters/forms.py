@@ -208,14 +208,18 @@ def read_lines(authority, text, *, most=MOST_LINES):
                 if is_certain
                 else PastedLine(line, None, f"This is the URN of {school}", [school])
             )
-        # The register tells some schools of one name apart by their place, and leaves one without.
-        longer = [school for known in by_name if known.startswith(f"{name} ") for school in by_name[known]]
-        same = list(dict.fromkeys([*by_name[name], *longer])) if name in by_name else called(name)
+        same = beginning_with(name) if name in by_name else called(name)
         if len(same) == 1 and not urn:
             return PastedLine(line, same[0])
+        if same:
+            return PastedLine(line, None, f"{len(same)} schools have this name", same)
         without_place = called(name.rpartition(" ")[0])[:5]  # "St Peter's Farnworth"
-        problem = f"{len(same)} schools have this name" if same else "No school matches exactly"
-        return PastedLine(line, None, problem, same or list(dict.fromkeys([*without_place, *like(name)])))
+        return PastedLine(line, None, "No school matches exactly", list(dict.fromkeys([*without_place, *like(name)])))
+
+    def beginning_with(name):
+        """The register tells some schools of one name apart by adding their place, and leaves one without."""
+        longer = [school for known in by_name if known.startswith(f"{name} ") for school in by_name[known]]
+        return list(dict.fromkeys([*by_name[name], *longer]))
 
     def called(name):
         """The schools with the words of `name`, such as "low fold", in one of theirs."""

@@ -285,7 +285,7 @@ def offices_that_end_with(post):
 
 
 def offices_in_groups_of_school(post):
-    """All jobs that the person of `post` has in the groups of its school."""
+    """The jobs that the person of `post` has in the groups of its school, and isn't leaving."""
     groups = Membership.objects.not_ended().filter(school=post.school_id).values("group")
     return _other_jobs(post).staying().filter(group__in=groups).for_guard().order_by("group__name", "pk")
 

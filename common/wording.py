@@ -43,8 +43,8 @@ PLAIN = {
     "Null characters are not allowed.": "Remove the characters that cannot be read",
 }
 # Labels that begin like this need no "the" before them.
-OWN_ARTICLES = ("the ", "a ", "an ", "your ", "our ", "my ", "this ", "who", "what", "when", "where", "why", "how")
-OWN_ARTICLES += ("which",)
+OWN_ARTICLES = ("the ", "a ", "an ", "your ", "our ", "my ", "this ")
+OWN_ARTICLES += ("who", "what", "when", "where", "which", "why", "how")
 CHOOSING = {"radios", "checkboxes", "select", "file"}
 
 # What marks a browser or a system in a User-Agent header. The first that is found wins: most browsers also claim to be

@@ -41,12 +41,9 @@ def withdrawn(invoice, *, by):
         line = "The correction was withdrawn. The shared invoice stays as it was issued"
     outbox.tell(line, to=to, about=invoice, by=by)
     if schools and not invoice.corrects_id:
-        payers = members.budget_holders(
-            [paid.school for paid in invoice.paid_lines.by_member() if paid.school not in schools]
-        )
-        outbox.tell(
-            "Withdrawn: the other schools won’t pay you for this one", to=payers, about=invoice, must_act=True, by=by
-        )
+        payers = [paid.school for paid in invoice.paid_lines.by_member() if paid.school not in schools]
+        line = "Withdrawn: the other schools won’t pay you for this one"
+        outbox.tell(line, to=members.budget_holders(payers), about=invoice, must_act=True, by=by)
 
 
 def lowered(invoice, shares, before, *, by):

@@ -103,8 +103,8 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
 
 
 def doubt_about(kinds, rows):
-    """Why someone must check the `kinds` of the columns of `rows`; empty if nobody need. The office's address may stand
-    before the head's, and a column of roles may say whom people report to."""
+    """Why someone must check the `kinds` of the columns of `rows`; empty if they are clear. The office's address may
+    stand before the head's, and a column of roles may say whom people report to."""
     if any(kinds.count(kind) > 1 for kind in ("name", "email", "job", "category", "certificate")):
         return "Your list has several columns of one kind. Check below which are used"
     if "job" not in kinds and any(map(_job_if_any, zip_longest(*rows, fillvalue=""))):

@@ -88,9 +88,8 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def at_same_school(self, post):
         """The other jobs that the person of `post` has at its school, and isn't leaving."""
-        return (
-            self.not_ended().accepted().staying().filter(user=post.user_id, school=post.school_id).exclude(pk=post.pk)
-        )
+        theirs = self.filter(user=post.user_id, school=post.school_id).exclude(pk=post.pk)
+        return theirs.not_ended().accepted().staying()
 
     def leading_a_school(self):
         """Those whose people lead a school today, and can leave a note for the next person."""

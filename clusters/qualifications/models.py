@@ -50,9 +50,8 @@ class QualificationQuerySet(models.QuerySet):
         without a renewal date may just be old, so it replaces none that was awarded after it."""
         until = Coalesce("renew_by", Value(date.max))
         later = Q(awarded_on__gt=OuterRef("awarded_on")) | Q(awarded_on=OuterRef("awarded_on"), pk__gt=OuterRef("pk"))
-        longer = Q(until__gt=OuterRef("until")) & (
-            Q(renew_by__isnull=False) | Q(awarded_on__gte=OuterRef("awarded_on"))
-        )
+        may_replace = Q(renew_by__isnull=False) | Q(awarded_on__gte=OuterRef("awarded_on"))
+        longer = Q(may_replace, until__gt=OuterRef("until"))
         newer = longer | Q(later, until=OuterRef("until"))
         newer = Qualification.objects.annotate(until=until).filter(newer, title__iexact=OuterRef("title"))
         of_user = newer.filter(user=OuterRef("user"))

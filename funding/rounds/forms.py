@@ -32,9 +32,8 @@ class RoundForm(SharedForm, forms.ModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         meetings = Meeting.objects.of_group(self.instance.budget.group)
-        self.fields["meeting"].queryset = meetings.upcoming() | meetings.not_cancelled().filter(
-            pk=self.instance.meeting_id
-        )
+        chosen = meetings.not_cancelled().filter(pk=self.instance.meeting_id)  # it may be over
+        self.fields["meeting"].queryset = meetings.upcoming() | chosen
         if self.instance.pk:
             self.initial["panel_on"] = self.instance.meets_on
         self.fields["meeting"].empty_label = "None in the diary yet"

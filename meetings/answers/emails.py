@@ -40,14 +40,17 @@ def commented(question, comment, *, address):
     """Pass on what someone typed with the answer in their calendar. `address` is theirs if it wasn't invited."""
     school = question.school.short_name
     who = f"{address}, for {school}," if address else school
-    line = f"{who} wrote: “{cut(comment, 300)}”"
-    outbox.take_back(line, about=question.meeting)  # the same email may arrive twice
-    _tell(line, question.meeting, by=question.person)
+    _tell_once(f"{who} wrote: “{cut(comment, 300)}”", question)
 
 
 def answered_from(question, address, status):
     """Tell them that another address has answered for a school that sends someone."""
     line = f"{address} {'accepted' if status == 'ACCEPTED' else 'may come'} for {question.school.short_name}"
+    _tell_once(line, question)
+
+
+def _tell_once(line, question):
+    """The same reply may arrive twice."""
     outbox.take_back(line, about=question.meeting)
     _tell(line, question.meeting, by=question.person)
 

@@ -41,7 +41,7 @@ class Reply:
     sent_to: str
     """The addresses among which ours is, with its token."""
     attendee: str
-    """The address of who pressed: an alias of the person whom we invited, or someone they forwarded it to."""
+    """The address of whoever pressed: an alias of the person whom we invited, or someone they forwarded it to."""
     comment: str
 
 

@@ -41,7 +41,7 @@ WITHOUT_MONTH = re.compile(
     (?=(?: (?:\s*[,&/+-]\s* | \s+(?:to|and)\s+) (?:{WEEKDAY}\s+)? {NUMBER} ){{1,9}} \s+({MONTH}))""",
     re.IGNORECASE | re.VERBOSE,
 )
-# Other ways to write days, each with the same as DAY reads it.
+# Other ways to write days, and how each is rewritten so that DAY can read it.
 SPELLINGS = {
     "[\u2010-\u2015−]": "-",
     rf"(?<=\d )({MONTH})\.(?= *(?:-|to\b|20\d\d))": r"\1",  # 25 Oct. - 29 Oct.

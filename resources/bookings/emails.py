@@ -105,7 +105,7 @@ def open_after_all(booking, *, by):
 
 
 def papers_in_order(bookings, *, by):
-    """Take back that a document expires before the days of `bookings`. One line does for them all."""
+    """Take back that a document expires before the days of `bookings`. One line covers them all."""
     first, *later = bookings
     line = LATER_PAPERS_IN_ORDER if later else PAPERS_IN_ORDER
     outbox.tell(line, to=borrowers(first), about=first, must_act=True, by=by)
