@@ -32,11 +32,12 @@ def erase(user):
     Only the owner of the tables can do this, because triggers keep history and agreed minutes from everyone else.
     Returns how many rows were changed or deleted. Raises ValidationError while the person has a job here.
     """
-    held = Post.objects.not_ended().filter(user=user)
-    if post := held.filter(accepted_at__isnull=False).first():
-        raise ValidationError(f"{user} is {post.title}. Remove them from that role first.")
+    _refuse_while_in_post(user)
+    # The search reads every table, so it comes first: nobody can save anything while the triggers are off.
+    found = [_rows_that_may_name(user, model) for model in apps.get_models() if _fields_with_names(model)]
+    _refuse_while_in_post(user)  # they may have accepted one meanwhile
     typed = {label_of(post): post.name for post in user.posts.exclude(name="")}
-    held.delete()
+    user.posts.not_ended().delete()
     # What someone did for groups ends with their job at the school, which says more.
     last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
     former = f"Former {last.title}" if last else "Someone who has left"
@@ -53,13 +54,34 @@ def erase(user):
         number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
     number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
     user.posts.update(name="")
-    for model in apps.get_models():
-        number += _replace(model, user, instead, means_others=means_others)
+    number += sum(_replace(rows, user, instead, means_others=means_others) for rows in found if rows.exists())
     user.name, user.email, user.is_active = new_name, new_email, False
     user.set_unusable_password()
     user.save()
     _set_triggers("ENABLE", guarded)
     return number
+
+
+def _refuse_while_in_post(user):
+    if post := user.posts.not_ended().filter(accepted_at__isnull=False).first():
+        raise ValidationError(f"{user} is {post.title}. Remove them from that role first.")
+
+
+def _fields_with_names(model):
+    return [field for field in text_fields(model) if f"{field.model.__name__}.{field.name}" not in NO_NAMES]
+
+
+def _rows_that_may_name(user, model):
+    """The rows of `model` that contain the name or address of `user` now, and any that are added from now on."""
+    ids = model.objects.order_by().values_list("pk", flat=True)
+    last = ids.order_by("pk").last()
+    if last is None:
+        return model.objects.all()
+    names_them = Q()
+    for field in _fields_with_names(model):
+        for text in _spellings(user.name, field) | _spellings(user.email, field):
+            names_them |= Q(**{f"{field.name}__icontains": text})
+    return model.objects.filter(Q(pk__in=list(ids.filter(names_them))) | Q(pk__gt=last))
 
 
 def _tables_with_triggers():
@@ -108,20 +130,19 @@ def _rows_of_namesakes(user):
     }
 
 
-def _replace(model, user, instead, *, means_others):
-    """Replace the person's name and address in every text of `model` as `instead` says. Returns in how many places.
+def _replace(rows, user, instead, *, means_others):
+    """Replace the person's name and address in every text of `rows` as `instead` says. Returns in how many places.
 
     In rows that don't lead to the person, the name must have the same capitals, and stays if it `means_others`.
     """
-    rows = model.objects.exclude(pk=user.pk) if model is User else model.objects.all()
+    model = rows.model
+    rows = rows.exclude(pk=user.pk) if model is User else rows
     if (namesakes := _rows_of_namesakes(user).get(model)) is not None:
         rows = rows.exclude(pk__in=namesakes)
     to_user = [(field.name, user) for field in model._meta.concrete_fields if field.related_model is User]
     theirs = rows.filter(Q(*to_user, _connector=Q.OR)) if to_user else rows.none()
     number = 0
-    for field in text_fields(model):
-        if f"{field.model.__name__}.{field.name}" in NO_NAMES:
-            continue
+    for field in _fields_with_names(model):
         for name in _spellings(user.name, field):
             same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(name)})
             number += _replace_in(theirs if means_others else theirs | same_capitals, field, name, instead[user.name])

@@ -26,6 +26,7 @@ from outbox import actions as outbox
 from outbox.models import Email, News
 from tests import factories
 from tests.pages import text
+from tests.together import at_once
 
 NAME, EMAIL, FORMER = "A. Leaver", "leaver@schools.example", "Former head teacher at Moss Bank Primary School"
 
@@ -261,3 +262,39 @@ def test_a_namesake_at_another_school_keeps_her_name(cast):
 
     assert Qualification.objects.get().name == "Sarah Jones"
     assert "Sarah" not in HistoryLine.objects.get(pk=line.pk).text
+
+
+def after_searching_history(job):
+    """Lets someone else do `job` once the history has been searched for the name. They wait for no lock."""
+    jobs = [job]
+
+    def without_waiting():
+        with connection.cursor() as cursor:
+            cursor.execute("SET lock_timeout = '1s'")
+        jobs.pop()()
+
+    def watch(execute, sql, *args):
+        result = execute(sql, *args)
+        if jobs and 'FROM "clusters_historyline"' in sql and " LIKE " in sql:
+            at_once(without_waiting)
+        return result
+
+    return connection.execute_wrapper(watch)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_people_can_save_during_the_search_and_what_they_add_is_erased_too(cast, leaver):
+    with after_searching_history(lambda: history.record(f"thanked {NAME}", by=cast.member, group=cast.cluster)):
+        erase(leaver)
+
+    assert HistoryLine.objects.latest("pk").text == f"thanked {FORMER}"
+
+
+@pytest.mark.django_db(transaction=True)
+def test_someone_who_takes_a_job_during_the_search_is_not_erased(cast, leaver):
+    comes_back = after_searching_history(lambda: factories.post(leaver, cast.brook_lane, Job.TEACHER))
+
+    with comes_back, pytest.raises(ValidationError, match="Remove them from that role first"):
+        erase(leaver)
+
+    assert User.objects.get(pk=leaver.pk).name == NAME
