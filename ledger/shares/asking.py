@@ -12,7 +12,7 @@ from common import wording
 from common.money import pounds
 from ledger import emails
 from ledger.funds.models import Fund
-from ledger.models import Agreement
+from ledger.models import Agreement, Share
 from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.models import ASKING, with_silence
@@ -58,8 +58,13 @@ def who_cannot_agree(shares, recharges=(), *, but=()):
 
 
 def send_question(invoice, only, recharges, **how):
-    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later."""
+    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later.
+
+    One that questioned another invoice of the group and never agreed it must answer: this may be the same, added again.
+    """
     asked = invoice.shares.filter(school__in=[share.school for share in only])
+    questioned = Share.objects.of_group(invoice.group_id).questioned_lately()
+    asked.filter(school__in=questioned.values("school")).update(must_answer=True)
     shares = with_silence(invoice.shares.with_answers())
     asked.exclude(pk__in=[share.pk for share in shares if share.silence_counts]).update(must_answer=True)
     emails.asked(invoice, shares, recharges, only=only, **how)

@@ -147,6 +147,10 @@ class ShareQuerySet(LineQuerySet):
         """Those about which a school asked something that nobody has answered."""
         return self.filter(agreement__queried_at__isnull=False, agreement__replied_at__isnull=True)
 
+    def questioned_lately(self):
+        """Those about which a school asked something in the last 12 months, and that it never went on to agree."""
+        return self.filter(agreement__queried_at__gt=timezone.now() - A_YEAR)
+
     def to_answer(self):
         """Those that nobody has answered, or whose question was answered."""
         return self.filter(Q(agreement__isnull=True) | Q(agreement__replied_at__isnull=False))

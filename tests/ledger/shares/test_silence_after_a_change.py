@@ -161,3 +161,35 @@ def test_a_school_that_is_left_out_and_put_back_must_answer(seven, time_machine,
 
     with pytest.raises(ValidationError, match=f"Wait until {seven.schools[1]}"):
         actions.issue(invoice, by=seven.organiser)
+
+
+@pytest.mark.parametrize("is_withdrawn", [True, False])
+def test_adding_the_invoice_again_does_not_get_round_an_objection(seven, time_machine, is_withdrawn):
+    first = ask(seven, {1: 100, 2: 100})
+    query(share_of(first, seven.schools[1]), reason="We never ordered this", by=seven.heads[1])
+    if is_withdrawn:
+        actions.withdraw(first, by=seven.organiser)
+    second = ask(seven, {1: 99, 2: 100})
+    deliver()
+    time_machine.move_to(second.answer_by + timedelta(days=2))
+
+    assert "It can’t go ahead until School 102 has agreed" in asks(seven.heads[1]).last().body
+    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+        actions.issue(second, by=seven.organiser)
+
+
+@pytest.mark.parametrize("why", ["it agreed", "a year passed", "another group asks"])
+def test_silence_counts_again_after_a_question(seven, time_machine, why):
+    first = ask(seven, {1: 100})
+    query(share_of(first, seven.schools[1]), reason="What is it for?", by=seven.heads[1])
+    if why == "it agreed":
+        agree(share_of(first, seven.schools[1]), by=seven.heads[1])
+    elif why == "a year passed":
+        time_machine.move_to(timezone.now() + timedelta(days=366))
+    else:
+        seven.cluster = factories.partnership("Learning partnership", *seven.schools)
+        Membership.objects.update(accepted_at=timezone.now())
+
+    ask(seven, {1: 50})
+
+    assert "that counts as agreement" in asks(seven.heads[1]).last().body
