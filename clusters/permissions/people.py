@@ -6,7 +6,7 @@ from accounts.models import User
 from clusters.models import Membership, Post
 from clusters.permissions.roles import BUDGET_HOLDERS, LEADING, MAY_ANSWER
 from clusters.permissions.scope import BY_SEAT, MANAGERS, ONLOOKERS, follow
-from clusters.permissions.table import AUTHORITY_JOBS, GROUP_JOBS, Job, Profile, Role
+from clusters.permissions.table import AUTHORITY_JOBS, GOVERNORS, GROUP_JOBS, Job, Profile, Role
 
 
 def people_with(roles, *, on):
@@ -32,7 +32,7 @@ def _conditions(roles, row):
         if place is not None:
             yield from _conditions_at(kind, place, roles)
         if place is not None and insiders and (kind, path) in scope.homes:
-            yield Q(user__in=insiders) & _is_at(kind, place)
+            yield Q(user__in=insiders) & _is_at(kind, place) & (_is_staff_or_seated(row) if scope.is_for_staff else Q())
     if scope.part_of and row.is_part and Role.MANAGER in roles:
         yield Q(group=follow(scope.part_of, row), job__in=[job for job in GROUP_JOBS if job in MANAGERS])
     for group in follow(scope.shared_with, row).all() if scope.shared_with else ():
@@ -62,6 +62,11 @@ def _is_at(kind, place):
     if kind == "group":
         return Q(group=place) | Q(school__in=_schools_of(place))
     return Q(**{"school" if kind == "lender" else kind: place})
+
+
+def _is_staff_or_seated(row):
+    group = follow(row.SCOPE.group.removesuffix("_id"), row)
+    return ~Q(job__in=GOVERNORS) | Q(school__in=_schools_of(group), job__in=group.seats)
 
 
 def _schools_of(group):

@@ -58,6 +58,11 @@ class Roles:
     helped: dict[int, set[int]] = field(default_factory=roles_by_place)
     """The schools for which the person books training, by group."""
 
+    @property
+    def only_governed(self):
+        """The ids of the schools where the person is a governor or their clerk, and no member of staff."""
+        return {school for school, jobs in self.jobs.items() if jobs and jobs.issubset(GOVERNORS)}
+
     def places_with(self, kind, roles):
         """The ids of the schools, groups or authorities (`kind`) on which the person has any of `roles`. Who leads a
         school is its "lender" where the school lends something."""

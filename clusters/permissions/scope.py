@@ -34,7 +34,8 @@ class Scope:
     - `school`, `group`, `authority`: to which it belongs
     - `lender`: the school that gives another one something: a room, a member of staff, advice
     - `author`: who made it. It is theirs while they belong to its school or, if it has none, to one of its places
-    - `note_taker`: who writes the minutes to which it belongs, under the same condition
+    - `is_for_staff`: an author who only governs its school keeps it only while they have a seat in its group
+    - `note_taker`: who writes the minutes to which it belongs, for as long as an author would
     - `shared_with`: a many-to-many field, the groups with which it is shared
     - `guests`: a many-to-many field, the groups whose schools take part in what another group runs
     - `shared_by`: its rows that each have a school; those who only look on at that school get nothing by them
@@ -47,6 +48,7 @@ class Scope:
     authority: str | tuple[str, ...] | None = None
     lender: str | None = None
     author: str | None = None
+    is_for_staff: bool = False
     note_taker: str | None = None
     shared_with: str | None = None
     guests: str | None = None
@@ -78,7 +80,7 @@ class Scope:
         found = set()
         for kind, path in self.places:
             found |= _roles_at(roles, kind, follow(path, row))
-        if any(_roles_at(roles, kind, follow(path, row)) & BELONGING for kind, path in self.homes):
+        if self._is_inside(row, roles):
             found |= {role for role, path in self.insiders if follow(path, row) == roles.user_id}
         if self.person and follow(self.person, row) == roles.user_id:
             found.add(Role.SELF)
@@ -91,6 +93,21 @@ class Scope:
         for school in self.schools_sharing(row):
             found |= _roles_at(roles, "school", school) & BELONGING
         return found
+
+    def _is_inside(self, row, roles):
+        if self.is_for_staff and (school := follow(self.school, row)) in roles.only_governed:
+            return school in roles.seats.get(follow(self.group, row), ())
+        return any(_roles_at(roles, kind, follow(path, row)) & BELONGING for kind, path in self.homes)
+
+    def _ways_inside(self, roles, allowed):
+        """`_is_inside` as lookups, without the places where the person has one of the `allowed` roles anyway."""
+        governed = roles.only_governed if self.is_for_staff else set()
+        for kind, path in self.homes:
+            if ids := set(roles.places_with(kind, BELONGING)) - set(roles.places_with(kind, allowed)) - governed:
+                yield {f"{path}__in": ids}
+        for group, schools in roles.seats.items():
+            if ids := schools & governed:
+                yield {f"{self.school}__in": ids, self.group: group}
 
     def schools_sharing(self, row):
         """The ids of the schools that `row` is `shared_by`."""
@@ -106,9 +123,7 @@ class Scope:
             kind = self.part_of.replace("managed_by_id", "kind")  # the same way to the group, but to its kind
             ways.append({f"{self.part_of}__in": ids, f"{kind}__in": PARTS})
         for person in [path for role, path in self.insiders if role in allowed]:
-            for kind, path in self.homes:
-                if ids := set(roles.places_with(kind, BELONGING)) - set(roles.places_with(kind, allowed)):
-                    ways.append({person: roles.user_id, f"{path}__in": ids})
+            ways += [{person: roles.user_id, **way} for way in self._ways_inside(roles, allowed)]
         own, joined = Q(), []
         for way in ways:
             if any("__" in lookup.removesuffix("__in") for lookup in way):

@@ -118,7 +118,11 @@ class FundingRequest(models.Model):
     decided from the reserve."""
 
     SCOPE = Scope(
-        author="drafted_by_id", school="school_id", group="budget__group_id", authority="budget__group__authority_id"
+        author="drafted_by_id",
+        is_for_staff=True,
+        school="school_id",
+        group="budget__group_id",
+        authority="budget__group__authority_id",
     )
     MAY_SEE = Permission.FUNDING_VIEW
 

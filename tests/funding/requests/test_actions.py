@@ -6,7 +6,10 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from accounts.models import User
 from clusters.models import Post
+from clusters.permissions.people import people_with
+from clusters.permissions.table import Permission, Role
 from funding.models import Disagreement, FundingRequest
 from funding.requests import actions
 from funding.results import actions as results
@@ -73,3 +76,31 @@ def test_nobody_asks_once_the_budget_has_ended(money, cast, sign_in):
         money.request(is_urgent=True)
 
     assert "Ask for money" not in text(sign_in(cast.member).get(money.budget.get_absolute_url()))
+
+
+@pytest.mark.parametrize("job", ["governor", "chair_of_governors", "governors_clerk"])
+def test_who_stays_only_as_a_governor_loses_what_they_wrote_about_a_pupil(money, cast, sign_in, emails_to, job):
+    request = money.request(kind="pupil", case_reference="EH-4471")
+    Post.objects.filter(user=cast.member).update(ends_on=timezone.localdate())
+    factories.post(cast.member, cast.moss_bank, job)
+    author, before = User.objects.get(pk=cast.member.pk), emails_to(cast.member)
+
+    assert sign_in(author).get(request.get_absolute_url()).status_code == 404
+    assert sign_in(author).get(f"/funding/requests/{request.pk}/withdraw/").status_code == 404
+    assert not FundingRequest.objects.where(author, may=Permission.FUNDING_VIEW)
+    assert not people_with({Role.SELF}, on=request)
+    money.award(request, by=cast.organiser)
+    assert emails_to(author) == before
+
+
+@pytest.mark.parametrize(("job", "seats"), [("teacher", ["head"]), ("governor", ["head", "governor"])])
+def test_staff_and_governors_with_a_seat_keep_what_they_wrote(money, cast, job, seats):
+    cast.cluster.seats = seats
+    cast.cluster.save()
+    author = factories.person()
+    factories.post(author, cast.moss_bank, job)
+    draft = FundingRequest.objects.get(pk=money.draft(by=author).pk)
+
+    assert author.has_perm(Permission.FUNDING_WRITE, draft)
+    assert list(FundingRequest.objects.where(author, may=Permission.FUNDING_WRITE)) == [draft]
+    assert list(people_with({Role.SELF}, on=draft)) == [author]
