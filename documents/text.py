@@ -22,6 +22,8 @@ PARAGRAPHS = {"p", "h", "si"}
 NOT_SHOWN = {"del", "moveFrom", "tracked-changes", "annotation", "instrText", "Fallback"}
 NOT_SHOWN |= {"posOffset", "align", "pctWidth", "pctHeight"}  # where a picture floats
 STRUCK_OUT_OR_HIDDEN = {"strike", "dstrike", "vanish"}
+STYLES = "word/styles.xml"
+DEEPEST_STYLE = 20  # styles may be based on each other in a circle
 GAPS = {"tab": " ", "s": " ", "br": "\n", "cr": "\n", "line-break": "\n", "noBreakHyphen": "-"}
 
 
@@ -56,32 +58,59 @@ def _of_text(file):
 
 def _of_office(file):
     with zipfile.ZipFile(file) as packed:
+        styles = _styles_in(packed)
         for name in packed.namelist():
             if PARTS.fullmatch(name):
                 with packed.open(name) as part:
-                    yield from _lines_of(part)
+                    yield from _lines_of(part, styles)
 
 
-def _lines_of(part):
+def _styles_in(packed):
+    """{id of each Word style: its `_effects`, with those of the styles that it is based on}."""
+    if STYLES not in packed.namelist():
+        return {}
+    root = ElementTree.fromstring(packed.read(STYLES))  # noqa: S314 - checked when it was uploaded
+    styles, parents = {}, {}
+    for style in root.iterfind("{*}style"):
+        if name := _attribute(style, "styleId"):
+            styles[name], parents[name] = _effects(style), _attribute(style.find("{*}basedOn"))
+    for _ in range(DEEPEST_STYLE):
+        styles = {name: styles.get(parents[name], {}) | effects for name, effects in styles.items()}
+    return styles
+
+
+def _lines_of(part, styles):
     hidden_by = 0
     for event, element in ElementTree.iterparse(part, ["start", "end"]):  # noqa: S314 - checked when it was uploaded
         if _name_of(element) in NOT_SHOWN:
             hidden_by += 1 if event == "start" else -1
         elif event == "end" and _name_of(element) in PARAGRAPHS:
-            yield from ("" if hidden_by else _words_in(element)).split("\n")
+            effects = styles.get(_attribute(element.find("{*}pPr/{*}pStyle")), {})
+            yield from ("" if hidden_by else _words_in(element, styles, effects)).split("\n")
             element.clear()
 
 
-def _words_in(element):
-    if _name_of(element) in NOT_SHOWN or (_name_of(element) == "r" and _is_struck_out_or_hidden(element)):
+def _words_in(element, styles, of_paragraph):
+    if _name_of(element) in NOT_SHOWN:
         return ""
-    inside = "".join(_words_in(child) + (child.tail or "") for child in element)
+    if _name_of(element) == "r":
+        of_style = styles.get(_attribute(element.find("{*}rPr/{*}rStyle")), {})
+        if any((of_paragraph | of_style | _effects(element)).values()):
+            return ""
+    inside = "".join(_words_in(child, styles, of_paragraph) + (child.tail or "") for child in element)
     return GAPS.get(_name_of(element), "") + (element.text or "") + inside
 
 
-def _is_struck_out_or_hidden(run):
-    looks = [look for look in run.iterfind("{*}rPr/*") if _name_of(look) in STRUCK_OUT_OR_HIDDEN]
-    return any(not {"0", "false", "off"} & set(look.attrib.values()) for look in looks)
+def _effects(element):
+    """Which of STRUCK_OUT_OR_HIDDEN a run of text or a style turns on or off: {"vanish": True}."""
+    effects = [each for each in element.iterfind("{*}rPr/*") if _name_of(each) in STRUCK_OUT_OR_HIDDEN]
+    return {_name_of(each): _attribute(each) not in {"0", "false", "off"} for each in effects}
+
+
+def _attribute(element, name="val"):
+    """An attribute in any namespace; None if it or the `element` is missing."""
+    attributes = () if element is None else element.items()
+    return next((value for key, value in attributes if key.rpartition("}")[2] == name), None)
 
 
 def _name_of(element):

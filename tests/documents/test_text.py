@@ -23,3 +23,31 @@ def test_only_what_a_document_shows_is_read(body, words):
     content = files.docx(parts={"word/document.xml": f"<document>{body}</document>"})
 
     assert text_of(Paper(file=ContentFile(content, name="notes.docx"), file_name="notes.docx")) == words
+
+
+STYLES = """<styles xmlns:w="word">
+<style w:styleId="Aside"><basedOn w:val="Private"/></style>
+<style w:styleId="Private"><rPr><vanish/></rPr></style>
+<style w:styleId="Public"><basedOn w:val="Private"/><rPr><vanish w:val="0"/></rPr></style>
+<style w:styleId="Loop"><basedOn w:val="Loop"/></style>
+</styles>"""
+
+
+@pytest.mark.parametrize(
+    ("paragraph", "run", "is_read"),
+    [
+        ("Normal", '<rStyle w:val="Private"/>', False),
+        ("Private", "", False),
+        ("Aside", "", False),
+        ("Private", '<strike w:val="false"/>', False),
+        ("Private", '<vanish w:val="false"/>', True),
+        ("Public", "", True),
+        ("Loop", "", True),
+    ],
+)
+def test_what_a_word_style_hides_is_not_read(paragraph, run, is_read):
+    body = f'<p><pPr><pStyle w:val="{paragraph}"/></pPr><hyperlink><r><rPr>{run}</rPr><t>Tom</t></r></hyperlink></p>'
+    parts = {"word/document.xml": f'<document xmlns:w="word">{body}<p>End</p></document>', "word/styles.xml": STYLES}
+    paper = Paper(file=ContentFile(files.docx(parts=parts), name="notes.docx"), file_name="notes.docx")
+
+    assert text_of(paper) == ("Tom\nEnd" if is_read else "End")
