@@ -3,6 +3,7 @@
 import re
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from itertools import islice
 
 from django.core.exceptions import ValidationError
 
@@ -44,6 +45,7 @@ AMOUNTS = ("credit", "debit", "amount", "net")
 LAST_RESORTS = ("deposit", "spent")
 """Tried only if a line has none of the AMOUNTS. Next to an amount, these are a down payment or a running total."""
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
+TOTAL = re.compile(r"\b((sub)?totals?|balance)\b", re.IGNORECASE)
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)
 
@@ -63,25 +65,39 @@ class BankLine:
 
 
 def read(file):
-    """The BankLines of an uploaded `file`. Raises ValidationError, and names the line that can't be read."""
+    """The BankLines of an uploaded `file`, and the numbers of the lines that have an amount but no date. Raises
+    ValidationError, and names the line that can't be read."""
+    problem = NO_COLUMNS
     for rows in tables_of(file):
-        if lines := _lines(rows):
-            return lines
-    raise ValidationError(NO_COLUMNS if lines is None else "The file has no payments")
+        numbered = enumerate(rows, start=1)
+        headings = (_columns(row) for _, row in islice(numbered, LATEST_HEADER))
+        if columns := next(filter(None, headings), None):
+            lines, undated = _lines(numbered, columns)
+            if lines:
+                return lines, undated
+            problem = "The file has no payments with a date" if undated else "The file has no payments"
+    raise ValidationError(problem)
 
 
-def _lines(rows):
-    """The BankLines of a table; None if it has no columns for days and amounts."""
-    columns, lines = None, []
-    for number, row in enumerate(rows, start=1):
+def _lines(numbered, columns):
+    """The same for the `numbered` rows below the heading of a table."""
+    lines, undated = [], []
+    for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
-        if columns and (line := _line(row, columns, number)):
+        if line := _line(row, columns, number):
             lines.append(line)
-        elif not columns and number > LATEST_HEADER:
-            return None
-        columns = columns or _columns(row)
-    return lines if columns else None
+        elif _may_be_a_payment(row, columns, number):
+            undated.append(number)
+    return lines, undated
+
+
+def _may_be_a_payment(row, columns, number):
+    """Whether `row` has an amount, and isn't called a total."""
+    try:
+        return _amount(dict(enumerate(row)), columns, number) and not any(TOTAL.search(str(cell)) for cell in row)
+    except ValidationError:  # such as "Page 1 of 2"
+        return False
 
 
 def _columns(row):

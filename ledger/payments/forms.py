@@ -36,5 +36,9 @@ class BankFileForm(forms.Form):
         error_messages={"required": "Choose the file", "empty": "The file is empty. Choose another one"},
     )
 
+    undated = ()
+    """The numbers of the lines that were left out because they have no date."""
+
     def clean_file(self):
-        return bank_file.read(self.cleaned_data["file"])
+        lines, self.undated = bank_file.read(self.cleaned_data["file"])
+        return lines

@@ -16,7 +16,8 @@ DAY = date(2026, 1, 14)
 
 def read(content):
     content = content if isinstance(content, bytes) else content.encode()
-    return [(line.day, line.pence, line.reference) for line in bank_file.read(SimpleUploadedFile("bank", content))]
+    lines, _ = bank_file.read(SimpleUploadedFile("bank", content))
+    return [(line.day, line.pence, line.reference) for line in lines]
 
 
 def workbook(*rows):

@@ -277,3 +277,13 @@ def test_a_line_that_names_a_neighbour_better_is_not_ticked(seven, sign_in):
 
     assert not ticked
     assert "It may be from another school of that name" in words(page)
+
+
+def test_lines_without_a_date_are_named_but_totals_are_not(seven, recharges, sign_in):
+    dated = f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference},178.58"
+    lines = [dated, f",{recharges[1].reference},178.58", "Pending,Bus,5.00", ",,", "Total,,362.16", ",,Page 1 of 1"]
+
+    shown, boxes = upload(sign_in(seven.organiser), lines)
+
+    assert len(boxes) == 1
+    assert "We left out 2 lines with an amount but no date, starting at line 3." in words(shown)
