@@ -6,17 +6,17 @@ from datetime import timedelta
 from django.apps import apps
 from django.contrib.postgres.fields import ArrayField
 from django.contrib.postgres.indexes import GinIndex, OpClass
-from django.contrib.postgres.search import TrigramSimilarity, TrigramWordSimilarity
+from django.contrib.postgres.search import TrigramSimilarity
 from django.db import models
 from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, When
-from django.db.models.functions import Lower
+from django.db.models.functions import Lower, Upper
 from django.urls import reverse
 from django.utils import timezone
 
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
-from clusters.schools.search import BARE_NAMES, postcode, searchable, words_to_find
+from clusters.schools.search import BARE_NAMES, name_match, postcode, searchable, words_to_find
 from common.wording import count, short_school_name
 
 
@@ -169,11 +169,11 @@ class SchoolQuerySet(ScopedQuerySet):
         return self.alias(bare_names=BARE_NAMES).filter(*names) if names else self.none()
 
     def named_like(self, name):
-        """Schools that have or had a name like `name`, the likeliest first; open before closed."""
-        whole, words = searchable(name), words_to_find(name)
-        found = self.schools().alias(bare_names=BARE_NAMES)
-        found = found.filter(bare_names__trigram_word_similar=words) if words else found.filter(names__contains=whole)
-        likeness, whole_likeness = TrigramWordSimilarity(whole, "names"), TrigramSimilarity("names", whole)
+        """Schools that have or had a name like `name`, which may end with their town, the likeliest first; open before
+        closed."""
+        fits, likeness = name_match(name)
+        found = self.schools().alias(bare_names=BARE_NAMES).filter(fits)
+        whole_likeness = TrigramSimilarity("names", searchable(name))
         return found.order_by(likeness.desc(), CLOSED_LAST, whole_likeness.desc(), "name", "urn")
 
 
@@ -301,6 +301,7 @@ class School(models.Model):
         indexes = [
             GinIndex(OpClass("names", "gin_trgm_ops"), name="school_names_trgm"),
             GinIndex(OpClass(BARE_NAMES, "gin_trgm_ops"), name="school_bare_names_trgm"),
+            models.Index(Upper("town"), name="school_town"),
         ]
         constraints = [
             models.CheckConstraint(

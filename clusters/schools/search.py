@@ -3,7 +3,9 @@
 import re
 from difflib import get_close_matches
 
-from django.db.models import F, Func, TextField, Value
+from django.contrib.postgres.search import TrigramWordSimilarity
+from django.db.models import Case, F, Func, Q, TextField, Value, When
+from django.db.models.functions import Greatest
 
 CLOSE_ENOUGH = 0.45
 """Of the typed letters, in threes, so many must be in a school's names; pg_trgm's own limit forgives too little."""
@@ -46,6 +48,26 @@ def words_to_find(name):
 
     words = telling(name)
     return " ".join(word for word in words.split() if not is_slip(word)) or words
+
+
+def name_match(typed):
+    """(the condition that a school's names are like `typed`, how alike they are). Needs the alias `bare_names`."""
+    whole, words = searchable(typed), words_to_find(typed)
+    fits, in_town = Q(bare_names__trigram_word_similar=words) if words else Q(names__contains=whole), []
+    for name, town in _names_and_towns(typed):
+        is_there = Q(town__iexact=town, bare_names__trigram_word_similar=words_to_find(name))
+        fits |= is_there
+        in_town.append(When(is_there, then=TrigramWordSimilarity(name, "names")))
+    return fits, Greatest(TrigramWordSimilarity(whole, "names"), Case(*in_town, default=0.0))
+
+
+def _names_and_towns(typed):
+    """Each way to read `typed` as a name and then a town of up to three words: ("ST MARYS", "BOLTON")."""
+    words = typed.upper().replace("’", "'").replace(",", " ").split()
+    for length in range(1, min(len(words), 4)):
+        name, town = searchable(" ".join(words[:-length])).removesuffix(" IN"), " ".join(words[-length:])
+        if telling(name) and telling(words[-1]):
+            yield name, town
 
 
 def postcode(typed):

@@ -160,3 +160,30 @@ def test_reads_an_index_and_never_the_whole_table(db):
 
     assert [each for each, plan in plans.items() if "Seq Scan on clusters_school" in plan] == []
     assert [each for each, plan in plans.items() if "Index Scan" not in plan] == []
+
+
+@pytest.mark.parametrize(
+    ("typed", "town"),
+    [
+        ("St Mary Bolton", "Bolton"),
+        ("st marys, wigan", "Wigan"),
+        ("St Mary’s Catholic Primary School in Newcastle upon Tyne", "Newcastle upon Tyne"),
+        ("St Mary’s King’s Lynn", "King's Lynn"),
+        ("St Mary Stoke-on-Trent", "Stoke-on-Trent"),
+    ],
+)
+def test_a_town_after_the_name_tells_schools_apart(db, typed, town):
+    for each in ("Leeds", town, "York"):
+        factories.school("St Mary's Catholic Primary School", town=each)
+    factories.school(f"{town} Primary School", town=town)
+
+    found = School.objects.search(typed).first()
+
+    assert (found.name, found.town) == ("St Mary's Catholic Primary School", town)
+
+
+def test_a_name_that_ends_like_a_town_is_still_found_first(db):
+    factories.school("New Road School", town="York")
+    school = factories.school("New York Primary School", town="North Shields")
+
+    assert School.objects.search("New York").first() == school
