@@ -7,7 +7,7 @@ from django.utils import timezone
 from clusters.governors import actions as governors
 from clusters.interests import actions as interests
 from clusters.joining import actions as joining
-from clusters.models import Declaration, ImportRun, Post, School
+from clusters.models import Declaration, ImportRun, LocalAuthority, Post, School
 from clusters.register import actions as register
 from clusters.register import fetching
 from clusters.successions import actions as successions
@@ -59,7 +59,8 @@ def empty_closed_schools():
 @shared_task(expires=3600)
 def ask_for_interests(after=0):
     """Ask governors each September what interests they have."""
-    tasks.in_batches(Declaration.objects.posts_to_ask().for_guard(), interests.ask, task=ask_for_interests, after=after)
+    authorities = LocalAuthority.objects.filter(pk__in=Declaration.objects.posts_to_ask().values("school__authority"))
+    tasks.in_batches(authorities, interests.ask, task=ask_for_interests, after=after)
 
 
 @shared_task(expires=3600)

@@ -122,6 +122,16 @@ def tell(line, *, to, about, url="", title="", must_act=False, by=None):
     )
 
 
+def tell_each(line, readers):
+    """`tell` hundreds of people the same `line` about different rows. `readers` is [(user, what it's about)]."""
+    without_summary = set(who_want_no_summary([user for user, _ in readers]))
+    News.objects.bulk_create(
+        News(reader=user, about=label_of(about), title=str(about)[:250], url=about.get_absolute_url(), line=line[:500])
+        for user, about in readers
+        if user.is_active and user not in without_summary
+    )
+
+
 def retitle(*, about):
     """Let the lines that haven't gone out stand under the name that the row `about` has now."""
     News.objects.filter(about=label_of(about)).update(title=str(about)[:250])

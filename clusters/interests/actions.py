@@ -7,9 +7,10 @@ from django.utils import timezone
 from accounts.models import User
 from clusters import history, members
 from clusters.interests.models import DECLARE, Declaration
-from clusters.models import School
+from clusters.models import Post, School
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Job
+from clusters.schools.models import school_names
 from common import school_days
 from outbox import actions as outbox
 
@@ -42,11 +43,12 @@ def declare(interests, *, by):
 
 
 @transaction.atomic
-def ask(post):
-    """Ask the governor of `post` in their daily summary to declare interests: once a year, however many workers try."""
-    to_ask = Declaration.objects.posts_to_ask().filter(pk=post.pk)
-    if to_ask.update(interests_asked_on=timezone.localdate()):
-        line = (
-            f"Do you have any interests to declare as a governor for {school_days.year_in_words()}? See your home page"
-        )
-        outbox.tell(line, to=[post.user], about=post.school)
+def ask(authority):
+    """Ask the governors of `authority` in their daily summary to declare interests: once a year, however many workers
+    try. A post that someone is changing is left for the next run."""
+    posts = Declaration.objects.posts_to_ask().filter(school__authority=authority)
+    posts = posts.select_related("user", "school").only("user__is_active", *school_names("school"))
+    posts = list(posts.select_for_update(of=["self"], no_key=True, skip_locked=True))
+    Post.objects.filter(pk__in=[post.pk for post in posts]).update(interests_asked_on=timezone.localdate())
+    line = f"Do you have any interests to declare as a governor for {school_days.year_in_words()}? See your home page"
+    outbox.tell_each(line, {(post.user, post.school) for post in posts})

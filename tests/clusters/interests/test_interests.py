@@ -12,8 +12,10 @@ from clusters import tasks
 from clusters.interests import actions
 from clusters.models import Declaration, Post, School
 from clusters.permissions.table import Job
+from outbox import actions as outbox
 from tests import factories
 from tests.pages import press, queries, send, text
+from tests.together import at_once
 
 PAGE = "/your-interests/"
 FIRM = "Director of Hartley Builders Ltd since 2019"
@@ -171,3 +173,24 @@ def test_a_clerk_is_not_offered_an_invitation_that_is_refused(cast, sign_in):
     shown = text(client.get(f"/schools/{cast.brook_lane.pk}/interests/"))
     assert "None of this school’s governors" in shown
     assert invite not in shown
+
+
+@pytest.mark.parametrize("number", [1, 5])
+def test_all_governors_of_a_council_are_asked_together(cast, news_to, django_assert_num_queries, number):
+    posts = [factories.post(factories.person(), factories.school(f"Elm {n}"), Job.GOVERNOR) for n in range(number)]
+    outbox.choose_summary(cast.governor.pk, is_wanted=False)
+
+    with django_assert_num_queries(7):
+        tasks.ask_for_interests()
+
+    assert news_to(cast.governor) == []
+    for post in posts:
+        (line,) = news_to(post.user)
+        assert line.startswith(f"{post.school}: Do you have any interests")
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_workers_ask_a_governor_once(cast, news_to):
+    at_once(*[lambda: actions.ask(cast.ashworth)] * 4)
+
+    assert len(news_to(cast.governor)) == 1
