@@ -55,7 +55,7 @@ def _left(moment):
     never_came = (
         people.filter(joined_at=None).annotate(asked_at=Max("invitations__sent_at")).filter(asked_at__lt=moment)
     )
-    return [*gone.order_by("pk"), *never_came.order_by("pk")]
+    return User.objects.filter(pk__in=gone.values("pk").union(never_came.values("pk")))
 
 
 def _with_needs(moment):

@@ -20,16 +20,23 @@ class Command(BaseCommand):
     def handle(self, *, apply, **options):
         next_month, failed = timezone.now() + timedelta(days=30), 0
         for period in PERIODS:
-            due = list(period.due())
+            due = period.due()
             if apply:
-                done = sum(_forget(period, row) for row in due)
-                failed += len(due) - done
-                self.stdout.write(f"{period}. Deleted or erased: {done}")
+                forgotten = [_forget(period, row) for row in _one_by_one(due)]
+                failed += forgotten.count(False)
+                self.stdout.write(f"{period}. Deleted or erased: {sum(forgotten)}")
             else:
-                later = len(period.due(next_month)) - len(due)
-                self.stdout.write(f"{period}. Due now: {len(due)}, in the next 30 days: {later}")
+                now = due.count()
+                later = period.due(next_month).count() - now
+                self.stdout.write(f"{period}. Due now: {now}, in the next 30 days: {later}")
         if failed:
             raise CommandError(f"{failed} could not be deleted or erased. The log says why.")
+
+
+def _one_by_one(due):
+    """Each row that is still `due` when its turn comes. A run can take long, and all rows may not fit into memory."""
+    for pk in due.order_by("pk").values_list("pk", flat=True):
+        yield from due.filter(pk=pk)
 
 
 def _forget(period, row):

@@ -298,3 +298,19 @@ def test_someone_who_takes_a_job_during_the_search_is_not_erased(cast, leaver):
         erase(leaver)
 
     assert User.objects.get(pk=leaver.pk).name == NAME
+
+
+@pytest.mark.django_db(transaction=True)
+def test_someone_who_is_invited_back_while_others_are_erased_is_kept(cast):
+    first, second = factories.person(), factories.person()
+    for person in (first, second):
+        factories.post(person, cast.moss_bank, Job.TEACHER, starts_on="2020-09-01", ends_on="2023-08-31")
+    history.record("booked a meeting", by=first, group=cast.cluster)
+
+    def invite():
+        people.offer(cast.moss_bank, job=Job.TEACHER, email=second.email, name="", by=cast.member)
+
+    with after_searching_history(invite):
+        call_command("retention", "--apply", stdout=StringIO())
+
+    assert list(User.objects.filter(email__in=[first.email, second.email])) == [second]
