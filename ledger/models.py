@@ -27,10 +27,10 @@ from ledger.funds.models import Fund, FundLine
 from ledger.payment_terms.models import PaymentTerms
 from ledger.payments.models import Payment
 from ledger.recharges.models import Recharge
-from ledger.shares.models import Agreement, PaidLine, Share, with_silence
+from ledger.shares.models import Agreement, PaidLine, QuestionedInvoice, Share, with_silence
 
 __all__ = ["Agreement", "CfrCode", "FinanceSettings", "Fund", "FundLine", "InvoiceFile", "OwnCode", "PaidLine"]
-__all__ += ["Payment", "PaymentTerms", "Recharge", "Share", "SharedInvoice"]
+__all__ += ["Payment", "PaymentTerms", "QuestionedInvoice", "Recharge", "Share", "SharedInvoice"]
 
 PERSON = settings.AUTH_USER_MODEL
 HALF_A_YEAR = timedelta(days=183)

@@ -12,10 +12,10 @@ from common import wording
 from common.money import pounds
 from ledger import emails
 from ledger.funds.models import Fund
-from ledger.models import Agreement, Share
+from ledger.models import Agreement
 from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
-from ledger.shares.models import ASKING, with_silence
+from ledger.shares.models import ASKING, QuestionedInvoice, with_silence
 from meetings.terms import closures
 from outbox.models import Email
 
@@ -58,13 +58,8 @@ def who_cannot_agree(shares, recharges=(), *, but=()):
 
 
 def send_question(invoice, only, recharges, **how):
-    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later.
-
-    One that questioned another invoice of the group and never agreed it must answer: this may be the same, added again.
-    """
+    """Email the schools of the shares `only`. A school that is told that it must answer is held to that later."""
     asked = invoice.shares.filter(school__in=[share.school for share in only])
-    questioned = Share.objects.of_group(invoice.group_id).questioned_lately()
-    asked.filter(school__in=questioned.values("school")).update(must_answer=True)
     shares = with_silence(invoice.shares.with_answers())
     asked.exclude(pk__in=[share.pk for share in shares if share.silence_counts]).update(must_answer=True)
     emails.asked(invoice, shares, recharges, only=only, **how)
@@ -104,6 +99,8 @@ def keep_answers(invoice, before, recharges_before, *, by):
         old = before.get(share.school)
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
             _reply_with_amount(old.answer, share, by=by)
+    own = [share.school for share in again if speaks_for(share.school, by)]
+    QuestionedInvoice.objects.filter(invoice=invoice, school__in=own).delete()
     if again := agree_own(again, by=by):
         if reason := who_cannot_agree(shares, recharges):
             raise ValidationError(reason)

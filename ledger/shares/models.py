@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Case, F, Q, Sum, When
+from django.db.models import Case, Exists, F, OuterRef, Q, Sum, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -147,10 +147,6 @@ class ShareQuerySet(LineQuerySet):
         """Those about which a school asked something that nobody has answered."""
         return self.filter(agreement__queried_at__isnull=False, agreement__replied_at__isnull=True)
 
-    def questioned_lately(self):
-        """Those about which a school asked something in the last 12 months, and that it never went on to agree."""
-        return self.filter(agreement__queried_at__gt=timezone.now() - A_YEAR)
-
     def to_answer(self):
         """Those that nobody has answered, or whose question was answered."""
         return self.filter(Q(agreement__isnull=True) | Q(agreement__replied_at__isnull=False))
@@ -222,7 +218,8 @@ def with_silence(shares):
 
     It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
     can answer, and an email reached them; and if the share and all that the school left unanswered in the last 12
-    months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`.
+    months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`
+    or whose school has a recent QuestionedInvoice in the group.
     """
     shares = list(shares)
     for share in shares:
@@ -236,6 +233,8 @@ def with_silence(shares):
     unanswered = Share.objects.agreed_by_silence().filter(school__in=schools).order_by().values_list("school")
     unanswered = dict(unanswered.annotate(pence=Sum(F("net_pence") + F("vat_pence"))))
     members = Membership.objects.current().filter(school__in=schools, group__in=groups, accepted_at__isnull=False)
+    questioned = QuestionedInvoice.objects.recent().filter(school=OuterRef("school"), invoice__group=OuterRef("group"))
+    members = members.exclude(Exists(questioned))
     accepted = {(school, group): at for school, group, at in members.values_list("school", "group", "accepted_at")}
     leaders = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS).order_by()
     led, people = {}, defaultdict(set)
@@ -313,3 +312,27 @@ class Agreement(models.Model):
     def is_question(self):
         """Whether someone still has to answer it."""
         return self.queried_at is not None and self.replied_at is None
+
+
+class QuestionedInvoiceQuerySet(models.QuerySet):
+    def recent(self):
+        """Those of the last 12 months."""
+        return self.filter(questioned_at__gt=timezone.now() - A_YEAR)
+
+
+class QuestionedInvoice(models.Model):
+    """A school questioned its share of an invoice and hasn't agreed it since. Any other invoice of the group may be the
+    same one added again, so its silence doesn't count there. Unlike an Agreement, this stays if the share is removed.
+    """
+
+    invoice = models.ForeignKey("ledger.SharedInvoice", on_delete=models.CASCADE, related_name="+", db_index=False)
+    school = models.ForeignKey(School, on_delete=models.PROTECT, related_name="+")
+    questioned_at = models.DateTimeField()
+
+    objects = QuestionedInvoiceQuerySet.as_manager()
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["invoice", "school"], name="invoice_questioned_once_per_school")]
+
+    def __str__(self):
+        return f"{self.school} questioned {self.invoice}"

@@ -120,7 +120,7 @@ def silence(request, school):
         happens=[
             "If you don’t reply within 10 school days, that counts as agreement, up to this total in 12 months",
             f"It applies only in groups that {school} itself agreed to join",
-            "If you ask about a share and don’t go on to agree it, that group needs your reply for the next 12 months",
+            "If you question a share, it stops applying in that group until you agree that share, or for 12 months",
         ],
         done="The limit is saved.",
         back=reverse("ledger:statement", args=[school.pk]),

@@ -163,12 +163,11 @@ def test_a_school_that_is_left_out_and_put_back_must_answer(seven, time_machine,
         actions.issue(invoice, by=seven.organiser)
 
 
-@pytest.mark.parametrize("is_withdrawn", [True, False])
-def test_adding_the_invoice_again_does_not_get_round_an_objection(seven, time_machine, is_withdrawn):
+@pytest.mark.parametrize("meanwhile", [{1: 100, 2: 100}, {2: 100}, {1: 0, 2: 100}])
+def test_adding_the_invoice_again_does_not_get_round_an_objection(seven, time_machine, meanwhile):
     first = ask(seven, {1: 100, 2: 100})
     query(share_of(first, seven.schools[1]), reason="We never ordered this", by=seven.heads[1])
-    if is_withdrawn:
-        actions.withdraw(first, by=seven.organiser)
+    actions.withdraw(change(seven, meanwhile), by=seven.organiser)
     second = ask(seven, {1: 99, 2: 100})
     deliver()
     time_machine.move_to(second.answer_by + timedelta(days=2))
@@ -178,12 +177,25 @@ def test_adding_the_invoice_again_does_not_get_round_an_objection(seven, time_ma
         actions.issue(second, by=seven.organiser)
 
 
-@pytest.mark.parametrize("why", ["it agreed", "a year passed", "another group asks"])
+def test_a_question_also_stops_a_copy_of_the_invoice_that_was_added_before(seven, time_machine):
+    first, copy = ask(seven, {1: 100}), ask(seven, {1: 100})
+    deliver()
+    query(share_of(first, seven.schools[1]), reason="We never ordered this", by=seven.heads[1])
+    time_machine.move_to(copy.answer_by + timedelta(days=2))
+
+    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+        actions.issue(copy, by=seven.organiser)
+
+
+@pytest.mark.parametrize("why", ["it agreed", "it raised its own share", "a year passed", "another group asks"])
 def test_silence_counts_again_after_a_question(seven, time_machine, why):
     first = ask(seven, {1: 100})
     query(share_of(first, seven.schools[1]), reason="What is it for?", by=seven.heads[1])
     if why == "it agreed":
         agree(share_of(first, seven.schools[1]), by=seven.heads[1])
+    elif why == "it raised its own share":
+        parts, first.net_pence = exact(seven, {1: 110})
+        actions.redraft(first, parts=parts, payers={seven.schools[0]: (110_00, 0)}, by=seven.heads[1])
     elif why == "a year passed":
         time_machine.move_to(timezone.now() + timedelta(days=366))
     else:
