@@ -23,6 +23,7 @@ NOT_SHOWN = {"del", "moveFrom", "tracked-changes", "annotation", "instrText", "F
 NOT_SHOWN |= {"posOffset", "align", "pctWidth", "pctHeight"}  # where a picture floats
 STRUCK_OUT_OR_HIDDEN = {"strike", "dstrike", "vanish"}
 STYLES = "word/styles.xml"
+MOST_BYTES_OF_STYLES = 2_000_000
 DEEPEST_STYLE = 20  # styles may be based on each other in a circle
 GAPS = {"tab": " ", "s": " ", "br": "\n", "cr": "\n", "line-break": "\n", "noBreakHyphen": "-"}
 
@@ -69,7 +70,8 @@ def _styles_in(packed):
     """{id of each Word style: its `_effects`, with those of the styles that it is based on}."""
     if STYLES not in packed.namelist():
         return {}
-    root = ElementTree.fromstring(packed.read(STYLES))  # noqa: S314 - checked when it was uploaded
+    with packed.open(STYLES) as part:  # one that is cut short can't be parsed, so none of the file is read
+        root = ElementTree.fromstring(part.read(MOST_BYTES_OF_STYLES))  # noqa: S314 - expat stops entity bombs
     styles, parents = {}, {}
     for style in root.iterfind("{*}style"):
         if name := _attribute(style, "styleId"):

@@ -34,12 +34,14 @@ class Scope:
     - `school`, `group`, `authority`: to which it belongs
     - `lender`: the school that gives another one something: a room, a member of staff, advice
     - `author`: who made it. It is theirs while they belong to its school or, if it has none, to one of its places
-    - `is_for_staff`: an author who only governs its school keeps it only while they have a seat in its group
-    - `note_taker`: who writes the minutes to which it belongs, for as long as an author would
+    - `note_taker`: who writes the minutes to which it belongs, under the same condition
     - `shared_with`: a many-to-many field, the groups with which it is shared
     - `guests`: a many-to-many field, the groups whose schools take part in what another group runs
     - `shared_by`: its rows that each have a school; those who only look on at that school get nothing by them
     - `part_of`: for working parties and networks, and what belongs to them, the group that they are part of
+
+    If a row `is_for_staff`, an author who only governs its school also needs a seat in its group. Such a row has
+    exactly one school and one group.
     """
 
     person: str | None = None
@@ -48,12 +50,12 @@ class Scope:
     authority: str | tuple[str, ...] | None = None
     lender: str | None = None
     author: str | None = None
-    is_for_staff: bool = False
     note_taker: str | None = None
     shared_with: str | None = None
     guests: str | None = None
     shared_by: tuple[str, ...] = ()
     part_of: str | None = None
+    is_for_staff: bool = False
 
     @cached_property
     def places(self):

@@ -53,7 +53,8 @@ def words_to_find(name):
 def name_match(typed):
     """(the condition that a school's names are like `typed`, how alike they are). Needs the alias `bare_names`."""
     whole, words = searchable(typed), words_to_find(typed)
-    fits, in_town = Q(bare_names__trigram_word_similar=words) if words else Q(names__contains=whole), []
+    fits = Q(bare_names__trigram_word_similar=words) if words else Q(names__contains=whole)
+    in_town = []
     for name, town in _names_and_towns(typed):
         is_there = Q(town__iexact=town, bare_names__trigram_word_similar=words_to_find(name))
         fits |= is_there

@@ -72,7 +72,7 @@ def _fields_with_names(model):
 
 
 def _rows_that_may_name(user, model):
-    """The rows of `model` that contain the name or address of `user` now, and any that are added from now on."""
+    """The rows of `model` that contain the name or address of `user` now, and any with a later id."""
     ids = model.objects.order_by().values_list("pk", flat=True)
     last = ids.order_by("pk").last()
     if last is None:

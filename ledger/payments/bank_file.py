@@ -45,7 +45,7 @@ AMOUNTS = ("credit", "debit", "amount", "net")
 LAST_RESORTS = ("deposit", "spent")
 """Tried only if a line has none of the AMOUNTS. Next to an amount, these are a down payment or a running total."""
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
-TOTAL = re.compile(r"\b((sub)?totals?|balance)\b", re.IGNORECASE)
+TOTAL = re.compile(r"((sub|grand)\W?)?totals?|((opening|closing) )?balance|(balance )?(brought|carried) forward")
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)
 
@@ -80,7 +80,7 @@ def read(file):
 
 
 def _lines(numbered, columns):
-    """The same for the `numbered` rows below the heading of a table."""
+    """(BankLines, numbers of the undated lines) of the `numbered` rows below the heading of a table."""
     lines, undated = [], []
     for number, row in numbered:
         if len(lines) == MOST_LINES:
@@ -94,8 +94,10 @@ def _lines(numbered, columns):
 
 def _may_be_a_payment(row, columns, number):
     """Whether `row` has an amount, and isn't called a total."""
+    if any(TOTAL.fullmatch(str(cell).lower().strip(" :")) for cell in row):
+        return False
     try:
-        return _amount(dict(enumerate(row)), columns, number) and not any(TOTAL.search(str(cell)) for cell in row)
+        return bool(_amount(dict(enumerate(row)), columns, number))
     except ValidationError:  # such as "Page 1 of 2"
         return False
 

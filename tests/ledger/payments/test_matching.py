@@ -281,7 +281,8 @@ def test_a_line_that_names_a_neighbour_better_is_not_ticked(seven, sign_in):
 
 def test_lines_without_a_date_are_named_but_totals_are_not(seven, recharges, sign_in):
     dated = f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference},178.58"
-    lines = [dated, f",{recharges[1].reference},178.58", "Pending,Bus,5.00", ",,", "Total,,362.16", ",,Page 1 of 1"]
+    undated = [f",Balance of {recharges[1].reference},178.58", "Pending,Total Sports,5.00"]
+    lines = [dated, *undated, ",,", ",Carried forward,9.00", "Total,,362.16", ",,Page 1 of 1"]
 
     shown, boxes = upload(sign_in(seven.organiser), lines)
 

@@ -226,6 +226,7 @@ def test_closed_days_that_are_not_clear_are_refused(text, problem):
 @pytest.mark.parametrize(
     ("line", "days"),
     [
+        ("4 January 2027 28 staff at training", ["2027-01-04"]),
         ("4 January 12 noon", ["2027-01-04"]),
         ("4 January 27 January", ["2027-01-04", "2027-01-27"]),
         ("23 November, no heating", ["2026-11-23"]),
@@ -267,6 +268,7 @@ def test_holidays_are_never_taken_for_a_term(pasted, terms):
         ("INSET 3 - 12 February", "can’t tell whether 3 is a date"),
         ("INSET day 1 - 2 September", "can’t tell whether 1 is a date"),
         ("INSET day 3, 12 February", "can’t tell whether 3 is a date"),
+        ("4 Jan ’28", "whether 28 is the year"),
         ("4 Jan 28", "whether 28 is the year"),
         ("INSET 4 January 27, boiler", "whether 27 is the year"),
         ("22 - 25 November no heating", "The first must be today or later"),
