@@ -5,8 +5,8 @@ import logging
 import re
 import time
 import zipfile
-from xml.etree import ElementTree
 
+from defusedxml import ElementTree
 from pypdf import PdfReader
 
 from common.storage import FilesAwayError
@@ -71,7 +71,7 @@ def _styles_in(packed):
     if STYLES not in packed.namelist():
         return {}
     with packed.open(STYLES) as part:  # one that is cut short can't be parsed, so none of the file is read
-        root = ElementTree.fromstring(part.read(MOST_BYTES_OF_STYLES))  # noqa: S314 - expat stops entity bombs
+        root = ElementTree.fromstring(part.read(MOST_BYTES_OF_STYLES))
     styles, parents = {}, {}
     for style in root.iterfind("{*}style"):
         if name := _attribute(style, "styleId"):
@@ -83,7 +83,7 @@ def _styles_in(packed):
 
 def _lines_of(part, styles):
     hidden_by = 0
-    for event, element in ElementTree.iterparse(part, ["start", "end"]):  # noqa: S314 - checked when it was uploaded
+    for event, element in ElementTree.iterparse(part, ["start", "end"]):
         if _name_of(element) in NOT_SHOWN:
             hidden_by += 1 if event == "start" else -1
         elif event == "end" and _name_of(element) in PARAGRAPHS:

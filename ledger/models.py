@@ -36,7 +36,7 @@ PERSON = settings.AUTH_USER_MODEL
 HALF_A_YEAR = timedelta(days=183)
 
 IN_TABLE = ["title", "number", "net_pence", "invoiced_on", "asked_at", "answer_by", "issued_at", "withdrawn_at"]
-IN_TABLE += ["cancels", "corrects", "group__name", "group__slug", "credit_note__cancels"]
+IN_TABLE += ["drafted_at", "cancels", "corrects", "group__name", "group__slug", "credit_note__cancels"]
 
 
 class SharedInvoiceQuerySet(ScopedQuerySet):

@@ -33,9 +33,12 @@ def erase(user):
     Returns how many rows were changed or deleted. Raises ValidationError while the person has a job here.
     """
     _refuse_while_in_post(user)
+    before = _offers_to(user)
     # The search reads every table, so it comes first: nobody can save anything while the triggers are off.
     found = [_rows_that_may_name(user, model) for model in apps.get_models() if _fields_with_names(model)]
     _refuse_while_in_post(user)  # they may have accepted one meanwhile
+    if _offers_to(user) - before:
+        raise ValidationError(f"{user} has just been invited back, so nothing was erased.")
     typed = {label_of(post): post.name for post in user.posts.exclude(name="")}
     user.posts.not_ended().delete()
     # What someone did for groups ends with their job at the school, which says more.
@@ -65,6 +68,11 @@ def erase(user):
 def _refuse_while_in_post(user):
     if post := user.posts.not_ended().filter(accepted_at__isnull=False).first():
         raise ValidationError(f"{user} is {post.title}. Remove them from that role first.")
+
+
+def _offers_to(user):
+    """The posts and grants of `user` that haven't ended, to notice new ones and invitations that are sent again."""
+    return {*user.posts.not_ended().values_list("pk", "offered_at"), *user.grants_received.not_ended()}
 
 
 def _fields_with_names(model):

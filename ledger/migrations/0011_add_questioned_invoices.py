@@ -15,7 +15,12 @@ class Migration(migrations.Migration):
             name="QuestionedInvoice",
             fields=[
                 ("id", models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name="ID")),
-                ("questioned_at", models.DateTimeField()),
+                (
+                    "ends_at",
+                    models.DateTimeField(
+                        help_text="When the school agreed the share, or else a year after its question"
+                    ),
+                ),
                 (
                     "invoice",
                     models.ForeignKey(

@@ -1,8 +1,9 @@
 from django.db import migrations
 
 FILL = """
-    INSERT INTO ledger_questionedinvoice (invoice_id, school_id, questioned_at)
-    SELECT invoice_id, school_id, queried_at FROM ledger_agreement JOIN ledger_share ON ledger_share.id = share_id
+    INSERT INTO ledger_questionedinvoice (invoice_id, school_id, ends_at)
+    SELECT invoice_id, school_id, queried_at + interval '365 days'
+    FROM ledger_agreement JOIN ledger_share ON ledger_share.id = share_id
     WHERE queried_at IS NOT NULL ON CONFLICT DO NOTHING
 """
 

@@ -45,7 +45,10 @@ AMOUNTS = ("credit", "debit", "amount", "net")
 LAST_RESORTS = ("deposit", "spent")
 """Tried only if a line has none of the AMOUNTS. Next to an amount, these are a down payment or a running total."""
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
-TOTAL = re.compile(r"((sub|grand)\W?)?totals?|((opening|closing) )?balance|(balance )?(brought|carried) forward")
+TOTAL = re.compile(
+    r"((sub|grand)\W?)?totals?( (credits|debits|paid (in|out)))?"
+    r"|((opening|closing) )?balance( [bc]/f)?|(balance )?(brought|carried) forward"
+)
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)
 

@@ -13,7 +13,7 @@ from ledger.models import Agreement, Share, SharedInvoice
 from ledger.parties import speaks_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import emails
-from ledger.shares.models import ASKING, QuestionedInvoice, with_silence
+from ledger.shares.models import A_YEAR, ASKING, QuestionedInvoice, with_silence
 from outbox.models import Email
 
 CHANGED = "This was changed since you opened the page. Check it, then answer."
@@ -28,7 +28,7 @@ def agree(share, *, by):
     if share.answer and share.answer.is_agreed:
         return share  # a second press
     _answer(share, agreed_at=timezone.now(), queried_at=None, reason="", **NO_REPLY, by=by)
-    QuestionedInvoice.objects.filter(invoice=share.invoice, school=share.school).delete()
+    QuestionedInvoice.objects.filter(invoice=share.invoice, school=share.school).update(ends_at=timezone.now())
     _record(f"agreed {share.school}’s share of “{share.invoice}”", share, by=by)
     emails.agreed(
         share, is_last=share.invoice in SharedInvoice.objects.filter(pk=share.invoice_id).ready_to_issue(), by=by
@@ -45,7 +45,7 @@ def query(share, *, reason, by):
         return share  # a second press
     _answer(share, agreed_at=None, queried_at=timezone.now(), reason=reason.strip(), **NO_REPLY, by=by)
     QuestionedInvoice.objects.update_or_create(
-        invoice=share.invoice, school=share.school, defaults={"questioned_at": share.answer.queried_at}
+        invoice=share.invoice, school=share.school, defaults={"ends_at": timezone.now() + A_YEAR}
     )
     _record(f"asked about {share.school}’s share of “{share.invoice}”: {share.answer.reason}", share, by=by)
     emails.queried(share, by=by)

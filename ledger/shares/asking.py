@@ -100,7 +100,7 @@ def keep_answers(invoice, before, recharges_before, *, by):
         if share not in gone and share.school in questions and share.gross_pence != old.gross_pence:
             _reply_with_amount(old.answer, share, by=by)
     own = [share.school for share in again if speaks_for(share.school, by)]
-    QuestionedInvoice.objects.filter(invoice=invoice, school__in=own).delete()
+    QuestionedInvoice.objects.filter(invoice=invoice, school__in=own).update(ends_at=timezone.now())
     if again := agree_own(again, by=by):
         if reason := who_cannot_agree(shares, recharges):
             raise ValidationError(reason)

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Case, Exists, F, OuterRef, Q, Sum, When
+from django.db.models import Case, F, OuterRef, Q, Subquery, Sum, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -219,7 +219,7 @@ def with_silence(shares):
     It does if, when the schools were asked, the school had itself accepted its place in the group, and had someone who
     can answer, and an email reached them; and if the share and all that the school left unanswered in the last 12
     months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`
-    or whose school has a recent QuestionedInvoice in the group.
+    or that a QuestionedInvoice applies to.
     """
     shares = list(shares)
     for share in shares:
@@ -233,9 +233,11 @@ def with_silence(shares):
     unanswered = Share.objects.agreed_by_silence().filter(school__in=schools).order_by().values_list("school")
     unanswered = dict(unanswered.annotate(pence=Sum(F("net_pence") + F("vat_pence"))))
     members = Membership.objects.current().filter(school__in=schools, group__in=groups, accepted_at__isnull=False)
-    questioned = QuestionedInvoice.objects.recent().filter(school=OuterRef("school"), invoice__group=OuterRef("group"))
-    members = members.exclude(Exists(questioned))
-    accepted = {(school, group): at for school, group, at in members.values_list("school", "group", "accepted_at")}
+    questions = QuestionedInvoice.objects.filter(school=OuterRef("school"), invoice__group=OuterRef("group"))
+    latest = Subquery(questions.order_by("-ends_at").values("ends_at")[:1])
+    accepted, questioned = {}, {}
+    for school, group, accepted_at, until in members.values_list("school", "group", "accepted_at", latest):
+        accepted[school, group], questioned[school, group] = accepted_at, until
     leaders = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS).order_by()
     led, people = {}, defaultdict(set)
     for school, user, accepted_at, starts_on in leaders.values_list("school", "user", "accepted_at", "starts_on"):
@@ -243,7 +245,10 @@ def with_silence(shares):
         led[school] = min(since, led.get(school, since))
         people[school].add(user)
     for share in silent:
-        since = accepted.get((share.school_id, share.invoice.group_id)), led.get(share.school_id)
+        member = share.school_id, share.invoice.group_id
+        if (until := questioned.get(member)) and share.invoice.drafted_at < until:
+            continue
+        since = accepted.get(member), led.get(share.school_id)
         could_answer = all(at and at <= share.invoice.asked_at for at in since)
         pence = share.gross_pence + unanswered.get(share.school_id, 0)
         share.silence_counts = could_answer and 0 < share.school.silence_limit_pence >= pence
@@ -314,22 +319,13 @@ class Agreement(models.Model):
         return self.queried_at is not None and self.replied_at is None
 
 
-class QuestionedInvoiceQuerySet(models.QuerySet):
-    def recent(self):
-        """Those of the last 12 months."""
-        return self.filter(questioned_at__gt=timezone.now() - A_YEAR)
-
-
 class QuestionedInvoice(models.Model):
-    """A school questioned its share of an invoice and hasn't agreed it since. Any other invoice of the group may be the
-    same one added again, so its silence doesn't count there. Unlike an Agreement, this stays if the share is removed.
-    """
+    """A school questioned its share of an invoice. Any other invoice of the group may be the same one again, so the
+    school must answer all that are added before `ends_at`. Unlike an Agreement, this stays if the share is removed."""
 
     invoice = models.ForeignKey("ledger.SharedInvoice", on_delete=models.CASCADE, related_name="+", db_index=False)
     school = models.ForeignKey(School, on_delete=models.PROTECT, related_name="+")
-    questioned_at = models.DateTimeField()
-
-    objects = QuestionedInvoiceQuerySet.as_manager()
+    ends_at = models.DateTimeField(help_text="When the school agreed the share, or else a year after its question")
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["invoice", "school"], name="invoice_questioned_once_per_school")]

@@ -120,7 +120,8 @@ def silence(request, school):
         happens=[
             "If you don’t reply within 10 school days, that counts as agreement, up to this total in 12 months",
             f"It applies only in groups that {school} itself agreed to join",
-            "If you question a share, it stops applying in that group until you agree that share, or for 12 months",
+            "If you question a share, all that group’s open invoices need your reply. So do new ones for 12 months, "
+            "or until you agree that share",
         ],
         done="The limit is saved.",
         back=reverse("ledger:statement", args=[school.pk]),

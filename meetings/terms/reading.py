@@ -178,7 +178,8 @@ def closed_days_in(text, *, today):
         found, rest = days_in(line, near=today + A_YEAR / 2, in_order=False)
         if not found:
             raise ValueError(f"We can’t read the day in “{line}”. Write it like 4 January")
-        year = not YEAR.search(line) and re.match(r"[\s,.'’]+(\d\d)\b", rest)
+        ends_with_year = line.removesuffix(rest).endswith(str(found[-1].last.year))
+        year = not ends_with_year and re.match(r"[\s,.'’]+(\d\d)\b", rest)
         if year and 0 <= int(year[1]) - today.year % 100 <= 3:
             raise ValueError(f"We can’t tell whether {year[1]} is the year in “{line}”. If so, write 20{year[1]}")
         why, *between = (_bare(words) for words in (f"{found[0].words}{rest}", *(days.words for days in found[1:])))

@@ -53,7 +53,12 @@ def test_what_a_word_style_hides_is_not_read(paragraph, run, is_read):
     assert text_of(paper) == ("Tom\nEnd" if is_read else "End")
 
 
-def test_a_file_with_endless_styles_is_not_read():
-    parts = {"word/document.xml": "<p>Tom</p>", "word/styles.xml": f"<styles>{'<style/>' * 300_000}</styles>"}
+@pytest.mark.parametrize(
+    "styles",
+    [f"<styles>{'<style/>' * 300_000}</styles>", '<!DOCTYPE styles [<!ENTITY a "<style/>">]><styles>&a;</styles>'],
+    ids=["too long", "entities"],
+)
+def test_a_file_whose_styles_could_exhaust_a_worker_is_not_read(styles):
+    parts = {"word/document.xml": "<p>Tom</p>", "word/styles.xml": styles}
 
     assert text_of(Paper(file=ContentFile(files.docx(parts=parts), name="notes.docx"), file_name="notes.docx")) == ""

@@ -314,3 +314,12 @@ def test_someone_who_is_invited_back_while_others_are_erased_is_kept(cast):
         call_command("retention", "--apply", stdout=StringIO())
 
     assert list(User.objects.filter(email__in=[first.email, second.email])) == [second]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_someone_who_is_invited_back_during_the_search_is_not_erased(cast, leaver):
+    def invite():
+        people.offer(cast.moss_bank, job=Job.TEACHER, email=EMAIL, name="", by=cast.member)
+
+    with after_searching_history(invite), pytest.raises(ValidationError, match="has just been invited back"):
+        erase(leaver)

@@ -177,14 +177,17 @@ def test_adding_the_invoice_again_does_not_get_round_an_objection(seven, time_ma
         actions.issue(second, by=seven.organiser)
 
 
-def test_a_question_also_stops_a_copy_of_the_invoice_that_was_added_before(seven, time_machine):
+def test_a_question_also_stops_a_copy_of_the_invoice_that_was_added_before(seven, time_machine, sign_in):
     first, copy = ask(seven, {1: 100}), ask(seven, {1: 100})
     deliver()
     query(share_of(first, seven.schools[1]), reason="We never ordered this", by=seven.heads[1])
     time_machine.move_to(copy.answer_by + timedelta(days=2))
+    agree(share_of(first, seven.schools[1]), by=seven.heads[1])
 
     with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
         actions.issue(copy, by=seven.organiser)
+    for page in ("/", "/costs/", f"/groups/{seven.cluster.slug}/costs/"):  # they fetch only some of its columns
+        assert sign_in(seven.organiser).get(page).status_code == 200
 
 
 @pytest.mark.parametrize("why", ["it agreed", "it raised its own share", "a year passed", "another group asks"])
@@ -205,3 +208,14 @@ def test_silence_counts_again_after_a_question(seven, time_machine, why):
     ask(seven, {1: 50})
 
     assert "that counts as agreement" in asks(seven.heads[1]).last().body
+
+
+def test_a_questioned_share_that_is_lowered_agreed_and_raised_again_needs_an_answer(seven, time_machine):
+    query(share_of(ask(seven, {1: 400}), seven.schools[1]), reason="That’s too much", by=seven.heads[1])
+    agree(share_of(change(seven, {1: 1}), seven.schools[1]), by=seven.heads[1])
+    invoice = change(seven, {1: 400})
+    deliver()
+    go_past(time_machine)
+
+    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+        actions.issue(invoice, by=seven.organiser)

@@ -269,6 +269,7 @@ def test_holidays_are_never_taken_for_a_term(pasted, terms):
         ("INSET day 1 - 2 September", "can’t tell whether 1 is a date"),
         ("INSET day 3, 12 February", "can’t tell whether 3 is a date"),
         ("4 Jan ’28", "whether 28 is the year"),
+        ("4 Jan 28 Inset 2027/28", "whether 28 is the year"),
         ("4 Jan 28", "whether 28 is the year"),
         ("INSET 4 January 27, boiler", "whether 27 is the year"),
         ("22 - 25 November no heating", "The first must be today or later"),
