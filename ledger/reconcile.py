@@ -2,30 +2,30 @@
 
 CHECKS = {
     "Shared invoice {} is of {} + {} VAT, and its shares add up to {} + {}.": """
-        SELECT invoice.id, net_pence, vat_pence, shared.net + subsidy_net_pence, shared.vat + subsidy_vat_pence
-        FROM ledger_sharedinvoice invoice CROSS JOIN LATERAL (
-            SELECT coalesce(sum(net_pence), 0) net, coalesce(sum(vat_pence), 0) vat
-            FROM ledger_share WHERE invoice_id = invoice.id
-        ) shared
-        WHERE (net_pence, vat_pence) <> (shared.net + subsidy_net_pence, shared.vat + subsidy_vat_pence)
+        SELECT id, net_pence, vat_pence, coalesce(net, 0) + subsidy_net_pence, coalesce(vat, 0) + subsidy_vat_pence
+        FROM ledger_sharedinvoice LEFT JOIN (
+            SELECT invoice_id, sum(net_pence) net, sum(vat_pence) vat FROM ledger_share GROUP BY invoice_id
+        ) shared ON invoice_id = id
+        WHERE (net_pence, vat_pence) <> (coalesce(net, 0) + subsidy_net_pence, coalesce(vat, 0) + subsidy_vat_pence)
     """,
     "Shared invoice {} is of {} + {} VAT, and what was paid for it adds up to {} + {}.": """
-        SELECT invoice.id, net_pence, vat_pence, paid.net, paid.vat
-        FROM ledger_sharedinvoice invoice CROSS JOIN LATERAL (
-            SELECT coalesce(sum(net_pence), 0) net, coalesce(sum(vat_pence), 0) vat
-            FROM ledger_paidline WHERE invoice_id = invoice.id
-        ) paid
-        WHERE into_fund_id IS NULL AND (net_pence, vat_pence) <> (paid.net, paid.vat)
+        SELECT id, net_pence, vat_pence, coalesce(net, 0), coalesce(vat, 0)
+        FROM ledger_sharedinvoice LEFT JOIN (
+            SELECT invoice_id, sum(net_pence) net, sum(vat_pence) vat FROM ledger_paidline GROUP BY invoice_id
+        ) paid ON invoice_id = id
+        WHERE into_fund_id IS NULL AND (net_pence, vat_pence) <> (coalesce(net, 0), coalesce(vat, 0))
     """,
     "The recharges of shared invoice {} leave school {} with {} + {} VAT too much.": """
-        SELECT invoice_id, school_id, sum(net), sum(vat) FROM (
+        WITH line AS (
             SELECT invoice_id, school_id, net_pence net, vat_pence vat FROM ledger_share
             UNION ALL SELECT invoice_id, school_id, -net_pence, -vat_pence FROM ledger_paidline
             UNION ALL SELECT invoice_id, debtor_school_id, -net_pence, -vat_pence FROM ledger_recharge
             UNION ALL SELECT invoice_id, creditor_school_id, net_pence, vat_pence FROM ledger_recharge
-        ) line JOIN ledger_sharedinvoice invoice ON invoice.id = invoice_id
-        WHERE issued_at IS NOT NULL AND school_id IS NOT NULL
-        GROUP BY invoice_id, school_id HAVING sum(net) <> 0 OR sum(vat) <> 0
+        ), difference AS (
+            SELECT invoice_id, school_id, sum(net) net, sum(vat) vat FROM line WHERE school_id IS NOT NULL
+            GROUP BY invoice_id, school_id HAVING sum(net) <> 0 OR sum(vat) <> 0
+        )
+        SELECT difference.* FROM difference JOIN ledger_sharedinvoice ON id = invoice_id WHERE issued_at IS NOT NULL
     """,
     "Between the debtor and the creditor of recharge {}, {} are left to pay, and {} should be.": """
         SELECT min(id), sum(left_pence), sum(payable - coalesce(paid, 0))

@@ -146,10 +146,12 @@ class RechargeQuerySet(ScopedQuerySet):
         return list(parties.annotate(recharges=Count("pk"), pence=Sum(Abs("left_pence")), late_pence=late))
 
     def for_statement(self):
-        """The latest first, with all that files for finance say."""
-        joined = ("invoice__group", "invoice__decision", "included_in", *PARTIES)
-        joined += ("debtor_school__authority", "creditor_school__authority")
-        return self.select_related(*joined).order_by("-invoice__posting_on", "-pk")
+        """The latest first, with all that files for finance say. Thousands may share a few schools and groups, so
+        those are read once."""
+        schools = School.objects.select_related("authority")
+        shared = ["invoice__group", *(models.Prefetch(side, schools) for side in ("debtor_school", "creditor_school"))]
+        joined = ("invoice__decision", "included_in", "debtor_fund", "creditor_fund")
+        return self.select_related(*joined).prefetch_related(*shared).order_by("-invoice__posting_on", "-pk")
 
     def for_paying(self):
         """What should be paid first before the rest."""

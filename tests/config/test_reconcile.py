@@ -44,6 +44,8 @@ def without_rules(db):
     [
         ("UPDATE ledger_share SET net_pence = net_pence + 1", "its shares add up to"),
         ("UPDATE ledger_paidline SET vat_pence = vat_pence + 1", "what was paid for it adds up to"),
+        ("DELETE FROM ledger_share", "its shares add up to 0 + 0"),
+        ("DELETE FROM ledger_paidline", "what was paid for it adds up to 0 + 0"),
         (f"DELETE FROM ledger_recharge WHERE id = {A_RECHARGE}", "The recharges of shared invoice"),
         (f"UPDATE ledger_recharge SET left_pence = 7 WHERE id = {A_RECHARGE}", "7 are left to pay"),
         ("ALTER TABLE ledger_share DISABLE TRIGGER share_adds_up", "The trigger share_adds_up of ledger_share"),

@@ -136,7 +136,7 @@ def test_queries_of_a_statement(seven, sign_in, costs):
     client = sign_in(seven.heads[1])
 
     names = ("statement", "statement_csv", "statement_xlsx")
-    assert [queries(client, page(name, seven.schools[1])) for name in names] == [9, 6, 6]
+    assert [queries(client, page(name, seven.schools[1])) for name in names] == [9, 9, 9]
 
 
 @pytest.fixture
