@@ -8,7 +8,7 @@ import unicodedata
 import zipfile
 import zlib
 from dataclasses import dataclass
-from xml.etree import ElementTree
+from xml.parsers import expat
 
 import puremagic
 from django.core.exceptions import ValidationError
@@ -69,6 +69,7 @@ STARTS = "The file contains a formula that starts another program. Delete the fo
 SCRIPTS = "The PDF runs or sends something, or opens another file. Print it to a new PDF, then choose that"
 LOCKED = "The PDF needs a password. Save it without one, then choose it again"
 TOO_LONG = "The file is too long to be checked. Split it, or save it as a PDF, then choose that"
+CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
 
 UNREADABLE = (NotImplementedError, RuntimeError, EOFError, LookupError, OSError, ValueError, lzma.LZMAError, zlib.error)
 """What reading a damaged ZIP file raises. NotImplementedError means an unknown kind of compression."""
@@ -180,7 +181,7 @@ def _check_package(file, kind, ending):
             if kind.part not in names or said != kind.mimetype:
                 raise disguised
             _refuse_what_runs(packed, _XMLReader(), ending)
-    except (zipfile.BadZipFile, ElementTree.ParseError, *UNREADABLE) as broken:
+    except (zipfile.BadZipFile, expat.ExpatError, *UNREADABLE) as broken:
         raise disguised from broken
 
 
@@ -216,17 +217,25 @@ class _XMLReader:
 
     def read(self, part, *, is_xml):
         """Raise ValidationError for what is REFUSED in `part`. Any may be XML; one that says so in its name must be."""
-        parser = ElementTree.XMLParser(target=self)  # noqa: S314 - expat stops entity bombs
+        parser = expat.ParserCreate(namespace_separator="}")
+        parser.StartElementHandler, parser.EndElementHandler = self.start, self.end
+        parser.CharacterDataHandler, parser.buffer_text = self.data, True
+        parser.StartDoctypeDeclHandler = self.doctype
         try:
             while piece := part.read(1_000_000):
-                parser.feed(piece)
+                parser.Parse(piece)
                 self.length += len(piece)
                 if self.length > MOST_XML:
                     raise ValidationError(TOO_LONG)
-            parser.close()
-        except ElementTree.ParseError:
+            parser.Parse(b"", True)
+        except expat.ExpatError:
             if is_xml:
                 raise
+
+    def doctype(self, name, system_id, public_id, has_declarations):
+        """Entities and default attributes can make a short text take minutes to read."""
+        if has_declarations:
+            raise ValidationError(CANT_BE_CHECKED)
 
     def start(self, tag, attributes):
         element = _without_namespace(tag)
@@ -263,7 +272,7 @@ def _refuse(attribute, value):
 
 def _without_namespace(name):
     """`name` alone, but "xlink:href" in full: Word has another href, which loads nothing."""
-    return name.replace("{http://www.w3.org/1999/xlink}", "xlink:").rpartition("}")[2]
+    return name.replace("http://www.w3.org/1999/xlink}", "xlink:").rpartition("}")[2]
 
 
 def _check_pdf(content):

@@ -6,6 +6,7 @@ import zlib
 from html import escape
 
 from django.core.files.uploadedfile import SimpleUploadedFile
+from openpyxl import Workbook
 from PIL import ExifTags, Image
 
 from documents import uploads
@@ -124,3 +125,13 @@ def photo(width=60, height=40):
     exif.get_ifd(ExifTags.IFD.GPSInfo)[ExifTags.GPS.GPSLatitude] = (53.0, 35.0, 0.0)
     Image.new("RGB", (width, height), "green").save(content, "JPEG", exif=exif, comment="By Ada")
     return content.getvalue()
+
+
+def spreadsheet(rows, *, hidden=()):
+    """An uploaded Excel file, in which the rows with the numbers in `hidden` are hidden, as by a filter."""
+    book, file = Workbook(), io.BytesIO()
+    for number, row in enumerate(rows, start=1):
+        book.active.append(row)
+        book.active.row_dimensions[number].hidden = number in hidden
+    book.save(file)
+    return upload("list.xlsx", file.getvalue())
