@@ -10,7 +10,7 @@ from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates, pdf
-from common.pages import form_page, press
+from common.pages import checksum, form_page, press
 from meetings.minutes import actions, emails, printed, reading, writing
 from meetings.minutes.drafts import why_not_written
 from meetings.minutes.forms import (
@@ -32,6 +32,7 @@ from meetings.schools import rows_of
 NO_ITEMS = "There is nothing on the agenda yet. Add what you talked about to the minutes first."
 REMOVED = "Someone has removed the open line. Press “Save” to keep it, or “Remove it”."
 REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone out. Press “Remove it” to go on."
+HAVE_CHANGED = "The minutes have changed since you opened this page. Please read them again first."
 SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
 WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 
@@ -176,9 +177,10 @@ def share(request, meeting):
     """Let the governors of the group's schools read the minutes."""
     minutes, earlier = contents(meeting, request.user), actions.shared_copy_of(meeting)
     is_public = earlier and earlier.reach == earlier.Reach.PUBLIC
+    words = printed.words(**minutes | {"confidential": []})
 
     def act(_):
-        drawn = pdf.draw("meetings/minutes/minutes.typ", **printed.words(**minutes | {"confidential": []}))
+        drawn = pdf.draw("meetings/minutes/minutes.typ", **words)
         actions.share_with_governors(meeting, drawn, by=request.user)
 
     return form_page(
@@ -194,6 +196,7 @@ def share(request, meeting):
             "You can withdraw them from the group’s documents page",
         ],
         refusal="" if minutes["minutes"].sent_at else "These minutes are still being written.",
+        shows=(checksum(words, is_public), HAVE_CHANGED),
         button="Share them",
         done="Governors can read the minutes.",
         back=minutes["minutes"],
@@ -247,7 +250,8 @@ def answer_correction(request, correction):
 @requires(Permission.MEETING_MOVE, on=WITH_MINUTES)
 def agree(request, meeting):
     """Close the minutes, because a later meeting agreed them."""
-    minutes, later = contents(meeting, request.user)["minutes"], Meeting.objects.begun_after(meeting)
+    read = contents(meeting, request.user)
+    minutes, later = read["minutes"], Meeting.objects.begun_after(meeting)
 
     def act(form):
         at = form.cleaned_data["at"]
@@ -261,6 +265,7 @@ def agree(request, meeting):
         title=f"Agree the minutes of {dates.near_day(meeting.starts_at)}?",
         happens=["They can’t be changed after this", "Later corrections are added below them, with their date"],
         refusal="" if later else "Minutes are agreed at the next meeting, and there hasn’t been one yet.",
+        shows=(checksum(printed.words(**read)), HAVE_CHANGED),
         button="Agree them",
         done=lambda _: f"The minutes are agreed.{SHARE_AGAIN if actions.shared_copy_of(meeting) else ''}",
         back=minutes,

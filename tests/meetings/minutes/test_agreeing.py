@@ -244,3 +244,24 @@ def test_someone_still_typing_about_an_item_that_was_held_over_is_not_told_that_
 
     with pytest.raises(ValidationError, match="Put “We did get to this” under another"):
         write(begun, {item.pk: ("", "We did get to this")}, by=cast.organiser)
+
+
+def test_minutes_that_changed_while_the_page_was_open_are_not_agreed(cast, sign_in, begun, minutes, next_meeting):
+    client = sign_in(cast.organiser)
+    asked = client.get(reverse("meetings:agree_minutes", args=[begun.pk]))
+    write(begun, {begun.agenda.first().pk: ("Tom spoke.", "Tom resigned.")}, by=cast.organiser)
+
+    asked_again = press(client, asked)
+
+    assert "The minutes have changed" in words(asked_again)
+    assert not Minutes.objects.get().agreed_at
+    assert "The minutes are agreed" in words(press(client, asked_again))
+
+
+def test_minutes_that_changed_while_the_page_was_open_are_not_shared(cast, sign_in, begun, minutes):
+    client = sign_in(cast.organiser)
+    asked = client.get(reverse("meetings:share_minutes", args=[begun.pk]))
+    write(begun, {begun.agenda.first().pk: ("Tom spoke.", "Tom resigned.")}, by=cast.organiser)
+
+    assert "The minutes have changed" in words(press(client, asked))
+    assert not cast.cluster.documents.exists()
