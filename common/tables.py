@@ -2,6 +2,7 @@
 
 import csv
 import io
+import re
 import zipfile
 from itertools import islice
 
@@ -10,6 +11,8 @@ from openpyxl import load_workbook
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
+HIDDEN_ROW = re.compile(rb'<row\s[^<>]*\bhidden="(1|true)"')
+HAS_HIDDEN_ROWS = "Your file has hidden or filtered rows. Check the list in the box, and delete any you don’t want"
 
 
 def tables_of(file):
@@ -19,6 +22,20 @@ def tables_of(file):
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
     return map(_whole, _sheets(content)) if content.startswith(b"PK") else [rows_of(_text_of(content))]
+
+
+def has_hidden_rows(file):
+    """Whether a `file` that `tables_of` has read has rows that Excel doesn't show. They're read like any others, as
+    openpyxl only says which they are if it loads the whole workbook."""
+    file.seek(0)
+    if file.read(2) != b"PK":
+        return False
+    try:
+        with zipfile.ZipFile(file) as packed:
+            sheets = [name for name in set(packed.namelist()) if name.startswith("xl/worksheets/")]
+            return any(HIDDEN_ROW.search(packed.read(name)) for name in sheets)
+    except Exception as broken:  # as in `_sheets`
+        raise ValidationError(CHOOSE) from broken
 
 
 def rows_of(text):

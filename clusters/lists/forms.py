@@ -10,7 +10,7 @@ from openpyxl.cell.cell import ERROR_CODES
 from clusters.forms import LEAVE_OUT
 from clusters.lists import people
 from common.forms import Choice, FormLayout
-from common.tables import rows_of, tables_of
+from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, rows_of, tables_of
 
 
 class ListForm(forms.Form):
@@ -36,10 +36,11 @@ class ListForm(forms.Form):
     )
 
     def __init__(self, data=None, files=None, *, authority):
-        self.people, self.unreadable, self.doubt = [], None, ""
+        self.people, self.unreadable, self.doubt, self.has_hidden_rows = [], None, "", False
         if data is not None:
             try:
                 data, rows = _rows(data, files)
+                self.has_hidden_rows = "file" in (files or {}) and has_hidden_rows(files["file"])
             except ValidationError as error:
                 self.unreadable, rows = error, []
         super().__init__(data)  # what was in the file is in the text now
@@ -117,6 +118,8 @@ class ListForm(forms.Form):
 
     def clean(self):
         cleaned = super().clean()
+        if self.has_hidden_rows:
+            self.add_error("text", HAS_HIDDEN_ROWS)
         if self.unreadable:
             self.add_error("file", self.unreadable)
         elif not self.people:

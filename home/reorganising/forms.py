@@ -13,7 +13,7 @@ from clusters.people.forms import AddressField, NameField
 from clusters.permissions.table import Job
 from common.editing import SharedForm
 from common.forms import Choice, DateField
-from common.tables import tables_of
+from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, tables_of
 from common.validators import refuse_links
 from common.wording import count
 
@@ -84,10 +84,11 @@ class CouncilForm(forms.Form):
     )
 
     def __init__(self, data=None, files=None, *, plan, part=None):
-        unreadable = None
+        unreadable, self.has_hidden_rows = None, False
         if data is not None:
             try:
                 data = _with_file(data, files)
+                self.has_hidden_rows = "file" in (files or {}) and has_hidden_rows(files["file"])
             except ValidationError as error:
                 unreadable = error
         super().__init__(data)  # what was in the file is in the text now
@@ -160,6 +161,8 @@ class CouncilForm(forms.Form):
     def clean(self):
         """Collect what `actions.give` takes, in `settled`."""
         cleaned = super().clean()
+        if self.has_hidden_rows:
+            self.add_error("text", HAS_HIDDEN_ROWS)
         if self.unreadable:
             self.add_error("file", self.unreadable)
         if len(self.lines) > MOST:

@@ -21,6 +21,7 @@ from meetings.agenda import actions as agenda
 from meetings.terms.forms import TermsForm
 from meetings.terms.reading import TermDates, closed_days_in
 from tests import factories
+from tests.documents.files import spreadsheet
 from training.events.forms import ProgrammeField
 
 TODAY = date(2026, 11, 23)
@@ -217,3 +218,15 @@ def test_a_name_that_begins_another_schools_name_is_asked_about(cast):
 )
 def test_whether_a_list_names_the_person_who_has_an_address(has, typed, is_same):
     assert has_last_name(User(name=has), typed) == is_same
+
+
+@pytest.mark.parametrize("is_hidden", [True, False])
+def test_people_in_hidden_rows_are_not_invited_without_a_warning(cast, is_hidden):
+    rows = [["School", "Name", "Email"], [MOSS_BANK, "Ann Lee", "a@b.uk"], [MOSS_BANK, "Tom Hill", "t@b.uk"]]
+    upload = {"file": spreadsheet(rows, hidden=[3] if is_hidden else [])}
+
+    form = InvitationsForm(QueryDict("job=teacher"), upload, authority=cast.ashworth)
+
+    assert ("hidden or filtered rows" in str(form.errors)) is is_hidden
+    assert "Tom Hill" in form.data["text"]
+    assert InvitationsForm(form.data, authority=cast.ashworth).errors == {}

@@ -13,6 +13,7 @@ from clusters.permissions.table import Job
 from clusters.reorganisations.actions import give
 from outbox.models import Email
 from tests import factories
+from tests.documents.files import spreadsheet
 from tests.home.reorganising.conftest import EAST, build, join, split
 from tests.pages import press, queries, text
 
@@ -201,3 +202,12 @@ def test_a_new_council_that_has_got_a_school_keeps_its_name(county, officer, pla
     give(Reorganisation.objects.get(), council, takes_rest=True, name="Another name", by=county.officer)
 
     assert LocalAuthority.objects.get(code="991").name == "East Wood"
+
+
+def test_a_filtered_list_of_schools_gets_a_warning(county, officer, plan):
+    file = spreadsheet([[school.urn] for school in county.schools[:3]], hidden=[2, 3])
+
+    warned = add(officer, **new_council("East Wood", "991", file=file))
+
+    assert "hidden or filtered rows" in text(warned)
+    assert "3 schools" in text(press(officer, warned))
