@@ -47,14 +47,17 @@ def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
     post.starts_on = min(starts_on or post.starts_on, post.latest_start)
     post.ends_on = ends_on or post.ends_on
     post.category = post.category if category is None else category
+    is_renewed = before.ends_on and post.ends_on > before.ends_on
+    if is_renewed:
+        post.notice_at = None
     with constraints.checked(Post):
-        post.save(update_fields=["starts_on", "ends_on", "category"])
+        post.save(update_fields=["starts_on", "ends_on", "category", "notice_at"])
     if (post.starts_on, post.category) != (before.starts_on, before.category):
         what = lower_first(post.get_category_display() or "governor")
         text = f"recorded {post.holder} as {what} since {dates.day(post.starts_on)}"
         history.record(text, by=by, about=post, school=post.school)
     if post.ends_on != before.ends_on:
-        verb = "renewed" if before.ends_on and post.ends_on > before.ends_on else "set"
+        verb = "renewed" if is_renewed else "set"
         text = f"{verb} the term of office of {post.user} as {post.title}, until {dates.day(post.last_day)}"
         history.record(text, by=by, about=post, school=post.school)
         emails.term_set(post, by=by)

@@ -111,6 +111,10 @@ class GovernorsForm(ListForm):
         cleaned, self.terms, self.certificates, self.left_out = super().clean(), {}, [], []
         for person in self.people:
             post, days = self.chosen.get(person.number), self._days_of(person)
+            if post and post.notice_at and days.get("ends", post.last_day) > post.last_day:
+                del days["ends"]
+                last_day = dates.short_day(post.last_day)
+                self.left_out.append(f"{post.holder} is leaving on {last_day}, so their term won’t be extended")
             if post and (term := _new_in(post, person.said.get("category", ""), days)):
                 self.terms[post] = self.terms.get(post, {}) | term
             if post and days.get("starts", post.starts_on) > max(post.starts_on, post.latest_start):

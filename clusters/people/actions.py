@@ -26,9 +26,10 @@ NOT_YOURSELF = "You can’t appoint yourself. Ask a colleague who can, or the go
 
 
 @transaction.atomic
-def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="", by=None):
+def offer(place, *, job, email, name, starts_on=None, ends_on=None, notice_at=None, category="", by=None):
     """Invite the person at `email` to do `job` at `place`, a School, a Group or a LocalAuthority, from the day
     `starts_on` (today) and before the day `ends_on`; return the Post. `category` says what type of governor they are.
+    `notice_at` is for someone who moves across from a school that they have already said they’re leaving.
 
     Raises ValidationError for a closed place or account, for a job that the person has already, and for `by`. Only an
     officer puts a head teacher beside another: a chair of governors invites the next one.
@@ -42,7 +43,7 @@ def offer(place, *, job, email, name, starts_on=None, ends_on=None, category="",
             day = dates.day(other.starts_on)
             problem = f"becomes {post.job_in_text} on {day}. Ask an officer about the time before"
         raise ValidationError({"starts_on": f"{other.user} {problem}"})
-    post.user, post.name = accounts.person_at(email, name), name.strip()
+    post.user, post.name, post.notice_at = accounts.person_at(email, name), name.strip(), notice_at
     return _offer(post, by=by)
 
 
@@ -264,8 +265,9 @@ def _stop(post, ends_on, *, keeps_successor=False, by):
     post.ends_on = post.term_told_on = ends_on  # whoever resigns needs no email that a term of office ends
     if post.is_to_come and ends_on == post.starts_on:  # it never begins, so it's over today
         post.starts_on = post.ends_on = post.term_told_on = timezone.localdate()
+    post.notice_at = timezone.now()
     post.full_clean()
-    post.save(update_fields=["starts_on", "ends_on", "term_told_on"])
+    post.save(update_fields=["starts_on", "ends_on", "term_told_on", "notice_at"])
     what = "left" if by == post.user else f"removed {post.user}"
     _record(f"{what} as {post.title} from {dates.day(post.ends_on)}", post, by=by)
     for each in _offers_that_end_with(post):

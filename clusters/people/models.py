@@ -248,6 +248,7 @@ class Post(Dated, models.Model):
     starts_on = models.DateField(default=timezone.localdate)
     ends_on = models.DateField(null=True, blank=True)
     term_told_on = models.DateField(null=True, blank=True, editable=False)
+    notice_at = models.DateTimeField("resigned or removed at", null=True, blank=True, editable=False)
     interests_asked_on = models.DateField(null=True, blank=True, editable=False)
     category = models.CharField(
         "type of governor", max_length=15, choices=Category, blank=True, default="", db_default=""

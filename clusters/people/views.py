@@ -247,6 +247,9 @@ def term(request, post):
         ),
         title=f"Term of office of {post.holder}",
         lead=f"It ends on {dates.day(post.last_day)}." if post.ends_on else "It has no end date.",
+        warnings=[f"{post.holder} is leaving. Only choose a later day if it’s agreed that they’re staying on."]
+        if post.notice_at and not post.is_over
+        else [],
         happens=[
             "60 days before it ends, we tell them, the head teacher, the clerk and the governance officers",
             "After that day they no longer see the school’s groups, unless the term is renewed in time",

@@ -176,6 +176,7 @@ def _invite(held, days, *, by):
         for school, day in days.items():
             has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
             term = {"starts_on": max(day, post.starts_on), "ends_on": None if is_finishing else post.ends_on}
+            term["notice_at"] = None if is_finishing else post.notice_at
             if not has_it and not (term["ends_on"] and term["ends_on"] <= day):
                 person = {"email": post.user.email, "name": post.user.name}
                 posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from clusters.models import Post, Qualification
+from clusters.people import actions as people
 from clusters.permissions.table import Job
 from common import dates
 from tests import factories
@@ -193,3 +194,24 @@ def test_a_start_that_is_left_out_is_said(cast, sign_in, page):
     client, pasted = sign_in(cast.officer), f"Email,Appointed,Term ends\n{cast.governor.email},1/9/2026,31/8/2030"
 
     assert "already had this role before 1 September 2026" in words(press(client, client.get(page), text=pasted))
+
+
+def test_a_list_does_not_undo_a_resignation(cast, sign_in, page):
+    people.end(cast.governor.posts.get(), ends_on=date(2027, 1, 1), by=cast.governor)
+    client, row = sign_in(cast.officer), f"Moss Bank,,{cast.governor.email},Parent,,31/08/2030,,,"
+
+    checked = press(client, client.get(page), text=f"{HEADINGS}\n{row}")
+    press(client, checked)
+
+    post = cast.governor.posts.get()
+    assert (post.category, post.last_day) == ("parent", date(2026, 12, 31))
+    assert "is leaving on 31 December 2026" in words(checked)
+
+
+def test_a_list_renews_a_term_whose_end_was_announced(cast, sign_in, page):
+    cast.governor.posts.update(ends_on=date(2027, 1, 1), term_told_on=date(2027, 1, 1))
+    client, row = sign_in(cast.officer), f"Moss Bank,,{cast.governor.email},,,31/08/2030,,,"
+
+    press(client, press(client, client.get(page), text=f"{HEADINGS}\n{row}"))
+
+    assert cast.governor.posts.get().last_day == date(2030, 8, 31)

@@ -10,7 +10,7 @@ from clusters.people import actions
 from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
-from tests.pages import send, text
+from tests.pages import day_in, press, send, text
 from tests.present import in_days
 from tests.together import at_once
 
@@ -137,3 +137,16 @@ def test_officers_read_which_roles_in_groups_outlast_a_term(cast, post, news_to)
     tasks.tell_of_terms()
 
     assert "They stay chair of North governors until you remove them" in news_to(cast.officer)[-1]
+
+
+def test_whoever_renews_a_term_is_warned_that_the_governor_is_leaving(cast, sign_in, post):
+    client, page = sign_in(cast.officer), f"/posts/{post.pk}/term/"
+    actions.end(post, ends_on=in_days(30), by=cast.governor)
+    assert "Leaves on 22 December 2026" in text(client.get(f"/schools/{post.school_id}/people/"))
+
+    asked = client.get(page)
+    renewed = press(client, asked, **day_in("last_on", in_days(400)))
+
+    assert "is leaving" in text(asked)
+    assert "Term of office ends on 28 December 2027" in text(renewed)
+    assert "is leaving" not in text(client.get(page))

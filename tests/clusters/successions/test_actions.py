@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from clusters import actions as groups
 from clusters.models import HistoryLine, Membership, Post, School, Succession
+from clusters.people import actions as people
 from clusters.successions import actions
 from tests import factories
 from tests.closing import converts
@@ -220,6 +221,14 @@ def test_a_governor_who_moves_across_is_the_same_type_of_governor(old, academy, 
     actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
 
     assert academy.posts.get(user=cast.governor).category == "parent"
+
+
+def test_a_governor_who_has_resigned_is_still_leaving_at_the_new_school(old, academy, cast):
+    people.end(cast.governor.posts.get(), ends_on=date(2027, 4, 1), by=cast.governor)
+
+    actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
+
+    assert academy.posts.exclude(notice_at=None).get().user == cast.governor
 
 
 def test_organisers_hear_which_school_follows_one_of_theirs(cast, news_to):
