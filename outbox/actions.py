@@ -148,10 +148,10 @@ def take_back_all(*, about):
     News.objects.filter(about=label_of(about)).delete()
 
 
-def withdraw(*, about, news_url="", but=""):
+def withdraw(*, about, news_url="", but=()):
     """Cancel the emails, texts and news about the row `about` that have not gone out. With `news_url`, news that
-    links to another address stays; so do emails of the template `but`."""
-    Email.objects.about(about).exclude(template=but).withdraw()
+    links to another address stays; so do emails of the templates `but`."""
+    Email.objects.about(about).exclude(template__in=but).withdraw()
     Text.objects.about(about).withdraw()
     news = News.objects.filter(about=label_of(about))
     (news.filter(url=news_url) if news_url else news).delete()

@@ -9,6 +9,7 @@ from django.db.models import Exists, F, FloatField, OuterRef, Q, Value
 from django.db.models.functions import Cast, Power, Sqrt
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters.models import Group, Membership, School
 from clusters.permissions.scope import Scope, ScopedQuerySet
@@ -202,6 +203,14 @@ class Resource(Priced):
         """What it may not be used without, a line each. Needs the gates."""
         return "\n".join(map(str, self.gates.all()))
 
+    def is_gone_on(self, day):
+        """Whether its owner will have closed by `day`. One query, if the register says that it closes before then."""
+        return bool(self.owner.closes_on) and self.owner.closes_on < day and self._is_closure_certain
+
+    @cached_property
+    def _is_closure_certain(self):
+        return School.objects.gone().filter(pk=self.owner_id).exists()
+
     def expired_on(self, day):
         """The gates that no longer hold on `day`."""
         return [gate for gate in self.gates.all() if gate.valid_until < day]
@@ -209,7 +218,7 @@ class Resource(Priced):
     def can_be_used_on(self, day):
         """Whether it's open on `day` and has all its papers. Needs the gates."""
         is_open = self.at_weekends or day.weekday() < SATURDAY
-        return is_open and not self.withdrawn_at and not self.expired_on(day)
+        return is_open and not self.withdrawn_at and not self.expired_on(day) and not self.is_gone_on(day)
 
 
 class GateQuerySet(models.QuerySet):

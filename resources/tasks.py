@@ -53,6 +53,13 @@ def withdraw_cover_of_leavers():
 
 
 @shared_task(expires=3600)
+def warn_of_unqualified_cover():
+    """Warn both schools if someone who is promised as cover no longer has the qualification that was asked for."""
+    if tasks.is_daytime():
+        tasks.for_each(CoverRequest.objects.whose_person_is_unqualified(), cover.warn_of_qualification)
+
+
+@shared_task(expires=3600)
 def withdraw_from_former_groups():
     """Stop sharing with groups that a school has left."""
     if tasks.is_daytime():

@@ -164,14 +164,14 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         each.sequence, each.version = each.sequence + 1, each.version + 1
         constraints.save(each)
     _record(f"{news.lower()} the booking of {booking}", booking, by=by)
-    _withdraw_emails(booking, later_too=later_too)
+    _withdraw_emails(booking, changed_weeks=weeks)
     emails.send(booking, news, weeks=weeks, by=by)
     return booking
 
 
-def _withdraw_emails(booking, *, later_too=False):
+def _withdraw_emails(booking, *, changed_weeks=()):
     """Those that haven't gone out, unless they may also be about later weeks that stay as they were."""
-    if later_too or not Booking.objects.later_weeks(booking).exists():
+    if all(each in changed_weeks for each in Booking.objects.later_weeks(booking)):
         outbox.withdraw(about=booking)
 
 

@@ -77,8 +77,10 @@ def contract_csv(request, contract):
 
 
 def _members_seen_by(user, contract):
-    """A school that has left the group sees no other school's prices."""
-    return [member for member in contract.members.all() if user.has_perm(Permission.CONTRACT_VIEW, member)]
+    """A school that has left the group sees no other school's prices. If the contract was ended early, those that were
+    to join later are left out."""
+    joined = [member for member in contract.members.all() if member.starts_on < contract.ends_on]
+    return [member for member in joined if user.has_perm(Permission.CONTRACT_VIEW, member)]
 
 
 @requires(Permission.CONTRACT_RECORD, on=Group)

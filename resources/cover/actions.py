@@ -90,7 +90,7 @@ def withdraw(cover, *, reason, by):
         raise ValidationError("This cover has begun or was cancelled. Speak to the school that asked.")
     lender = cover.lender
     _record(f"can’t cover for {cover.school} after all: {cover}", cover, lender, by=by)
-    outbox.withdraw(about=cover)
+    outbox.withdraw(about=cover, but=[emails.WITHDRAWN])
     emails.withdrawn(cover, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
     cover.person_name = ""
@@ -119,6 +119,14 @@ def withdraw_with_person(cover):
 
 
 @transaction.atomic
+def warn_of_qualification(cover):
+    """Tell both schools, once, that whoever comes may lack the qualification. They decide: it may only be renamed."""
+    cover = CoverRequest.objects.locked(cover)
+    if cover.lacks_qualification():
+        emails.unqualified(cover)
+
+
+@transaction.atomic
 def cancel(cover, *, reason, by):
     """Cancel a request, and tell those who were asked, or the school that sends someone, why."""
     cover = CoverRequest.objects.locked(cover)
@@ -140,10 +148,10 @@ def cancel_with_group(group, *, by):
 
 
 def _save(cover):
-    """Store a new state, and take back emails about the one before that haven't gone out, except the one by which
-    someone learns that they needn't come."""
+    """Store a new state, and take back emails about the one before that haven't gone out, except those by which
+    someone learns that they aren't needed."""
     constraints.save(cover)
-    outbox.withdraw(about=cover, but="resources/cover/emails/withdrawn")
+    outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN])
 
 
 def _record(text, cover, school, *, by):

@@ -19,6 +19,7 @@ from resources.cover.candidates import asked as schools_asked
 from resources.cover.links import answer_link
 
 BOTH_SIDES = {Role.HEAD, Role.SBM, Role.LENDER}
+TAKEN, WITHDRAWN = "resources/cover/emails/taken", "resources/cover/emails/withdrawn"
 
 
 def who_is_told(cover):
@@ -55,6 +56,11 @@ def withdrawn(cover, *, reason, by):
     again = "" if cover.group.is_closed else " The request is open again."
     body = f"{cover.lender.short_name} can’t send anyone after all: {cover}.{again}"
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
+
+
+def unqualified(cover):
+    """The leaders of both schools, once for each time that the request is accepted."""
+    _send("unqualified", cover, to=people_with(BOTH_SIDES, on=cover), by=None, once=f"accepted at {cover.accepted_at}")
 
 
 def ends_early(cover, *, by):

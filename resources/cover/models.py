@@ -25,6 +25,10 @@ from resources.uses.models import Used, UsedQuerySet
 PERSON = settings.AUTH_USER_MODEL
 BUSY = "This person is covering at another school at that time. Choose someone else."
 PERIOD = (MomentRange("starts_at", "ends_at", RangeBoundary()), RangeOperators.OVERLAPS)
+DAYS = {
+    "first_day": TruncDate("starts_at", tzinfo=dates.LONDON),
+    "last_day": TruncDate("ends_at", tzinfo=dates.LONDON),
+}
 QUARTER = Decimal("0.25")
 AN_HOUR = timedelta(hours=1)
 
@@ -98,6 +102,13 @@ class CoverRequestQuerySet(UsedQuerySet):
         promised = self.still_needed().alias(day=TruncDate("ends_at", tzinfo=dates.LONDON))
         return promised.filter(~Exists(there), person__isnull=False)
 
+    def whose_person_is_unqualified(self):
+        """Those that aren't over, and whose person is no longer recorded as holding the qualification asked for."""
+        held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
+        by_name = held.filter(user=None, school=OuterRef("lender"), name__iexact=OuterRef("person_name"))
+        promised = self.upcoming().filter(lender__isnull=False, stated_for=None).exclude(qualification="")
+        return promised.alias(**DAYS).filter(~Exists(held.filter(user=OuterRef("person"))), ~Exists(by_name))
+
     def still_needed(self):
         """Those that haven't begun, and about which the group could be asked if nobody came."""
         needed = self.not_cancelled().filter(group__closed_at=None).exclude(school__status=School.Status.CLOSED)
@@ -124,17 +135,13 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def coverable_by(self, schools, *, groups):
         """Those that ask for no qualification, or for one that staff of `schools` hold."""
-        days = {
-            "first_day": TruncDate("starts_at", tzinfo=dates.LONDON),
-            "last_day": TruncDate("ends_at", tzinfo=dates.LONDON),
-        }
         staff = Post.objects.of_staff().on(OuterRef(OuterRef("last_day"))).filter(school__in=schools)
         staff = staff.exclude(school=OuterRef(OuterRef("school")))
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
         is_held = Exists(held.filter(user__in=staff.values("user"))) | Exists(
             held.filter(user=None, school__in=schools).exclude(school=OuterRef("school"))
         )
-        return self.of_others(schools, groups=groups).alias(**days).filter(Q(qualification="") | is_held)
+        return self.of_others(schools, groups=groups).alias(**DAYS).filter(Q(qualification="") | is_held)
 
     def hours(self):
         """({school's id: hours given}, {school's id: hours received}) that were agreed."""
@@ -309,6 +316,12 @@ class CoverRequest(Used):
         if self.first_day != self.last_day:
             return None
         return -(-(self.ends_at - self.starts_at) // timedelta(minutes=15)) * QUARTER
+
+    def lacks_qualification(self):
+        """Whether whoever comes is no longer recorded as holding the qualification. One query at most."""
+        if not (self.qualification and self.lender_id):
+            return False
+        return CoverRequest.objects.whose_person_is_unqualified().filter(pk=self.pk).exists()
 
     @property
     def has_begun(self):

@@ -3,12 +3,17 @@
 from datetime import date
 
 import pytest
+from django.core.exceptions import ValidationError
 
+from clusters.models import School, Succession
+from clusters.successions import actions as successions
 from meetings.terms.models import ClosedDay
+from outbox.models import Email
 from resources import actions as resources
 from resources.bookings import actions
 from resources.home import waiting_for
 from resources.models import Booking, Resource
+from tests import factories
 from tests.pages import confirm, hidden, send, text
 from tests.resources.helpers import at, boxes, page
 
@@ -120,3 +125,28 @@ def test_weeks_without_term_dates_are_pointed_out(cast, minibus, sign_in):
     checked = send(sign_in(cast.sbm), minibus.get_absolute_url(), **typed, purpose="Trip")
 
     assert "We don’t have the term dates for Thursday 18 February to Thursday 25 February" in text(checked)
+
+
+def test_the_email_about_all_weeks_still_goes_if_only_the_first_is_moved_and_rejected(cast, swimming, emails_to):
+    first = actions.approve(swimming, by=cast.lender)
+    approved = emails_to(cast.sbm)[-1]
+    first.ends_at = at(14, 13)
+    actions.move(first, seen=first.version, by=cast.sbm)
+
+    actions.reject(first, reason="We need it at midday", by=cast.lender)
+
+    assert Email.objects.get(pk=approved.pk).state == Email.State.QUEUED
+
+
+def test_nothing_is_booked_for_after_its_school_has_closed(cast, draft):
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-21")
+    actions.book(draft(day=27, purpose="While it’s only proposed"), by=cast.sbm)
+    academy = factories.school("Brook Lane Academy", opened_on=date(2027, 1, 22))
+    link = Succession.objects.create(predecessor_id=cast.brook_lane.pk, successor=academy, successor_urn=academy.urn)
+    successions.confirm(link, by=cast.officer)
+
+    actions.book(draft(), until=UNTIL, by=cast.sbm)
+
+    assert days() == ["14 Jan", "21 Jan"]
+    with pytest.raises(ValidationError, match="only be booked until Thursday 21 January 2027"):
+        actions.book(draft(day=22), by=cast.sbm)

@@ -201,3 +201,12 @@ def test_prices_of_a_contract_that_has_ended_stay(cast, member, sign_in, time_ma
     )
     member.refresh_from_db()
     assert member.together_pence == 60000
+
+
+def test_a_contract_that_ends_early_doesnt_count_a_school_that_was_to_join_later(cast, contract, member, join, sign_in):
+    join(contract, cast.brook_lane, cast.lender, starts_on=date(2027, 4, 1))
+    Contract.objects.update(ends_on=date(2027, 4, 1), notice_on=None, renews_on=None)
+
+    shown = sign_in(cast.organiser).get(contract.get_absolute_url()).context
+
+    assert (shown["members"], shown["saving"]) == ([member], 30_000)

@@ -5,15 +5,16 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from clusters.models import HistoryLine
+from clusters.models import HistoryLine, Qualification
 from home.actions import close_group
 from outbox.models import Email
 from resources.cover import actions
 from resources.cover.candidates import asked
 from resources.models import CoverRequest
-from resources.tasks import withdraw_from_closed_schools
+from resources.tasks import warn_of_unqualified_cover, withdraw_from_closed_schools
 from tests import factories
 from tests.closing import IN_MAY, LATER, converts
+from tests.pages import text
 from tests.resources.helpers import at, certify, refusal_of
 
 
@@ -249,3 +250,51 @@ def test_nobody_is_asked_again_in_a_group_that_has_closed(cast, need, site_manag
 
     assert "no other school is asked" in emails_to(cast.sbm)[-1].text
     assert not emails_to(cast.third)
+
+
+@pytest.mark.parametrize("has_account", [True, False])
+def test_both_schools_hear_once_that_whoever_comes_has_lost_the_qualification(
+    cast, request_, site_manager, third, told, sign_in, has_account
+):
+    by_name = certify(name="Sam Roe", school=cast.brook_lane)
+    certify(name="Sam Roe", school=cast.ferndale)
+    who = {"person": site_manager} if has_account else {"name": "Sam Roe"}
+    page = actions.accept(request_, school=cast.brook_lane, **who, by=cast.lender).get_absolute_url()
+    told()
+    warn_of_unqualified_cover()
+    assert told() == {}
+    assert "no longer shows" not in text(sign_in(cast.sbm).get(page))
+
+    (Qualification.objects.get(user=site_manager) if has_account else by_name).delete()
+    warn_of_unqualified_cover()
+    warn_of_unqualified_cover()
+
+    leaders = [cast.member, cast.sbm, cast.organiser, cast.lender]
+    assert {address: len(said) for address, said in told().items()} == {each.email: 1 for each in leaders}
+    assert "no longer shows" in text(sign_in(cast.sbm).get(page))
+    assert "no longer shows" not in text(sign_in(third).get(page))
+
+
+def test_someone_still_hears_that_they_need_not_come_if_the_next_school_withdraws_too(
+    cast, need, site_manager, emails_to
+):
+    cover = actions.ask(need(qualification=""), by=cast.sbm)
+    actions.accept(cover, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    actions.withdraw(cover, reason="Ill", by=cast.lender)
+    actions.accept(cover, school=cast.ferndale, name="Sam Roe", by=cast.third)
+
+    actions.withdraw(cover, reason="Ill too", by=cast.third)
+
+    last = emails_to(site_manager)[-1]
+    assert ("no longer needed" in last.text, last.state) == (True, Email.State.QUEUED)
+
+
+def test_other_schools_still_hear_that_nobody_is_needed_if_accepted_cover_is_cancelled(cast, need, third, emails_to):
+    cover = actions.ask(need(qualification=""), by=cast.sbm)
+    Email.objects.update(state=Email.State.SENT, sent_at=timezone.now())
+    actions.accept(cover, school=cast.brook_lane, name="Sam Roe", by=cast.lender)
+
+    actions.cancel(cover, reason="Ours is back", by=cast.sbm)
+
+    last = emails_to(third)[-1]
+    assert ("Nobody else is needed" in last.text, last.state) == (True, Email.State.QUEUED)
