@@ -11,7 +11,7 @@ from common.money import pounds
 from common.wording import listed
 from funding import emails
 from funding.models import Budget
-from ledger.funds.actions import enter, open_fund
+from ledger.funds.actions import enter, open_fund, rename
 from ledger.models import Fund
 
 
@@ -53,6 +53,8 @@ def change(budget, *, by):
         raise ValidationError({"amount_pence": f"To cover what’s already been awarded, it must be {least} or more."})
     budget.fund = before.fund
     constraints.save(budget)
+    if budget.name != before.name:
+        rename(before.fund, budget.name, by=by)
     if more := budget.amount_pence - before.amount_pence:
         enter(before.fund, pence=more, text="More money to award" if more > 0 else "Less money to award", by=by)
         history.record(f"can award {budget.amount} now: {budget}", by=by, group=before.group, about=budget)

@@ -1,8 +1,10 @@
 """The days by which schools ask, and on which a panel meets."""
 
+from datetime import timedelta
+
 from django.db import models
-from django.db.models import Count, F, Q
-from django.db.models.functions import Coalesce, TruncDate
+from django.db.models import Count, F, Q, Value
+from django.db.models.functions import Coalesce, Least, TruncDate
 from django.db.models.lookups import GreaterThan
 from django.utils import timezone
 
@@ -12,6 +14,7 @@ from common import dates
 
 MEETS_ON = Coalesce(TruncDate("meeting__starts_at", tzinfo=dates.LONDON), "panel_on")
 """`Round.meets_on`, to sort by."""
+TIME_TO_READ = timedelta(days=3)
 
 
 class RoundQuerySet(ScopedQuerySet):
@@ -28,10 +31,13 @@ class RoundQuerySet(ScopedQuerySet):
         return self.filter(Q(meeting=None) | Q(meeting__starts_at__date__gte=timezone.localdate()) | called_off)
 
     def to_read(self):
-        """Those that have closed, with requests that the panel hasn't been told to read."""
+        """Those that have closed, with requests that the panel hasn't been told to read. If the meeting has moved to
+        the last day to ask or before, the panel can't wait for that."""
         today = timezone.localdate()
-        closed = self.filter(closes_on__lt=today, panel_on__gte=today, told_at=None, budget__group__closed_at=None)
-        return closed.to_meet().filter(requests__isnull=False).distinct()
+        soon = Least("closes_on", Value(today + TIME_TO_READ))
+        is_due = Q(closes_on__lt=today) | Q(meeting__starts_at__date__lte=soon, meeting__cancelled_at=None)
+        due = self.filter(is_due, panel_on__gte=today, told_at=None, budget__group__closed_at=None)
+        return due.to_meet().filter(requests__isnull=False).distinct()
 
     def without_a_day(self, groups):
         """Those of open `groups` whose meeting was cancelled, with requests that wait for them."""

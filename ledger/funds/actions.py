@@ -20,6 +20,15 @@ def open_fund(fund, *, by):
 
 
 @transaction.atomic
+def rename(fund, name, *, by):
+    """Call `fund` by another `name`. Raises ValidationError if its group has a fund with that one."""
+    before, fund.name = fund.name, name
+    with constraints.checked(Fund):
+        fund.save(update_fields=["name"])
+    history.record(f"renamed the fund “{before}” to “{fund}”", by=by, group=fund.group, about=fund)
+
+
+@transaction.atomic
 def enter(fund, *, pence, text, by):
     """Enter money that came into `fund` or, if negative, went out of it, such as its opening balance. Raises
     ValidationError if less than that is left."""

@@ -115,3 +115,15 @@ def test_those_told_of_a_wrong_amount_are_told_of_the_right_one(cast, money, sig
     confirm(client, submit(client, "funding:change_budget", money.budget.pk, amount_pence="480000"))
 
     assert "can now award £480,000" in news_to(cast.organiser)[-1]
+
+
+def test_the_fund_takes_the_new_name_of_its_budget(money, cast):
+    cast.cluster.funds.create(name="Fees")
+    money.budget.name = "Fees"
+    with pytest.raises(ValidationError, match="already has a fund with this name"):
+        actions.change(money.budget, by=cast.officer)
+
+    money.budget.name = "Inclusion money"
+    actions.change(money.budget, by=cast.officer)
+
+    assert Budget.objects.get().fund.name == "Inclusion money"

@@ -118,3 +118,17 @@ def test_no_request_goes_to_a_panel_whose_meeting_was_moved_and_is_over(cast, mo
 
     with time_machine.travel(f"{last_day}T10:00Z"), pytest.raises(ValidationError, match="No panel is planned"):
         money.request()
+
+
+def test_the_panel_is_told_to_read_if_its_meeting_moves_to_before_the_last_day_to_ask(money, cast, told):
+    money.sits(cast.lender, cast.brook_lane)
+    money.request()
+    Round.objects.update(meeting=factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-01-18"))
+    told()
+    tell_panels()
+    assert told() == {}
+
+    with time_machine.travel("2027-01-15T10:00Z"):
+        tell_panels()
+
+    assert told()[cast.lender.email] == ["1 request to read before Monday 18 January"]
