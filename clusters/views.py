@@ -181,6 +181,7 @@ def take_out(request, membership):
         happens=[
             *([f"From that day these people no longer represent it in the group: {leaving}"] if leaving else []),
             *members.what_stays_after(membership),
+            "Any meetings that it was to host stay booked there until an organiser moves them",
             "The school’s earlier answers and meetings are kept",
             "Nobody gets an email. Please tell the school yourself",
         ],

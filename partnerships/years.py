@@ -3,6 +3,7 @@
 from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.db.models import Q
+from django.utils import timezone
 
 from common.school_days import year_in_words as label
 from common.school_days import year_of
@@ -16,6 +17,11 @@ def choices(before=0):
     """(year, label) of the school year to come, this one and `before` others, the newest first: for forms."""
     this = year_of()
     return [(year, label(year)) for year in range(this + 1, this - before - 1, -1)]
+
+
+def to_plan():
+    """The school year that people are planning: this one in September and October, and then the next."""
+    return year_of() if timezone.localdate().month in (9, 10) else year_of() + 1
 
 
 def shown(text=""):

@@ -3,10 +3,12 @@
 from collections import Counter
 
 from django import forms
+from django.core.exceptions import ValidationError
 
 from clusters.forms import LEAVE_OUT
 from clusters.lists.forms import ListForm
 from clusters.models import Post
+from clusters.people.forms import NameField
 from clusters.permissions.table import SOLE, Job, job_name
 from common.forms import EmailField
 from common.wording import has_last_name
@@ -38,6 +40,14 @@ class InvitationsForm(ListForm):
 
     def ask_about(self, person):
         super().ask_about(person)
+        try:
+            NameField(required=False).clean(person.name)
+        except ValidationError as error:
+            self.fields[f"name-{person.number}"] = NameField(
+                label=f"What is the name in row {person.number}?",
+                help_text=f"Your list says “{person.name}”. {error.messages[0]}",
+                error_messages={"required": f"Enter the name for row {person.number}, or delete the row"},
+            )
         if not person.job:
             self.fields[f"job-{person.number}"] = forms.ChoiceField(
                 label=f"What is {person.called}’s role?",
@@ -69,7 +79,7 @@ class InvitationsForm(ListForm):
             if not school or not email or job in (None, LEAVE_OUT):
                 self.left_out.append(person.called)
                 continue
-            found[school, job, email] = person.name
+            found[school, job, email] = cleaned.get(f"name-{person.number}", person.name)
         posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
         taken = set(posts.values_list("school", "job", "user__email"))
         self.known = [name or email for (school, job, email), name in found.items() if (school.pk, job, email) in taken]

@@ -47,7 +47,7 @@ def audit(request, audit):
 @requires(Permission.PARTNERSHIP_LEAD, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
 def open_audit(request, group):
     """Ask the schools what they need most."""
-    audit = NeedsAudit(group=group, year=years.year_of() + 1, opened_by=request.user)
+    audit = NeedsAudit(group=group, year=years.to_plan(), opened_by=request.user)
     told = emails.who_is_asked(group)
     return form_page(
         request,

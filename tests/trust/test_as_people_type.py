@@ -230,3 +230,14 @@ def test_people_in_hidden_rows_are_not_invited_without_a_warning(cast, is_hidden
     assert ("hidden or filtered rows" in str(form.errors)) is is_hidden
     assert "Tom Hill" in form.data["text"]
     assert InvitationsForm(form.data, authority=cast.ashworth).errors == {}
+
+
+def test_a_link_in_a_pasted_name_is_not_sent_in_an_invitation(cast):
+    form = invitations(cast, f"School,Name,Email\n{MOSS_BANK},Pay at www.fees.example,a@b.uk")
+    [question] = form.errors
+
+    form.data[question] = "Ann Lee"
+    answered = InvitationsForm(form.data, authority=cast.ashworth)
+
+    assert answered.is_valid()
+    assert [each["name"] for each in answered.invitations] == ["Ann Lee"]

@@ -1,8 +1,10 @@
 """Ask people the day after what they thought of it, and three months later what has changed."""
 
 from django.db import transaction
+from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
+from clusters.models import Post
 from outbox import actions as outbox
 from training.feedback.links import link_to_answer
 from training.models import Feedback, Place, Session
@@ -28,10 +30,11 @@ def answer(place, **said):
 
 
 def _ask(template, session):
-    """Those who are recorded as attended; where nobody is, everyone who had a place."""
+    """Those who are recorded as attended; where nobody is, everyone who had a place. Not those who have left."""
     places = session.places.held().select_related("person", "ticket__user", "course")
     came = places.attended() or places.exclude(attendance=Place.Attendance.ABSENT)
-    for place in came:
+    posts = Post.objects.accepted().filter(user=OuterRef("person"))
+    for place in came.exclude(Exists(posts) & ~Exists(posts.not_ended())):
         if to := [place.person] if place.person else place.guest_email:
             outbox.send(
                 f"training/feedback/emails/{template}",

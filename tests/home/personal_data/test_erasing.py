@@ -323,3 +323,12 @@ def test_someone_who_is_invited_back_during_the_search_is_not_erased(cast, leave
 
     with after_searching_history(invite), pytest.raises(ValidationError, match="has just been invited back"):
         erase(leaver)
+
+
+def test_emails_that_they_sent_dont_keep_an_earlier_address(cast, leaver):
+    leaver.email = "later@schools.example"
+    leaver.save()
+
+    erase(leaver)
+
+    assert not Email.objects.filter(reply_to=EMAIL).exists()

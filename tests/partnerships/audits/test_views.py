@@ -1,6 +1,8 @@
 """The pages of the audit of need: who answers through them, and what they show to whom."""
 
 import pytest
+import time_machine
+from django.contrib.auth import get_user
 from django.urls import reverse
 from django.utils import timezone
 
@@ -135,3 +137,12 @@ def test_the_last_day_can_be_changed_until_the_audit_is_closed(cast, lead, page,
     assert news_to(cast.member)[-1].endswith(f"The last day to answer is now {today}")
     actions.close(answered, by=cast.lead)
     assert actions.CLOSED in text(lead.get(change))
+
+
+@pytest.mark.parametrize("day", ["2027-06-14", "2027-09-13"])
+def test_an_audit_in_summer_or_early_autumn_is_for_the_year_from_that_september(lead, page, day):
+    user = get_user(lead)
+
+    with time_machine.travel(f"{day}T09:00Z"):
+        lead.force_login(user)
+        assert lead.get(page("open_audit")).context["form"]["year"].value() == 2027

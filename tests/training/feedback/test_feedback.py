@@ -92,3 +92,14 @@ def test_people_download_their_feedback(cast, asked, client, sign_in):
     assert "Thank you" in text(press(client, client.get(link_in(email)), worth="yes", useful="The checklist"))
 
     assert "The checklist" in sign_in(cast.member).get("/your-data.json").content.decode()
+
+
+def test_someone_who_has_left_is_not_asked_what_has_changed(cast, asked):
+    event = publish(cast.cluster, by=cast.organiser)
+    for person in (cast.member, cast.sbm):
+        tickets.book(event, [], by=person)
+    assert len(asked(event.session.ends_at + timedelta(hours=18))) == 2
+
+    cast.sbm.posts.update(ends_on=event.session.ends_at.date() + timedelta(days=30))
+
+    assert list(asked(event.session.ends_at + timedelta(days=92))) == [cast.member.email]
