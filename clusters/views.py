@@ -179,11 +179,11 @@ def take_out(request, membership):
         title=f"Remove {member} from {group}",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
-            *([f"From that day these people no longer represent it in the group: {leaving}"] if leaving else []),
+            *([f"Once it has left, these people no longer represent it in the group: {leaving}"] if leaving else []),
             *members.what_stays_after(membership),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "The school’s earlier answers and meetings are kept",
-            "Nobody gets an email. Please tell the school yourself",
+            "Nobody gets an email. Please tell the school and the group’s organisers yourself",
         ],
         button="Remove it",
         stops=True,

@@ -12,7 +12,10 @@ from openpyxl import load_workbook
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
 HIDDEN_ROW = re.compile(rb'<row\s[^<>]*\bhidden="(1|true)"')
-HAS_HIDDEN_ROWS = "Your file has hidden or filtered rows. Check the list in the box, and delete any you don’t want"
+HAS_HIDDEN_ROWS = (
+    "Your file has hidden or filtered rows, which may be in the list below. "
+    "Delete any you don’t want, or paste just the rows you need"
+)
 
 
 def tables_of(file):

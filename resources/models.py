@@ -73,7 +73,8 @@ class ResourceQuerySet(ScopedQuerySet):
         """Those that can be used on `day` at some time from `start` to `end`, unless one booking takes all of it."""
         first, last = (datetime.combine(day, at, dates.LONDON) for at in (start, end))
         whole = Booking.objects.during(first, last).filter(starts_at__lte=first, free_again_at__gte=last)
-        rows = self.exclude(bookings__in=whole)
+        rows = self.annotate(is_owner_closing=Exists(School.objects.gone().filter(pk=OuterRef("owner"))))
+        rows = rows.exclude(bookings__in=whole).exclude(owner__closes_on__lt=day, is_owner_closing=True)
         rows = rows.exclude(gates__valid_until__lt=day).filter(opens_at__lt=end, closes_at__gt=start)
         return rows if day.weekday() < SATURDAY else rows.filter(at_weekends=True)
 
@@ -204,12 +205,13 @@ class Resource(Priced):
         return "\n".join(map(str, self.gates.all()))
 
     def is_gone_on(self, day):
-        """Whether its owner will have closed by `day`. One query, if the register says that it closes before then."""
-        return bool(self.owner.closes_on) and self.owner.closes_on < day and self._is_closure_certain
+        """Whether its owner will have closed by `day`."""
+        return self.is_owner_closing and self.owner.closes_on < day
 
     @cached_property
-    def _is_closure_certain(self):
-        return School.objects.gone().filter(pk=self.owner_id).exists()
+    def is_owner_closing(self):
+        """Whether that is certain. One query if the register gives a day, unless `open_on` has asked."""
+        return bool(self.owner.closes_on) and School.objects.gone().filter(pk=self.owner_id).exists()
 
     def expired_on(self, day):
         """The gates that no longer hold on `day`."""

@@ -44,9 +44,9 @@ class InvitationsForm(ListForm):
             NameField(required=False).clean(person.name)
         except ValidationError as error:
             self.fields[f"name-{person.number}"] = NameField(
-                label=f"What is the name in row {person.number}?",
+                label=f"What is the name of {person.email or 'this person'}?",
                 help_text=f"Your list says “{person.name}”. {error.messages[0]}",
-                error_messages={"required": f"Enter the name for row {person.number}, or delete the row"},
+                error_messages={"required": f"Enter a name in place of “{person.name}”, or delete that row"},
             )
         if not person.job:
             self.fields[f"job-{person.number}"] = forms.ChoiceField(

@@ -236,6 +236,7 @@ def term(request, post):
     if not post.has_term:
         raise PermissionDenied
     _refuse_unless_may_change(request, post)
+    reminder = "60 days before it ends, we tell them, the head teacher, the clerk and the governance officers"
     return form_page(
         request,
         TermForm(request.POST or None, post=post),
@@ -251,13 +252,14 @@ def term(request, post):
         if post.notice_at and not post.is_over
         else [],
         happens=[
-            "60 days before it ends, we tell them, the head teacher, the clerk and the governance officers",
+            "We’ll tell them if the day changes",
+            *([] if post.notice_at else [reminder]),
             "After that day they no longer see the school’s groups, unless the term is renewed in time",
             "A role in a group, such as its chair, goes on until someone ends it",
         ],
         button="Save the term of office",
         refusal=f"This term ended on {dates.day(post.last_day)}. Invite them again." if post.is_over else "",
-        done=f"Saved. We’re telling {post.user}.",
+        done="The term of office is saved.",
         back=reverse("clusters:people", args=[post.school_id]),
         back_name="People and roles",
     )

@@ -54,6 +54,6 @@ def remove(round, *, by):
 
 @transaction.atomic
 def tell_panel(round):
-    """Ask the panel to read what schools have sent, once the last day to ask is over."""
-    if Round.objects.filter(pk=round.pk, told_at=None).update(told_at=timezone.now()):
+    """Ask the panel to read what schools have sent. Once a day at most."""
+    if Round.objects.not_told_today().filter(pk=round.pk).update(told_at=timezone.now()):
         emails.to_read(round)

@@ -36,8 +36,12 @@ class RoundQuerySet(ScopedQuerySet):
         today = timezone.localdate()
         soon = Least("closes_on", Value(today + TIME_TO_READ))
         is_due = Q(closes_on__lt=today) | Q(meeting__starts_at__date__lte=soon, meeting__cancelled_at=None)
-        due = self.filter(is_due, panel_on__gte=today, told_at=None, budget__group__closed_at=None)
-        return due.to_meet().filter(requests__isnull=False).distinct()
+        due = self.not_told_today().filter(is_due, panel_on__gte=today, budget__group__closed_at=None)
+        has_new = Q(told_at=None, requests__isnull=False) | Q(requests__sent_at__gt=F("told_at"))
+        return due.to_meet().filter(has_new).distinct()
+
+    def not_told_today(self):
+        return self.filter(Q(told_at=None) | Q(told_at__date__lt=timezone.localdate()))
 
     def without_a_day(self, groups):
         """Those of open `groups` whose meeting was cancelled, with requests that wait for them."""

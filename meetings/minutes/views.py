@@ -32,7 +32,7 @@ from meetings.schools import rows_of
 NO_ITEMS = "There is nothing on the agenda yet. Add what you talked about to the minutes first."
 REMOVED = "Someone has removed the open line. Press “Save” to keep it, or “Remove it”."
 REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone out. Press “Remove it” to go on."
-HAVE_CHANGED = "The minutes have changed since you opened this page. Please read them again first."
+HAVE_CHANGED = "The minutes have changed since you opened this page, so nothing was done. Read them again first."
 SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
 WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 

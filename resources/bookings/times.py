@@ -243,8 +243,7 @@ def refuse_unless_open(booking):
         raise ValidationError(resource.why_closed)
     refuse_unlikely(booking.starts_at)
     if resource.is_gone_on(ends.date()):
-        last_day = f"{dates.day(resource.owner.closes_on)}, when {resource.owner} closes or becomes a new school"
-        raise ValidationError({"date": f"{resource} can only be booked until {last_day}"})
+        raise ValidationError({"date": f"{resource} can only be booked until {dates.day(resource.owner.closes_on)}"})
     if expired := resource.expired_on(ends.date()):
         raise ValidationError({"date": f"{expired[0]}. Choose a day up to then, or ask {resource.owner} to renew it"})
     is_within_hours = resource.opens_at <= starts.time() and ends.time() <= resource.closes_at

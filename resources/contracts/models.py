@@ -58,7 +58,8 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
         One that leaves and comes back counts once, at its later price."""
         same = ContractMember.objects.filter(contract=OuterRef("pk"), school=OuterRef("members__school"))
         inside = Q(members__ends_on__isnull=True) | Q(members__ends_on__gt=timezone.localdate())
-        inside &= ~Exists(same.filter(starts_on__gt=OuterRef("members__starts_on")))
+        inside &= ~Exists(same.filter(starts_on__gt=OuterRef("members__starts_on"), starts_on__lt=OuterRef("ends_on")))
+        inside &= Q(members__starts_on__lt=F("ends_on"))
         return self.annotate(
             member_count=Count("members", filter=inside),
             alone_total=Coalesce(Sum("members__alone_pence", filter=inside), 0),
@@ -226,7 +227,8 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
     def for_listing(self):
         """With `comes_back_on`, the day on which a school that left joins again."""
         later = ContractMember.objects.filter(contract=OuterRef("contract"), school=OuterRef("school"))
-        later = later.filter(starts_on__gt=OuterRef("starts_on")).order_by("starts_on").values("starts_on")
+        later = later.filter(starts_on__gt=OuterRef("starts_on"), starts_on__lt=F("contract__ends_on"))
+        later = later.order_by("starts_on").values("starts_on")
         members = self.select_related("school").annotate(comes_back_on=Subquery(later[:1]))
         return members.order_by("school__name", "school__urn", "starts_on")
 

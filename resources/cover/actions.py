@@ -90,7 +90,7 @@ def withdraw(cover, *, reason, by):
         raise ValidationError("This cover has begun or was cancelled. Speak to the school that asked.")
     lender = cover.lender
     _record(f"can’t cover for {cover.school} after all: {cover}", cover, lender, by=by)
-    outbox.withdraw(about=cover, but=[emails.WITHDRAWN])
+    outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if cover.group.is_closed else [emails.WITHDRAWN])
     emails.withdrawn(cover, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
     cover.person_name = ""

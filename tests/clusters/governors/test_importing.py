@@ -196,8 +196,10 @@ def test_a_start_that_is_left_out_is_said(cast, sign_in, page):
     assert "already had this role before 1 September 2026" in words(press(client, client.get(page), text=pasted))
 
 
-def test_a_list_does_not_undo_a_resignation(cast, sign_in, page):
-    people.end(cast.governor.posts.get(), ends_on=date(2027, 1, 1), by=cast.governor)
+@pytest.mark.parametrize("term_ends_on", [None, date(2027, 1, 1)])
+def test_a_list_does_not_undo_a_resignation(cast, sign_in, page, term_ends_on):
+    cast.governor.posts.update(ends_on=term_ends_on)
+    people.leave(cast.governor.posts.get(), successors={}, ends_on=date(2027, 1, 1), by=cast.governor)
     client, row = sign_in(cast.officer), f"Moss Bank,,{cast.governor.email},Parent,,31/08/2030,,,"
 
     checked = press(client, client.get(page), text=f"{HEADINGS}\n{row}")

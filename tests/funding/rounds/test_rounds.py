@@ -128,7 +128,13 @@ def test_the_panel_is_told_to_read_if_its_meeting_moves_to_before_the_last_day_t
     tell_panels()
     assert told() == {}
 
-    with time_machine.travel("2027-01-15T10:00Z"):
+    with time_machine.travel("2027-01-15T10:00Z") as clock:
         tell_panels()
+        assert told()[cast.lender.email] == ["1 request to read before Monday 18 January"]
+        money.request()
+        told()
+        for _ in range(3):
+            clock.shift(timedelta(days=1))
+            tell_panels()
 
-    assert told()[cast.lender.email] == ["1 request to read before Monday 18 January"]
+    assert told()[cast.lender.email] == ["2 requests to read before Monday 18 January"]

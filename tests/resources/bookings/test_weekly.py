@@ -1,6 +1,6 @@
 """Bookings that repeat every week through a term."""
 
-from datetime import date
+from datetime import date, time
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -14,7 +14,7 @@ from resources.bookings import actions
 from resources.home import waiting_for
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import confirm, hidden, send, text
+from tests.pages import confirm, hidden, queries, send, text
 from tests.resources.helpers import at, boxes, page
 
 UNTIL = date(2027, 2, 12)
@@ -138,7 +138,7 @@ def test_the_email_about_all_weeks_still_goes_if_only_the_first_is_moved_and_rej
     assert Email.objects.get(pk=approved.pk).state == Email.State.QUEUED
 
 
-def test_nothing_is_booked_for_after_its_school_has_closed(cast, draft):
+def test_nothing_is_booked_for_after_its_school_has_closed(cast, draft, minibus, sign_in):
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-21")
     actions.book(draft(day=27, purpose="While it’s only proposed"), by=cast.sbm)
     academy = factories.school("Brook Lane Academy", opened_on=date(2027, 1, 22))
@@ -148,5 +148,19 @@ def test_nothing_is_booked_for_after_its_school_has_closed(cast, draft):
     actions.book(draft(), until=UNTIL, by=cast.sbm)
 
     assert days() == ["14 Jan", "21 Jan"]
+    assert [Resource.objects.open_on(date(2027, 1, day), time(13), time(14)).count() for day in (21, 22)] == [1, 0]
+    assert "only be booked until" in text(sign_in(cast.sbm).get(minibus.get_absolute_url()))
     with pytest.raises(ValidationError, match="only be booked until Thursday 21 January 2027"):
         actions.book(draft(day=22), by=cast.sbm)
+
+
+def test_things_of_a_school_that_may_close_take_no_more_queries_to_find(cast, minibus, share, sign_in):
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-12")
+    client, address = sign_in(cast.sbm), "/resources/?day=2027-01-14&part=morning"
+    assert "Minibus" in text(client.get(address))
+    with_one = queries(client, address)
+
+    for number in range(4):
+        share(name=f"Minibus {number}")
+
+    assert queries(client, address) == with_one

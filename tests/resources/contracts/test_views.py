@@ -210,3 +210,4 @@ def test_a_contract_that_ends_early_doesnt_count_a_school_that_was_to_join_later
     shown = sign_in(cast.organiser).get(contract.get_absolute_url()).context
 
     assert (shown["members"], shown["saving"]) == ([member], 30_000)
+    assert Contract.objects.with_totals().get().member_count == 1
