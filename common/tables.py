@@ -5,9 +5,12 @@ import io
 import re
 import zipfile
 from itertools import islice
+from xml.parsers.expat import ExpatError
 
 from django.core.exceptions import ValidationError
 from openpyxl import load_workbook
+
+from common import untrusted_xml
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
@@ -57,7 +60,7 @@ def _sheets(content):
         with zipfile.ZipFile(io.BytesIO(content)) as packed:
             if sum(part.file_size for part in packed.infolist()) > MOST_UNPACKED:
                 raise ValidationError("The file is too large. Choose a smaller one")
-        book = load_workbook(io.BytesIO(content), read_only=True, data_only=True)
+            book = load_workbook(_checked(packed), read_only=True, data_only=True)
         sheets = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
@@ -66,6 +69,21 @@ def _sheets(content):
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
         raise ValidationError(CHOOSE) from broken
+
+
+def _checked(packed):
+    """A copy of the workbook `packed` that holds only XML which is safe to read. Other parts, such as pictures, are
+    left empty, whatever they're called."""
+    checked = io.BytesIO()
+    with zipfile.ZipFile(checked, "w") as copy:
+        for name in set(packed.namelist()):
+            part = packed.read(name)
+            try:
+                untrusted_xml.parser(refusal=CHOOSE).Parse(part, True)
+            except ExpatError:
+                part = b""
+            copy.writestr(name, part)
+    return checked
 
 
 def _whole(rows):

@@ -16,6 +16,7 @@ from django.core.files import File
 from pypdf import PdfReader
 from pypdf.generic import IndirectObject, StreamObject
 
+from common import untrusted_xml
 from documents.antivirus import refuse_virus
 
 MOST_BYTES = 20_000_000
@@ -73,7 +74,6 @@ CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then ch
 
 UNREADABLE = (NotImplementedError, RuntimeError, EOFError, LookupError, OSError, ValueError, lzma.LZMAError, zlib.error)
 """What reading a damaged ZIP file raises. NotImplementedError means an unknown kind of compression."""
-LONGEST_NAMESPACE = 300
 MOST_UNPACKED, MOST_XML, MOST_PARTS = 300_000_000, 20_000_000, 10_000
 OLE = bytes.fromhex("d0cf11e0a1b11ae1")
 """How every part begins that holds Office macros or an object of another program, whatever the part is called."""
@@ -218,11 +218,9 @@ class _XMLReader:
 
     def read(self, part, *, is_xml):
         """Raise ValidationError for what is REFUSED in `part`. Any may be XML; one that says so in its name must be."""
-        parser = expat.ParserCreate(namespace_separator="}", intern=None)
+        parser = untrusted_xml.parser(refusal=CANT_BE_CHECKED)
         parser.StartElementHandler, parser.EndElementHandler = self.start, self.end
         parser.CharacterDataHandler, parser.buffer_text = self.data, True
-        parser.StartDoctypeDeclHandler, parser.SkippedEntityHandler = self.doctype, self.unknown_entity
-        parser.StartNamespaceDeclHandler = self.namespace
         try:
             while piece := part.read(1_000_000):
                 parser.Parse(piece)
@@ -233,19 +231,6 @@ class _XMLReader:
         except expat.ExpatError:
             if is_xml:
                 raise
-
-    def doctype(self, name, system_id, public_id, has_declarations):
-        """Entities and default attributes can make a short text take minutes to read."""
-        if has_declarations:
-            raise ValidationError(CANT_BE_CHECKED)
-
-    def unknown_entity(self, name, is_parameter):
-        raise ValidationError(CANT_BE_CHECKED)
-
-    def namespace(self, prefix, address):
-        """The parser repeats it in the name of every element."""
-        if len(address or "") > LONGEST_NAMESPACE:
-            raise ValidationError(CANT_BE_CHECKED)
 
     def start(self, tag, attributes):
         element = _without_namespace(tag)

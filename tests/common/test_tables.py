@@ -1,0 +1,39 @@
+"""Uploaded spreadsheets are read without trusting them."""
+
+import io
+import zipfile
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from common.tables import tables_of
+from tests.documents.files import spreadsheet
+
+
+def with_part(name, change):
+    """A spreadsheet of one cell, whose part `name` is what `change` makes of it."""
+    with zipfile.ZipFile(spreadsheet([["Moss Bank"]])) as packed:
+        parts = {each: packed.read(each) for each in packed.namelist()}
+    parts[name], file = change(parts.get(name)), io.BytesIO()
+    with zipfile.ZipFile(file, "w") as packed:
+        for each, content in parts.items():
+            packed.writestr(each, content)
+    return SimpleUploadedFile("list.xlsx", file.getvalue())
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda xml: xml.replace(b"</worksheet>", b'<w xmlns="%s"/></worksheet>' % (b"u" * 301)),
+        lambda xml: xml.replace(b"<worksheet", b'<!DOCTYPE w [<!ATTLIST p a CDATA "1">]><worksheet'),
+    ],
+    ids=["a long namespace", "default attributes"],
+)
+def test_a_sheet_that_could_grow_as_it_is_read_is_refused(change):
+    with pytest.raises(ValidationError, match="Choose a CSV or XLSX file"):
+        tables_of(with_part("xl/worksheets/sheet1.xml", change))
+
+
+def test_a_picture_doesnt_stop_a_sheet_being_read():
+    assert list(tables_of(with_part("xl/media/logo.png", lambda _: b"\x89PNG\r\n"))) == [[("Moss Bank",)]]
