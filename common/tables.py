@@ -10,7 +10,7 @@ from xml.parsers.expat import ExpatError
 from django.core.exceptions import ValidationError
 from openpyxl import load_workbook
 
-from common import untrusted_xml
+from common import untrusted
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
@@ -39,7 +39,7 @@ def has_hidden_rows(file):
     try:
         with zipfile.ZipFile(file) as packed:
             sheets = [name for name in set(packed.namelist()) if name.startswith("xl/worksheets/")]
-            return any(HIDDEN_ROW.search(packed.read(name)) for name in sheets)
+            return any(HIDDEN_ROW.search(untrusted.unpack(packed, name)) for name in sheets)
     except Exception as broken:  # as in `_sheets`
         raise ValidationError(CHOOSE) from broken
 
@@ -74,12 +74,13 @@ def _sheets(content):
 def _checked(packed):
     """A copy of the workbook `packed` that holds only XML which is safe to read. Other parts, such as pictures, are
     left empty, whatever they're called."""
+    untrusted.refuse_other_compression(packed)
     checked = io.BytesIO()
     with zipfile.ZipFile(checked, "w") as copy:
         for name in set(packed.namelist()):
-            part = packed.read(name)
+            part = untrusted.unpack(packed, name)
             try:
-                untrusted_xml.parser(refusal=CHOOSE).Parse(part, True)
+                untrusted.xml_parser(refusal=CHOOSE).Parse(part, True)
             except ExpatError:
                 part = b""
             copy.writestr(name, part)

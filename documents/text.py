@@ -9,6 +9,7 @@ import zipfile
 from defusedxml import ElementTree
 from pypdf import PdfReader
 
+from common import untrusted
 from common.storage import FilesAwayError
 
 logger = logging.getLogger(__name__)
@@ -59,6 +60,9 @@ def _of_text(file):
 
 def _of_office(file):
     with zipfile.ZipFile(file) as packed:
+        for name in packed.namelist():
+            if name == STYLES or PARTS.fullmatch(name):  # those of a workbook weren't checked when it was uploaded
+                untrusted.xml_parser(refusal=f"{name} isn’t safe to read").Parse(untrusted.unpack(packed, name))
         styles = _styles_in(packed)
         for name in packed.namelist():
             if PARTS.fullmatch(name):

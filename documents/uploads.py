@@ -2,7 +2,6 @@
 nothing in it may run or be loaded from elsewhere when a reader opens it."""
 
 import io
-import lzma
 import re
 import unicodedata
 import zipfile
@@ -16,7 +15,7 @@ from django.core.files import File
 from pypdf import PdfReader
 from pypdf.generic import IndirectObject, StreamObject
 
-from common import untrusted_xml
+from common import untrusted
 from documents.antivirus import refuse_virus
 
 MOST_BYTES = 20_000_000
@@ -72,7 +71,7 @@ LOCKED = "The PDF needs a password. Save it without one, then choose it again"
 TOO_LONG = "The file is too long to be checked. Split it, or save it as a PDF, then choose that"
 CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
 
-UNREADABLE = (NotImplementedError, RuntimeError, EOFError, LookupError, OSError, ValueError, lzma.LZMAError, zlib.error)
+UNREADABLE = (NotImplementedError, RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
 """What reading a damaged ZIP file raises. NotImplementedError means an unknown kind of compression."""
 MOST_UNPACKED, MOST_XML, MOST_PARTS = 300_000_000, 20_000_000, 10_000
 OLE = bytes.fromhex("d0cf11e0a1b11ae1")
@@ -189,6 +188,7 @@ def _check_package(file, kind, ending):
 def _refuse_what_runs(packed, reader, ending=""):
     """Raise ValidationError for macros, objects, commands and what is loaded from elsewhere, also in a file that is
     packed inside: that has no `ending`. Raises BadZipFile for one that would unpack to too much."""
+    untrusted.refuse_other_compression(packed)
     parts = packed.infolist()
     names = {part.filename.lower() for part in parts}
     if len(names) < len(parts) or len(parts) > MOST_PARTS or sum(part.file_size for part in parts) > MOST_UNPACKED:
@@ -206,7 +206,7 @@ def _refuse_what_runs(packed, reader, ending=""):
         if begins.startswith(b"PK\x03\x04"):
             if not ending or part.file_size > MOST_BYTES:
                 raise ValidationError(MACROS)
-            with zipfile.ZipFile(io.BytesIO(packed.read(part))) as inner:
+            with zipfile.ZipFile(io.BytesIO(untrusted.unpack(packed, part.filename))) as inner:
                 _refuse_what_runs(inner, reader)
 
 
@@ -218,7 +218,7 @@ class _XMLReader:
 
     def read(self, part, *, is_xml):
         """Raise ValidationError for what is REFUSED in `part`. Any may be XML; one that says so in its name must be."""
-        parser = untrusted_xml.parser(refusal=CANT_BE_CHECKED)
+        parser = untrusted.xml_parser(refusal=CANT_BE_CHECKED)
         parser.StartElementHandler, parser.EndElementHandler = self.start, self.end
         parser.CharacterDataHandler, parser.buffer_text = self.data, True
         try:

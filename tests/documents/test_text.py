@@ -62,3 +62,10 @@ def test_a_file_whose_styles_could_exhaust_a_worker_is_not_read(styles):
     parts = {"word/document.xml": "<p>Tom</p>", "word/styles.xml": styles}
 
     assert text_of(Paper(file=ContentFile(files.docx(parts=parts), name="notes.docx"), file_name="notes.docx")) == ""
+
+
+@pytest.mark.parametrize(("length", "words"), [(300, "Budget"), (301, "")])
+def test_a_workbook_with_a_very_long_namespace_is_not_read(length, words):
+    content = files.package({"xl/sharedStrings.xml": f'<sst xmlns="{"u" * length}"><si>Budget</si></sst>'})
+
+    assert text_of(Paper(file=ContentFile(content, name="sums.xlsx"), file_name="sums.xlsx")) == words

@@ -269,3 +269,12 @@ def test_a_document_in_an_unknown_encoding_is_refused_kindly():
         checked("minutes.docx", content)
 
     assert refusal.value.messages == [disguised("docx")]
+
+
+def test_a_part_whose_compression_has_no_limit_is_refused():
+    content = io.BytesIO(docx())
+    with zipfile.ZipFile(content, "a", zipfile.ZIP_BZIP2) as file:
+        file.writestr("word/notes.xml", "<x/>")
+
+    with pytest.raises(ValidationError, match="is not a DOCX file"):
+        checked("minutes.docx", content.getvalue())

@@ -1,5 +1,6 @@
-"""Read the XML in an upload, refusing what lets a short text take minutes or gigabytes to read."""
+"""Read an uploaded ZIP file and its XML, refusing what lets a small file take minutes or gigabytes to read."""
 
+import zipfile
 from xml.parsers import expat
 
 from django.core.exceptions import ValidationError
@@ -7,7 +8,20 @@ from django.core.exceptions import ValidationError
 LONGEST_NAMESPACE = 300
 
 
-def parser(*, refusal):
+def refuse_other_compression(packed):
+    """Raise BadZipFile unless `packed` is compressed as office programs do it. Python unpacks the other kinds without
+    a limit."""
+    if {part.compress_type for part in packed.infolist()} - {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED}:
+        raise zipfile.BadZipFile("A part is neither stored nor deflated")
+
+
+def unpack(packed, name):
+    """The part `name`. Unlike `ZipFile.read`, this stops unpacking at the size that the part claims to have."""
+    with packed.open(name) as part:
+        return part.read(packed.getinfo(name).file_size)
+
+
+def xml_parser(*, refusal):
     """An expat parser that raises ValidationError(`refusal`) for entities, default attributes and long namespaces.
     defusedxml stops only the first of these."""
 
