@@ -36,12 +36,9 @@ def has_hidden_rows(file):
     file.seek(0)
     if file.read(2) != b"PK":
         return False
-    try:
-        with zipfile.ZipFile(file) as packed:
-            sheets = [name for name in set(packed.namelist()) if name.startswith("xl/worksheets/")]
-            return any(HIDDEN_ROW.search(untrusted.unpack(packed, name)) for name in sheets)
-    except Exception as broken:  # as in `_sheets`
-        raise ValidationError(CHOOSE) from broken
+    with zipfile.ZipFile(file) as packed:
+        sheets = [name for name in set(packed.namelist()) if name.startswith("xl/worksheets/")]
+        return any(HIDDEN_ROW.search(untrusted.unpack(packed, name)) for name in sheets)
 
 
 def rows_of(text):

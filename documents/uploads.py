@@ -71,8 +71,8 @@ LOCKED = "The PDF needs a password. Save it without one, then choose it again"
 TOO_LONG = "The file is too long to be checked. Split it, or save it as a PDF, then choose that"
 CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
 
-UNREADABLE = (NotImplementedError, RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
-"""What reading a damaged ZIP file raises. NotImplementedError means an unknown kind of compression."""
+UNREADABLE = (RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
+"""What reading a damaged ZIP file raises."""
 MOST_UNPACKED, MOST_XML, MOST_PARTS = 300_000_000, 20_000_000, 10_000
 OLE = bytes.fromhex("d0cf11e0a1b11ae1")
 """How every part begins that holds Office macros or an object of another program, whatever the part is called."""

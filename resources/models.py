@@ -210,7 +210,7 @@ class Resource(Priced):
 
     @cached_property
     def is_owner_closing(self):
-        """Whether that is certain. One query if the register gives a day, unless `open_on` has asked."""
+        """Whether its owner is certain to close. One query if the register gives a day, unless `open_on` has asked."""
         return bool(self.owner.closes_on) and School.objects.gone().filter(pk=self.owner_id).exists()
 
     def expired_on(self, day):

@@ -32,7 +32,7 @@ class RoundQuerySet(ScopedQuerySet):
 
     def to_read(self):
         """Those that have closed, with requests that the panel hasn't been told to read. If the meeting has moved to
-        the last day to ask or before, the panel can't wait for that."""
+        the last day to ask or before, the panel is told TIME_TO_READ before it meets."""
         today = timezone.localdate()
         soon = Least("closes_on", Value(today + TIME_TO_READ))
         is_due = Q(closes_on__lt=today) | Q(meeting__starts_at__date__lte=soon, meeting__cancelled_at=None)

@@ -120,7 +120,8 @@ def withdraw_with_person(cover):
 
 @transaction.atomic
 def warn_of_qualification(cover):
-    """Tell both schools, once, that whoever comes may lack the qualification. They decide: it may only be renamed."""
+    """Tell both schools, once, that whoever comes may lack the qualification. The cover stays booked, because
+    someone may only have corrected a name on the record."""
     cover = CoverRequest.objects.locked(cover)
     if cover.lacks_qualification():
         emails.unqualified(cover)

@@ -98,9 +98,9 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def whose_person_leaves(self):
         """Those whose person will have left the school that was to send them."""
-        there = Post.objects.of_staff().on(OuterRef("day")).filter(user=OuterRef("person"), school=OuterRef("lender"))
-        promised = self.still_needed().alias(day=TruncDate("ends_at", tzinfo=dates.LONDON))
-        return promised.filter(~Exists(there), person__isnull=False)
+        there = Post.objects.of_staff().on(OuterRef("last_day"))
+        there = there.filter(user=OuterRef("person"), school=OuterRef("lender"))
+        return self.still_needed().alias(**DAYS).filter(~Exists(there), person__isnull=False)
 
     def whose_person_is_unqualified(self):
         """Those that aren't over, and whose person is no longer recorded as holding the qualification asked for."""

@@ -6,21 +6,16 @@ import zipfile
 
 import pytest
 from django.core.exceptions import ValidationError
-from django.core.files.uploadedfile import SimpleUploadedFile
 
 from common.tables import tables_of
-from tests.documents.files import spreadsheet
+from tests.documents.files import package, spreadsheet, upload
 
 
 def with_part(name, change):
     """A spreadsheet of one cell, whose part `name` is what `change` makes of it."""
     with zipfile.ZipFile(spreadsheet([["Moss Bank"]])) as packed:
         parts = {each: packed.read(each) for each in packed.namelist()}
-    parts[name], file = change(parts.get(name)), io.BytesIO()
-    with zipfile.ZipFile(file, "w") as packed:
-        for each, content in parts.items():
-            packed.writestr(each, content)
-    return SimpleUploadedFile("list.xlsx", file.getvalue())
+    return upload("list.xlsx", package(parts | {name: change(parts.get(name))}))
 
 
 @pytest.mark.parametrize(
@@ -50,7 +45,7 @@ def test_a_part_that_lies_about_its_size_is_not_unpacked(method):
     tracemalloc.start()
     try:
         with pytest.raises(ValidationError, match="Choose a CSV or XLSX file"):
-            tables_of(SimpleUploadedFile("list.xlsx", file.getvalue()))
+            tables_of(upload("list.xlsx", file.getvalue()))
         assert tracemalloc.get_traced_memory()[1] < 10_000_000
     finally:
         tracemalloc.stop()

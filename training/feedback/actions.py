@@ -34,7 +34,8 @@ def _ask(template, session):
     places = session.places.held().select_related("person", "ticket__user", "course")
     came = places.attended() or places.exclude(attendance=Place.Attendance.ABSENT)
     posts = Post.objects.accepted().filter(user=OuterRef("person"))
-    for place in came.exclude(Exists(posts) & ~Exists(posts.not_ended())):
+    has_left = Exists(posts) & ~Exists(posts.not_ended())
+    for place in came.exclude(has_left):
         if to := [place.person] if place.person else place.guest_email:
             outbox.send(
                 f"training/feedback/emails/{template}",

@@ -263,5 +263,9 @@ def test_minutes_that_changed_while_the_page_was_open_are_not_shared(cast, sign_
     asked = client.get(reverse("meetings:share_minutes", args=[begun.pk]))
     write(begun, {begun.agenda.first().pk: ("Tom spoke.", "Tom resigned.")}, by=cast.organiser)
 
-    assert "The minutes have changed" in words(press(client, asked))
+    asked_again = press(client, asked)
+
+    assert "The minutes have changed" in words(asked_again)
     assert not cast.cluster.documents.exists()
+    press(client, asked_again)
+    assert cast.cluster.documents.exists()
