@@ -43,7 +43,7 @@ def pence_of(text):
     Raises TooFine for more than two decimals and NotAnAmount for anything else that is no amount.
     """
     found = TYPED.fullmatch(SPACE.sub("", text).replace("£", "", 1))
-    if not found or not (found["pounds"] or found["pence"]):
+    if not found or not (found["pounds"] or found["pence"]) or len(found["pounds"]) > 100:  # int() has a limit
         raise NotAnAmount(text)
     rest = found["pence"] or ""
     if len(rest) > 2:

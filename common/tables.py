@@ -10,9 +10,12 @@ from xml.parsers.expat import ExpatError
 from django.core.exceptions import ValidationError
 from openpyxl import load_workbook
 
-from common import untrusted
+from common import separate, untrusted
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
+MOST_SECONDS = 20
+ZIP = b"PK\x03\x04"
+TOO_MUCH = "The file has more in it than we can read. Save just the sheet you need as a CSV file, then choose that"
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
 HIDDEN_ROW = re.compile(rb'<row\s[^<>]*\bhidden="(1|true)"')
 HAS_HIDDEN_ROWS = (
@@ -27,14 +30,22 @@ def tables_of(file):
     if file.size > MOST_BYTES:
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
-    return map(_whole, _sheets(content)) if content.startswith(b"PK") else [rows_of(_text_of(content))]
+    if not content.startswith(ZIP):
+        text = untrusted.decode(content)
+        if "\0" in text:
+            raise ValidationError(CHOOSE)
+        return [rows_of(text)]
+    try:
+        return map(_whole, separate.call(_sheets, content, seconds=MOST_SECONDS))
+    except separate.StoppedError as stopped:
+        raise ValidationError(TOO_MUCH) from stopped
 
 
 def has_hidden_rows(file):
     """Whether a `file` that `tables_of` has read has rows that Excel doesn't show. They're read like any others, as
     openpyxl only says which they are if it loads the whole workbook."""
     file.seek(0)
-    if file.read(2) != b"PK":
+    if file.read(len(ZIP)) != ZIP:
         return False
     with zipfile.ZipFile(file) as packed:
         sheets = [name for name in set(packed.namelist()) if name.startswith("xl/worksheets/")]
@@ -52,20 +63,32 @@ def rows_of(text):
         raise ValidationError(CHOOSE) from broken
 
 
+def without_empty_end(row):
+    """`row` up to its last cell with a value. Formatting a whole row can add thousands of empty ones."""
+    end = len(row)
+    while end and row[end - 1] in (None, ""):
+        end -= 1
+    return row[:end]
+
+
 def _sheets(content):
     try:
         with zipfile.ZipFile(io.BytesIO(content)) as packed:
             if sum(part.file_size for part in packed.infolist()) > MOST_UNPACKED:
-                raise ValidationError("The file is too large. Choose a smaller one")
+                raise ValidationError(TOO_MUCH)
             book = load_workbook(_checked(packed), read_only=True, data_only=True)
         sheets = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
-        return [list(islice(sheet.values, 2 * MOST_ROWS)) for sheet in sheets]
-    except ValidationError:
+        tables = [list(map(without_empty_end, islice(sheet.values, 2 * MOST_ROWS))) for sheet in sheets]
+    except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
         raise ValidationError(CHOOSE) from broken
+    # Any number of cells can share one long text.
+    if sum(1 + len(str(cell or "")) for rows in tables for row in rows for cell in row or [""]) > MOST_BYTES:
+        raise ValidationError(TOO_MUCH)
+    return tables
 
 
 def _checked(packed):
@@ -75,10 +98,11 @@ def _checked(packed):
     checked = io.BytesIO()
     with zipfile.ZipFile(checked, "w") as copy:
         for name in set(packed.namelist()):
-            part = untrusted.unpack(packed, name)
+            part = b"" if name.startswith("xl/media/") else untrusted.unpack(packed, name)
             try:
                 untrusted.xml_parser(refusal=CHOOSE).Parse(part, True)
-            except ExpatError:
+            except ExpatError as problem:
+                untrusted.raise_if_out_of_memory(problem)
                 part = b""
             copy.writestr(name, part)
     return checked
@@ -88,16 +112,3 @@ def _whole(rows):
     if any(any(row) for row in rows[MOST_ROWS:]):  # some programs write empty rows up to the millionth
         raise ValidationError("The file has more than 5,000 rows. Choose a shorter one")
     return rows[:MOST_ROWS]
-
-
-def _text_of(content):
-    if content.startswith((b"\xff\xfe", b"\xfe\xff")):
-        text = content.decode("utf-16", "replace")
-    else:
-        try:
-            text = content.decode("utf-8-sig")
-        except UnicodeDecodeError:
-            text = content.decode("cp1252", "replace")
-    if "\0" in text:
-        raise ValidationError(CHOOSE)
-    return text

@@ -1,4 +1,4 @@
-"""Read an uploaded ZIP file and its XML, refusing what lets a small file take minutes or gigabytes to read."""
+"""Read uploaded text, ZIP files and XML, refusing what lets a small file take minutes or gigabytes to read."""
 
 import zipfile
 from xml.parsers import expat
@@ -41,3 +41,19 @@ def xml_parser(*, refusal):
     made.StartNamespaceDeclHandler = check_namespace
     made.SkippedEntityHandler = refuse
     return made
+
+
+def raise_if_out_of_memory(problem):
+    """Raise MemoryError if that caused the ExpatError `problem`, which mustn't be taken to mean "this isn't XML"."""
+    if problem.code == expat.errors.codes[expat.errors.XML_ERROR_NO_MEMORY]:
+        raise MemoryError from problem
+
+
+def decode(content):
+    """The bytes `content` as text: UTF-8 or, as programs on Windows write it, UTF-16 or Windows-1252."""
+    if content.startswith((b"\xff\xfe", b"\xfe\xff")):
+        return content.decode("utf-16", "replace")
+    try:
+        return content.decode("utf-8-sig")
+    except UnicodeDecodeError:
+        return content.decode("cp1252", "replace")

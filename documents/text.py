@@ -9,13 +9,14 @@ import zipfile
 from defusedxml import ElementTree
 from pypdf import PdfReader
 
-from common import untrusted
+from common import separate, untrusted
 from common.storage import FilesAwayError
 
 logger = logging.getLogger(__name__)
 
 MOST_CHARACTERS = 200_000
 MOST_SECONDS = 20
+SECONDS_TO_FINISH = 5  # the page or paragraph that is being read when the time is up
 # The parts that hold the words of each kind of Office file, and the elements that are paragraphs.
 PARTS = re.compile(r"word/document\.xml|ppt/slides/slide\d+\.xml|xl/sharedStrings\.xml|content\.xml")
 PARAGRAPHS = {"p", "h", "si"}
@@ -31,21 +32,30 @@ GAPS = {"tab": " ", "s": " ", "br": "\n", "cr": "\n", "line-break": "\n", "noBre
 
 def text_of(stored):
     """The words in a StoredFile, as far as they are found in 20 seconds; empty for pictures and what can't be read."""
-    reader = {"PDF": _of_pdf, "TXT": _of_text, "CSV": _of_text}.get(stored.kind, _of_office)
     if stored.kind in {"PNG", "JPG", "JPEG"}:
         return ""
-    words, length, until = [], 0, time.monotonic() + MOST_SECONDS
     try:
         with stored.file.open() as file:
-            for piece in reader(io.BytesIO(file.read())):
-                words.append(" ".join(piece.replace("\0", "").split()))
-                length += len(words[-1])
-                if length > MOST_CHARACTERS or time.monotonic() > until:
-                    break
+            return separate.call(_read, file.read(), stored.kind, seconds=MOST_SECONDS + SECONDS_TO_FINISH)
     except FilesAwayError:
         raise
     except Exception:  # whatever is wrong with it: the file can still be read by people
         logger.exception("The words of %s %s can't be read.", stored._meta.label, stored.pk)
+        return ""
+
+
+def _read(content, kind):
+    reader = {"PDF": _of_pdf, "TXT": _of_text, "CSV": _of_text}.get(kind, _of_office)
+    words, length, until = [], 0, time.monotonic() + MOST_SECONDS
+    try:
+        for piece in reader(io.BytesIO(content)):
+            words.append(" ".join(piece[:MOST_CHARACTERS].replace("\0", "").split()))
+            length += len(words[-1])
+            if length > MOST_CHARACTERS or time.monotonic() > until:
+                break
+    except Exception:
+        if not length:  # otherwise keep the pages before a damaged one
+            raise
     return "\n".join(filter(None, words))[:MOST_CHARACTERS]
 
 
@@ -55,7 +65,7 @@ def _of_pdf(file):
 
 
 def _of_text(file):
-    yield file.read().decode("utf-8-sig", errors="replace")
+    yield untrusted.decode(file.read())
 
 
 def _of_office(file):

@@ -15,10 +15,11 @@ from django.core.files import File
 from pypdf import PdfReader
 from pypdf.generic import IndirectObject, StreamObject
 
-from common import untrusted
+from common import separate, untrusted
 from documents.antivirus import refuse_virus
 
 MOST_BYTES = 20_000_000
+MOST_SECONDS = 20
 LONGEST_NAME = 100
 ENDINGS = "PDF, DOCX, XLSX, PPTX, ODT, ODS, PNG, JPG, TXT or CSV"
 
@@ -139,15 +140,23 @@ def check(file):
     kind = KINDS[ending]
     if not (_has_magic(content, kind.magic) if kind.magic else _is_text(content)):
         raise ValidationError(DISGUISED.format(ending=ending, kind=ending.upper()))
-    if kind.part:
-        _check_package(file, kind, ending)
-    elif ending == "pdf":
-        _check_pdf(content)
-    elif ending == "csv" and re.search(COMMAND, content.decode("latin-1"), re.IGNORECASE):
-        raise ValidationError(STARTS)
+    if kind.part or ending in ("pdf", "csv"):
+        try:
+            separate.call(_look_inside, content, ending, seconds=MOST_SECONDS)
+        except separate.StoppedError as stopped:
+            raise ValidationError(TOO_LONG) from stopped
     refuse_virus(content)
     file.seek(0)
     return Upload(file, name, kind.content_type)
+
+
+def _look_inside(content, ending):
+    if KINDS[ending].part:
+        _check_package(io.BytesIO(content), KINDS[ending], ending)
+    elif ending == "pdf":
+        _check_pdf(content)
+    elif re.search(COMMAND, content.decode("latin-1"), re.IGNORECASE):
+        raise ValidationError(STARTS)
 
 
 def _has_magic(content, magic):
@@ -228,7 +237,8 @@ class _XMLReader:
                 if self.length > MOST_XML:
                     raise ValidationError(TOO_LONG)
             parser.Parse(b"", True)
-        except expat.ExpatError:
+        except expat.ExpatError as problem:
+            untrusted.raise_if_out_of_memory(problem)
             if is_xml:
                 raise
 
@@ -294,7 +304,7 @@ def _packed_objects(content, plain):
                 if length > MOST_XML:
                     raise ValidationError(TOO_LONG)
         return unpacked
-    except ValidationError:
+    except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # whatever is wrong with it
         if b"/ObjStm" in plain or b"/XRef" in plain:

@@ -10,7 +10,9 @@ from openpyxl.cell.cell import ERROR_CODES
 from clusters.forms import LEAVE_OUT
 from clusters.lists import people
 from common.forms import Choice, FormLayout
-from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, rows_of, tables_of
+from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, rows_of, tables_of, without_empty_end
+
+MOST_COLUMNS = 200
 
 
 class ListForm(forms.Form):
@@ -46,7 +48,7 @@ class ListForm(forms.Form):
         super().__init__(data)  # what was in the file is in the text now
         self.authority = authority
         if data is not None and rows:
-            self._read(rows)
+            self._read(rows[: 2 * self.MOST])  # enough to see that there are too many, even below a title
 
     def _read(self, rows):
         rows = people.without_title(rows, self.HEADINGS)
@@ -60,7 +62,7 @@ class ListForm(forms.Form):
             example = next((row[number] for row in rows[has_headings:] if len(row) > number and row[number]), "")
             name = f"column-{number}"
             self.data.setdefault(name, kind)
-            label = f"Column with “{example[:40]}”"
+            label = f"Column with “{example[:40]}”" if example.strip() else f"Column {number + 1} (empty)"
             self.fields[name] = forms.ChoiceField(label=label, choices=self.COLUMNS.items(), required=False)
         columns = [f"column-{number}" for number in range(len(kinds))]
         self.helper = FormLayout(*asked_first, Row(*columns))
@@ -152,4 +154,7 @@ def _rows(data, files):
         lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)
     rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(cell.strip() for cell in row)]
+    rows = [without_empty_end(row) for row in rows]
+    if any(len(row) > MOST_COLUMNS for row in rows):
+        raise ValidationError(f"Your list has more than {MOST_COLUMNS} columns. Delete those that aren’t needed")
     return data, rows

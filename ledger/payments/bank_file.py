@@ -164,7 +164,7 @@ def _amount(cells, columns, number):
             written = cells.get(column)
             try:
                 pence = _pence(written)
-            except NotAnAmount as unreadable:
+            except (NotAnAmount, OverflowError) as unreadable:
                 problem = f"Line {number}: “{written}” isn’t an amount we can read. Write it like 1,250.00"
                 raise ValidationError(problem) from unreadable
             if pence:

@@ -7,22 +7,20 @@
 A second request fills them in, so that a slow calendar never delays the page.
 """
 
-import json
-import subprocess
-import sys
 from datetime import UTC, datetime, timedelta
 from urllib.parse import urlencode
 
-from django.conf import settings
 from django.core.cache import cache
 from django.urls import reverse
 from django.utils import timezone
 
-from common import dates
+from common import dates, separate
 from common.fetching import CannotFetchError, fetch
+from meetings.calendars.busy_times import busy_times
 
 ONE_DAY = timedelta(days=1)
 MOST_SECONDS = 8
+MOST_MEMORY = 2**30
 MOST_AT_ONCE = 2
 MOST_TIMES = 60
 LATEST = datetime(9999, 1, 1, tzinfo=UTC)
@@ -74,15 +72,12 @@ def _read(own, first, last):
     place = next((each for each in places if cache.add(each, True, 30)), None)
     if not place:
         raise UnreadableError
-    reader = [sys.executable, "-m", "meetings.calendars.busy_times", first.isoformat(), last.isoformat()]
-    options = {"cwd": settings.BASE_DIR, "capture_output": True, "check": True, "timeout": MOST_SECONDS}
     try:
-        read = subprocess.run(reader, input=fetch(own.address), **options)  # noqa: S603 - our own program
-    except (CannotFetchError, subprocess.SubprocessError) as problem:
+        return separate.call(busy_times, fetch(own.address), first, last, seconds=MOST_SECONDS, memory=MOST_MEMORY)
+    except (CannotFetchError, separate.StoppedError) as problem:
         raise UnreadableError from problem
     finally:
         cache.delete(place)
-    return [[datetime.fromisoformat(each) for each in times] for times in json.loads(read.stdout)]
 
 
 def _describe_overlap(starts_at, ends_at, taken):

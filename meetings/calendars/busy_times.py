@@ -1,17 +1,12 @@
-"""When the owner of a calendar file is busy. `busy.py` runs this as a program of its own, and stops it if it takes too
+"""When the owner of a calendar file is busy. `busy.py` runs this in a separate process, and stops it if it takes too
 long: a few lines can describe events without end."""
 
-import json
-import resource
-import sys
 from datetime import datetime, time
 
 import recurring_ical_events
 from icalendar import Calendar
 
 from common.dates import LONDON
-
-MOST_MEMORY = 2**30
 
 
 def busy_times(ics, first, last):
@@ -34,10 +29,3 @@ def _moment(value):
     if not isinstance(value, datetime):
         return datetime.combine(value, time(), LONDON)
     return value.astimezone(LONDON) if value.tzinfo else value.replace(tzinfo=LONDON)
-
-
-if __name__ == "__main__":
-    resource.setrlimit(resource.RLIMIT_AS, (MOST_MEMORY, MOST_MEMORY))
-    between = [datetime.fromisoformat(each) for each in sys.argv[1:]]
-    found = busy_times(sys.stdin.buffer.read(), *between)
-    json.dump([[each.isoformat() for each in times] for times in found], sys.stdout)

@@ -161,15 +161,19 @@ class PasteForm(forms.Form):
             self.add_error("file", "Save it as a Word file (DOCX), or paste the text")
         elif not self.errors and not file and not cleaned.get("text"):
             raise ValidationError("Paste your notes, or choose a file")
+        elif file and not self.text_of_file:
+            self.add_error("file", "We couldn’t read any text in this file. Copy your notes and paste them instead")
         return cleaned
 
     @cached_property
+    def text_of_file(self):
+        file = self.cleaned_data["file"]
+        return text_of(Paper(file=file.content, file_name=file.name)) if file else ""
+
+    @property
     def lines(self):
         """What was pasted, and the paragraphs of the file."""
-        file, lines = self.cleaned_data["file"], self.cleaned_data["text"].splitlines()
-        if file:
-            lines += text_of(Paper(file=file.content, file_name=file.name)).splitlines()
-        return lines
+        return self.cleaned_data["text"].splitlines() + self.text_of_file.splitlines()
 
 
 class FoundForm(forms.Form):

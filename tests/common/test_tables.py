@@ -7,6 +7,7 @@ import zipfile
 import pytest
 from django.core.exceptions import ValidationError
 
+from common import tables
 from common.tables import tables_of
 from tests.documents.files import package, spreadsheet, upload
 
@@ -42,10 +43,40 @@ def test_a_part_that_lies_about_its_size_is_not_unpacked(method):
         packed.writestr("[Content_Types].xml", bytes(30_000_000))
         packed.infolist()[0].file_size = 10
 
-    tracemalloc.start()
+    with pytest.raises(ValidationError, match="Choose a CSV or XLSX file"):
+        tables_of(upload("list.xlsx", file.getvalue()))
+    tracemalloc.start()  # it can't see into the process that `tables_of` starts
     try:
         with pytest.raises(ValidationError, match="Choose a CSV or XLSX file"):
-            tables_of(upload("list.xlsx", file.getvalue()))
+            tables._sheets(file.getvalue())
         assert tracemalloc.get_traced_memory()[1] < 10_000_000
     finally:
         tracemalloc.stop()
+
+
+def with_rows(rows):
+    return with_part("xl/worksheets/sheet1.xml", lambda xml: xml.replace(b"</sheetData>", rows + b"</sheetData>"))
+
+
+@pytest.mark.parametrize("rows", [400, 10_000], ids=["too much to hand back", "too much memory"])
+def test_a_small_file_with_millions_of_cells_is_refused(rows):
+    with pytest.raises(ValidationError, match="more in it than we can read"):
+        tables_of(with_rows(b'<row><c r="XFD2"><v>1</v></c></row>' * rows))
+
+
+def test_empty_cells_at_the_end_of_a_row_are_left_out():
+    file = with_rows(b'<row><c r="B2"><v>0</v></c><c r="XFD2"/></row>')
+
+    assert list(tables_of(file)) == [[("Moss Bank",), (None, 0)]]
+
+
+def test_a_logo_from_illustrator_doesnt_stop_a_sheet_being_read():
+    logo = b'<!DOCTYPE svg [<!ENTITY ns_ai "adobe">]><svg/>'
+
+    assert list(tables_of(with_part("xl/media/logo.svg", lambda _: logo))) == [[("Moss Bank",)]]
+
+
+def test_a_csv_file_may_begin_with_the_same_letters_as_a_workbook():
+    file = upload("list.csv", b"PK,Name")
+
+    assert (tables_of(file), tables.has_hidden_rows(file)) == ([[["PK", "Name"]]], False)

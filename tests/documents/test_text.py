@@ -69,3 +69,16 @@ def test_a_workbook_with_a_very_long_namespace_is_not_read(length, words):
     content = files.package({"xl/sharedStrings.xml": f'<sst xmlns="{"u" * length}"><si>Budget</si></sst>'})
 
     assert text_of(Paper(file=ContentFile(content, name="sums.xlsx"), file_name="sums.xlsx")) == words
+
+
+def test_a_text_file_from_windows_keeps_its_accents():
+    file = ContentFile("Siân’s café".encode("cp1252"), name="notes.txt")
+
+    assert text_of(Paper(file=file, file_name="notes.txt")) == "Siân’s café"
+
+
+def test_a_workbook_that_would_use_up_the_memory_is_not_read(caplog):
+    content = files.package({"xl/sharedStrings.xml": "<sst><si>Budget</si>" + "<a>" * 10_000_000})
+
+    assert text_of(Paper(file=ContentFile(content, name="sums.xlsx"), file_name="sums.xlsx")) == ""
+    assert "was stopped" in caplog.text

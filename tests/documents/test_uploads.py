@@ -27,6 +27,7 @@ from tests.documents.files import (
     pdf,
     pptx,
     relation,
+    upload,
     xlsx,
 )
 
@@ -278,3 +279,11 @@ def test_a_part_whose_compression_has_no_limit_is_refused():
 
     with pytest.raises(ValidationError, match="is not a DOCX file"):
         checked("minutes.docx", content.getvalue())
+
+
+@pytest.mark.trial
+def test_a_part_cannot_escape_the_check_by_using_up_its_memory():
+    content = docx(parts={"word/more.dat": "<a>" * 6_000_000 + '<a TargetMode="External"/>'})
+
+    with pytest.raises(ValidationError, match="too long to be checked"):
+        uploads.check(upload("minutes.docx", content))

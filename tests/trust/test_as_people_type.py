@@ -241,3 +241,19 @@ def test_a_link_in_a_pasted_name_is_not_sent_in_an_invitation(cast):
 
     assert answered.is_valid()
     assert [each["name"] for each in answered.invitations] == ["Ann Lee"]
+
+
+def test_a_list_with_hundreds_of_columns_is_refused(cast):
+    form = InvitationsForm(QueryDict("job=teacher&text=" + "a," * 201), authority=cast.ashworth)
+
+    assert "more than 200 columns" in str(form.errors)
+
+
+def test_an_empty_column_is_called_so_and_those_at_the_end_are_left_out(cast):
+    form = InvitationsForm(
+        QueryDict(f"job=teacher&text={MOSS_BANK},,Ann Lee,a@b.uk{',' * 300}"), authority=cast.ashworth
+    )
+
+    labels = [field.label for field in form if field.name.startswith("column-")]
+
+    assert labels[1:] == ["Column 2 (empty)", "Column with “Ann Lee”", "Column with “a@b.uk”"]

@@ -222,3 +222,9 @@ def test_a_workbook_is_not_cut_short_without_a_word():
 
     with pytest.raises(ValidationError, match="more than 5,000 rows"):
         read(workbook(*rows))
+
+
+@pytest.mark.parametrize("amount", [1e308, "5" * 5000], ids=["a number", "a text"])
+def test_an_enormous_amount_is_refused(amount):
+    with pytest.raises(ValidationError, match="isn’t an amount"):
+        read(workbook(["Date", "Amount"], ["14/01/2026", amount]))

@@ -228,3 +228,11 @@ def test_what_is_hidden_or_struck_out_in_word_is_not_taken_over(cast, sign_in, b
 
     assert found.context["forms"][1][0]["text"].value() == "Confidential: £300"
     assert "add it to the minutes as a confidential part" in text(found)
+
+
+def test_a_file_without_text_is_refused_in_words(cast, sign_in, begun):
+    upload = files.upload("scan.docx", word(""))
+
+    refused = sign_in(cast.organiser).post(reverse("meetings:notes_from_word", args=[begun.pk]), {"file": upload})
+
+    assert "We couldn’t read any text in this file" in text(refused)
