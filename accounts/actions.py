@@ -125,8 +125,8 @@ def close_account(user, *, by):
 def reopen_account(user):
     """Let `user`, whose account was closed, sign in again."""
     user = _locked(user.pk)
-    user.is_active = True
-    user.save(update_fields=["is_active"])
+    user.is_active, user.reopened_at = True, timezone.now()
+    user.save(update_fields=["is_active", "reopened_at"])
 
 
 @transaction.atomic

@@ -12,8 +12,9 @@ from outbox.models import label_of
 
 
 class UserQuerySet(models.QuerySet):
-    def who_changed_email_since(self, day):
-        return self.filter(email_changed_at__date__gte=day)
+    def to_invite_again(self, since):
+        """People who got a new address, or whose account was reopened, on the day `since` or later."""
+        return self.filter(Q(email_changed_at__date__gte=since) | Q(reopened_at__date__gte=since))
 
     def who_joined(self):
         """People who took up their invitation and still have an account: the ones who receive emails."""
@@ -59,6 +60,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     name = models.CharField("full name", max_length=120, validators=[refuse_links, refuse_invisible])
     joined_at = models.DateTimeField(null=True, blank=True, editable=False)
     email_changed_at = models.DateTimeField(null=True, blank=True, editable=False)
+    reopened_at = models.DateTimeField(null=True, blank=True, editable=False)
     is_active = models.BooleanField(default=True)
     is_staff = models.BooleanField(default=False)
 

@@ -237,7 +237,7 @@ def take_out(membership, *, ends_on, by):
 
 @transaction.atomic
 def leave(membership, *, ends_on, by):
-    """Let a school leave a group on its own word, and tell the group's organisers; see `take_out`."""
+    """`take_out` a school, and tell the group's organisers."""
     take_out(membership, ends_on=ends_on, by=by)
     emails.school_left(membership, by=by)
 

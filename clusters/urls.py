@@ -62,7 +62,6 @@ urlpatterns = [
     path("requests/<int:pk>/decline/", requests.decline_request, name="decline_request"),
     path("requests/<int:pk>/establish/", requests.establish_request, name="establish_request"),
     path("invited-schools/<int:pk>/", views.school_invitation, name="school_invitation"),
-    path("memberships/<int:pk>/end/", views.take_out, name="take_out"),
     path("memberships/<int:pk>/leader/", partners.invite_leader, name="invite_leader"),
     path("memberships/<int:pk>/representatives/", people.invite_representatives, name="invite_representatives"),
     path("grants/<int:pk>/invite-again/", grants.invite_reader_again, name="invite_reader_again"),

@@ -1,6 +1,6 @@
 """Pages that make and change groups, and say which schools are in them. The page of a group itself is in `home`."""
 
-from django.core.exceptions import PermissionDenied, ValidationError
+from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -14,10 +14,9 @@ from clusters.forms import (
     GroupForm,
     NewGovernorGroupForm,
     PutInForm,
-    TakeOutForm,
     WithdrawForm,
 )
-from clusters.models import Group, HistoryLine, LocalAuthority, Membership, Post, School, SchoolInvitation
+from clusters.models import Group, HistoryLine, LocalAuthority, Post, School, SchoolInvitation
 from clusters.permissions.guard import requires
 from clusters.permissions.table import GOVERNORS, Job, Permission, Profile
 from common import dates
@@ -161,36 +160,6 @@ def _check(group, form, by):
         "happens": [*happens, "To undo it, remove a school on the group’s page"],
         "button": plan.button,
     }
-
-
-@requires(Permission.GROUP_INVITE_SCHOOLS, on=Membership)
-def take_out(request, membership):
-    """End a school's time in a group. Which schools a cluster has is for its council's officers to say."""
-    group, member = membership.group, membership.school
-    if not (group.is_part or member.is_partner or request.user.has_perm(Permission.GROUP_SET_SCHOOLS, group)):
-        raise PermissionDenied
-    posts = members.seated_posts(group, schools=[member])[member]
-    leaving = ", ".join(f"{post.holder} ({post.job_in_text})" for post in posts)
-    refusal = f"{member} left the group on {dates.day(membership.ends_on)}." if membership.is_over else ""
-    return form_page(
-        request,
-        TakeOutForm(request.POST or None, membership=membership),
-        lambda form: actions.take_out(membership, **form.cleaned_data, by=request.user),
-        title=f"Remove {member} from {group}",
-        lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
-        happens=[
-            *([f"Once it has left, these people no longer represent it in the group: {leaving}"] if leaving else []),
-            *members.what_stays_after(membership),
-            "Any meetings that it was to host stay booked there until an organiser moves them",
-            "The school’s earlier answers and meetings are kept",
-            "Nobody gets an email. Please tell the school and the group’s organisers yourself",
-        ],
-        button="Remove it",
-        stops=True,
-        refusal=refusal,
-        done=lambda _: f"{member} is no longer in {group} from {dates.day(membership.ends_on)}.",
-        back=group,
-    )
 
 
 @requires(Permission.GROUP_INVITE_SCHOOLS, on=Group)

@@ -44,6 +44,7 @@ app.conf.beat_schedule = {
     "resources-cover": {"task": "resources.tasks.widen_cover", "schedule": 300},
     "resources-contracts": {"task": "resources.tasks.remind_of_contracts", "schedule": 3600},
     "resources-qualifications": {"task": "resources.tasks.warn_of_unqualified_cover", "schedule": 3600},
+    "resources-closures": {"task": "resources.tasks.warn_of_closures", "schedule": 3600},
     "resources-leavers": {"task": "resources.tasks.withdraw_cover_of_leavers", "schedule": 3600},
     "resources-papers": {"task": "resources.tasks.remind_of_papers", "schedule": 3600},
     "resources-staff": {"task": "resources.tasks.charge_for_shared_staff", "schedule": 3600},

@@ -208,3 +208,9 @@ class Budget(models.Model):
         row = self if hasattr(self, "awarded_pence") else Budget.objects.with_sums().get(pk=self.pk)
         sums = (row.awarded_pence, row.from_reserve_pence, row.paid_pence)
         return Purse(self.amount_pence, self.reserve_pence, *sums)
+
+    def shortfall(self):
+        """The pence that its `purse` has left to award and its fund no longer has. Two more queries."""
+        purse = self.purse()
+        left = purse.left + purse.reserve_left
+        return max(left - max(self.fund.balance() - self.fund.promised(), 0), 0)

@@ -32,14 +32,16 @@ def group(request, group):
     return render(request, "funding/list.html", {"group": group, "budgets": budgets})
 
 
-@requires(Permission.FUNDING_VIEW, on=Budget)
+@requires(Permission.FUNDING_VIEW, on=Budget.objects.for_guard().with_sums())
 def budget(request, budget):
     """What is left, who asks for what, and how one asks oneself."""
     rounds = list(budget.rounds.for_listing().with_undecided())
     requests = list(budget.requests.undecided().for_listing())
+    sees_fund = request.user.has_perm(Permission.FUND_VIEW, budget.fund)
     context = {
         "budget": budget,
         "purse": budget.purse(),
+        "shortfall": budget.shortfall() if sees_fund and not budget.why_closed else 0,
         "rounds": rounds,
         "next_round": next((each for each in rounds if each.is_open), None),
         "requests": requests,

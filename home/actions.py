@@ -40,7 +40,7 @@ def close_group(group, *, reason, by):
 
 @transaction.atomic
 def leave_group(membership, *, ends_on, by):
-    """Let a school leave a group on its own word. The organisers also hear of meetings that it was to host."""
+    """End a school's time in a group. The organisers hear of that, and of meetings that it was to host."""
     groups.leave(membership, ends_on=ends_on, by=by)
     school, group = membership.school, membership.group
     for meeting in Meeting.objects.of_group(group).open().filter(host_school=school, starts_at__date__gte=ends_on):

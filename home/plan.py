@@ -65,7 +65,7 @@ def _sessions(priorities):
 
 def _story(priority, needs, sessions, user):
     """(what, more) of each step from the need to the measure that should improve."""
-    need, everyone = needs.called(priority.title), in_number(needs.schools)
+    need, everyone = needs.met_by(priority), in_number(needs.schools)
     if need.among_first:
         yield f"{need.among_first} of {everyone} asked for it", "In their top three needs"
     if need.in_plans:

@@ -5,6 +5,7 @@ from home.booking import views as booking
 from home.calendars import views as calendars
 from home.governors import views as governors
 from home.leaving import views as leaving
+from home.memberships import views as memberships
 from home.personal_data import views as personal_data
 from home.reorganising import views as reorganising
 from home.rooms import views as rooms
@@ -35,7 +36,8 @@ urlpatterns = [
     path("area/<slug:code>/clusters-at-work.csv", views.reach_csv, name="reach_csv"),
     path("area/<slug:code>/governor-groups/", governors.governor_groups, name="governor_groups"),
     path("area/<slug:code>/governor-groups.csv", governors.governor_groups_csv, name="governor_groups_csv"),
-    path("memberships/<int:pk>/leave/", views.leave_group, name="leave_group"),
+    path("memberships/<int:pk>/leave/", memberships.leave_group, name="leave_group"),
+    path("memberships/<int:pk>/end/", memberships.take_out, name="take_out"),
     path("groups/<slug:slug>/meetings/new/", booking.book, name="book_meeting"),
     path("meetings/new/", booking.start_booking, name="start_booking"),
     path("meetings/<int:pk>/move/", booking.move, name="move_meeting"),

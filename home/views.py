@@ -8,9 +8,9 @@ from django.shortcuts import get_object_or_404, render
 
 from clusters import actions as groups
 from clusters import members
-from clusters.forms import ClosingForm, LeaveForm
+from clusters.forms import ClosingForm
 from clusters.maps.views import front
-from clusters.models import Group, LocalAuthority, OwnMembership, Post, School
+from clusters.models import Group, LocalAuthority, Post, School
 from clusters.people import actions as posts
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
@@ -28,7 +28,6 @@ from home import plan as plans
 from home import reach as reaches
 from home import report as reports
 from home.personal_data.retention import PERIODS
-from ledger.models import Recharge, Share
 from meetings.answers.questions import answers_to, questions_for
 from meetings.models import Decision, Followup, Meeting
 from meetings.terms.forms import ClosedDaysForm
@@ -316,35 +315,6 @@ def reopen_group(request, group):
         refusal="" if group.closed_at else f"{group} is open.",
         done=f"{group} is open again. We’re telling its members.",
         back=group,
-    )
-
-
-@requires(Permission.SCHOOL_LEAVE_GROUP, on=OwnMembership)
-def leave_group(request, membership):
-    """Take one's own school out of a group, once one has read what it still owes there."""
-    school, group = membership.school, membership.group
-    may_see = request.user.has_perm(Permission.STATEMENT_VIEW, school)
-    return form_page(
-        request,
-        LeaveForm(request.POST or None, membership=membership),
-        lambda form: actions.leave_group(membership, **form.cleaned_data, by=request.user),
-        title=f"Leave {group}",
-        about="home/_still_owed.html" if may_see else "",
-        leaving=True,
-        recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
-        shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
-        happens=[
-            f"From that day {school} isn’t invited to its meetings. Please delete later ones from your calendars",
-            *members.what_stays_after(membership),
-            "Places on courses, bookings and cover stay, and are charged as usual",
-            "Contracts and shared staff carry on, and you go on paying until you leave those too",
-            "Its organisers, and anyone else who has to act on it, see this in their daily summary",
-        ],
-        refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
-        button="Leave the group",
-        stops=True,
-        done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",
-        back=school,
     )
 
 

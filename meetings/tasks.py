@@ -32,13 +32,14 @@ def remind(after=0):
 @shared_task
 def invite_newcomers(after=0):
     """Invite to the meetings ahead whoever came into their groups in the last few days, and ask them about polls.
-    Whoever has a new email address is invited to the meetings again."""
+    Whoever has a new email address is invited to the meetings again, and so is whoever missed one while their
+    account was closed."""
     since = timezone.localdate() - tasks.A_LONG_WEEKEND
     groups = members.groups_joined_since(since)
     if not after:
         tasks.for_each(Poll.objects.open().filter(group__in=groups), polls.ask_newcomers)
-    of_new_addresses = members.groups_that_tell(User.objects.who_changed_email_since(since).values("pk"))
-    ahead = Meeting.objects.open().filter(Q(group__in=groups) | Q(group__in=of_new_addresses))
+    again = members.groups_that_tell(User.objects.to_invite_again(since).values("pk"))
+    ahead = Meeting.objects.open().filter(Q(group__in=groups) | Q(group__in=again))
     tasks.in_batches(ahead, actions.invite_newcomers, task=invite_newcomers, after=after)
 
 

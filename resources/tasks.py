@@ -36,6 +36,14 @@ def invoice_contracts():
 
 
 @shared_task(expires=3600)
+def warn_of_closures():
+    """Warn schools that have booked something for after the confirmed closure of its owner."""
+    if tasks.is_daytime():
+        booked = Booking.objects.after_owner_closes().values("resource")
+        tasks.for_each(Resource.objects.filter(pk__in=booked), bookings.warn_of_closure)
+
+
+@shared_task(expires=3600)
 def withdraw_from_closed_schools():
     """Stop sharing what belonged to a school that has closed, and free what it had booked once nobody is left there."""
     if tasks.is_daytime():

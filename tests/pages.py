@@ -75,7 +75,7 @@ def press(client, response, step=None, **typed):
     """On the page that `response` shows, fill in what is `typed` and press a button, called "step" if it has a value;
     the page that follows."""
     sent = _Fields(response.content.decode()).sent | ({"step": step} if step else {}) | typed
-    return client.post(response.request["PATH_INFO"], sent, follow=True)
+    return client.post(response.wsgi_request.get_full_path(), sent, follow=True)
 
 
 def send(client, url, **typed):

@@ -9,6 +9,7 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.actions import close_account, reopen_account
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from meetings import actions
@@ -96,3 +97,16 @@ def test_a_repaired_mailbox_is_no_longer_said_to_take_no_email(cast, sign_in, ti
     assert Email.objects.about(post).latest("pk").state == "sent"
     page = sign_in(cast.officer).get(reverse("clusters:without_head", args=[cast.ashworth.code]))
     assert not any(head.lost_email for each in page.context["page"] for head in each.heads)
+
+
+def test_a_reopened_account_is_invited_to_what_was_booked_meanwhile(cast, request, time_machine):
+    close_account(cast.member, by=cast.officer)
+    meeting = request.getfixturevalue("meeting")
+    time_machine.move_to(timezone.now() + timedelta(days=10))  # nobody is a newcomer any more
+    assert not Email.objects.about(meeting).filter(address=OLD).exists()
+
+    reopen_account(cast.member)
+    invite_newcomers()
+    invite_newcomers()
+
+    assert Email.objects.about(meeting).get(address=OLD).attachments

@@ -52,6 +52,11 @@ class Minutes(models.Model):
         return reverse("meetings:minutes", args=[self.meeting_id])
 
     @property
+    def has_time_to_correct(self):
+        """Whether the last day for corrections is still to come. Later ones are taken too."""
+        return bool(self.correct_by) and not self.agreed_at and timezone.localdate() <= self.correct_by
+
+    @property
     def taken_by(self):
         """Whose notes they are."""
         return self.meeting.note_taker or self.started_by

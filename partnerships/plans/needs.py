@@ -37,7 +37,7 @@ class Needs:
         self._found = {}
 
         for priority in self.priorities:
-            self.called(priority.title).priority = priority
+            self.met_by(priority).priority = priority
         if audit:
             former = Succession.objects.confirmed().filter(successor__in=self.schools).values("predecessor")
             inside = Q(rankings__answer__school__in=self.schools) | Q(rankings__answer__school__in=former)
@@ -53,6 +53,10 @@ class Needs:
     def most_wanted(self):
         """As many as people read."""
         return self.rows[:MOST]
+
+    def met_by(self, priority):
+        """The Need that was chosen for `priority`, or else the one of the same name."""
+        return self.called(priority.need or priority.title)
 
     def called(self, text):
         """The Need called `text`, whatever its capitals and punctuation."""

@@ -38,6 +38,7 @@ class Priority(OfSchoolYear):
         max_length=2000,
         help_text="What the schools’ own figures and reviews show, in a few sentences",
     )
+    need = models.CharField("the need that it meets", max_length=150, blank=True, default="", db_default="")
     # Schools say it themselves now (PlanItem). The release after 1.1.0 can drop this.
     schools = models.ManyToManyField("clusters.School", blank=True, editable=False, related_name="+")
     measure = models.ForeignKey(

@@ -120,6 +120,17 @@ def cancel_with_school(booking):
         cancel(booking, reason=f"{booking.school} has closed", later_too=True, by=None)
 
 
+@transaction.atomic
+def warn_of_closure(resource):
+    """Tell those who have booked `resource` for after its school's last day, in time to find something else."""
+    Resource.objects.locked(resource)
+    affected = defaultdict(list)
+    for booking in Booking.objects.after_owner_closes().filter(resource=resource).for_guard().order_by("starts_at"):
+        affected[booking.school_id, booking.booked_by_id].append(booking)
+    for bookings in affected.values():
+        emails.owner_closes(bookings)
+
+
 def warn_of_closed_days(school, closed, *, by):
     """Tell the schools that have booked something of `school` for a day on which it's closed now: {day: why}."""
     for booking in Booking.objects.of_others_on(closed, school):

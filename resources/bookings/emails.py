@@ -81,6 +81,15 @@ def closed_that_day(booking, why, *, by):
     outbox.take_back(OPEN_AFTER_ALL.format(booking.resource.owner), about=booking)
 
 
+def owner_closes(bookings):
+    """The owner closes for good before `bookings`, which one person made: one email, unless its last day changes."""
+    first = bookings[0]
+    resource = first.resource
+    once = f"{resource.owner.closes_on} {first.school_id} {first.booked_by_id}"
+    said = {"resource": resource, "school": first.school, "bookings": bookings, "elsewhere": _elsewhere(first)}
+    outbox.send("resources/bookings/emails/owner_closes", to=borrowers(first), about=resource, once=once, **said)
+
+
 def paper_expires(bookings, paper, *, by):
     """A document expires before the days of `bookings`, which one person made: one email for them all."""
     first, *later = bookings

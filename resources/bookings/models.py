@@ -94,6 +94,12 @@ class BookingQuerySet(UsedQuerySet):
         """Live bookings of `resource` that haven't begun."""
         return self.live().filter(resource=resource, starts_at__gt=timezone.now())
 
+    def after_owner_closes(self):
+        """Other schools' live bookings for after the owner's confirmed last day, which is still to come."""
+        closing = School.objects.gone().filter(closes_on__gte=timezone.localdate())
+        later = self.live().filter(resource__owner__in=closing, starts_at__date__gt=F("resource__owner__closes_on"))
+        return later.exclude(school=F("resource__owner"))
+
     def of_deserted_schools(self):
         """Live bookings that haven't begun, by closed schools where nobody is left. Rooms that are held for a group's
         meetings and courses stay, because those go ahead."""

@@ -92,7 +92,8 @@ def _weekly(booking, weeks):
     """What the page says before the school of `booking` has it every week."""
     owner, free = booking.resource.owner, [each for each, why_not in weeks if not why_not]
     pence = sum(each.planned_pence or 0 for each in [booking, *free])
-    total = [(f"All {len(free) + 1} bookings", f"About {pounds(pence)}")] if free and pence else []
+    label = "Both bookings" if len(free) == 1 else f"All {len(free) + 1} bookings"
+    total = [(label, f"About {pounds(pence)}")] if free and pence else []
     left_out = [f"Not on {dates.day(each.starts_at)}: {why_not}" for each, why_not in weeks if why_not]
     days, both = [dates.in_london(each.starts_at).date() for each in free], [booking.school, owner]
     return {

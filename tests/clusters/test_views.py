@@ -188,7 +188,7 @@ def test_a_closed_group_takes_no_schools(cast, officer):
 
 
 def test_a_school_is_taken_out_from_a_day(cast, officer, membership):
-    page = reverse("clusters:take_out", args=[membership.pk])
+    page = reverse("take_out", args=[membership.pk])
     assert "Head teacher, Moss Bank (head teacher)" in text(officer.get(page))
 
     missing = send(officer, page)
@@ -249,7 +249,7 @@ def test_the_pages_take_few_queries(cast, officer, membership, count):
         history.record("did something", by=cast.officer, group=cast.cluster)
     pages = [at(name, cast.ashworth) for name in ("new_cluster", "new_governor_group")]
     pages += [at(name, cast.cluster) for name in ("edit_group", "put_in", "invited_schools", "group_history")]
-    pages += [reverse("clusters:take_out", args=[membership.pk])]
+    pages += [reverse("take_out", args=[membership.pk])]
 
     assert [queries(officer, page) for page in pages] == [4, 4, 4, 5, 4, 4, 7]
 
@@ -281,7 +281,7 @@ def test_the_organiser_of_a_working_party_invites_schools_and_appoints_others(ca
     assert own.school == cast.brook_lane
     assert party.school_invitations.get().school == cast.moss_bank
     assert [post.user for post in party.posts.offered()] == [cast.member]
-    send(organiser, reverse("clusters:take_out", args=[own.pk]), **today_in("ends_on"))
+    send(organiser, reverse("take_out", args=[own.pk]), **today_in("ends_on"))
     assert not members.member_schools(party)
 
 

@@ -7,6 +7,7 @@ import zipfile
 import pytest
 from django.core.exceptions import ValidationError
 
+from common import separate
 from documents import uploads
 from tests.documents.files import (
     EXE,
@@ -27,7 +28,6 @@ from tests.documents.files import (
     pdf,
     pptx,
     relation,
-    upload,
     xlsx,
 )
 
@@ -281,9 +281,10 @@ def test_a_part_whose_compression_has_no_limit_is_refused():
         checked("minutes.docx", content.getvalue())
 
 
-@pytest.mark.trial
-def test_a_part_cannot_escape_the_check_by_using_up_its_memory():
-    content = docx(parts={"word/more.dat": "<a>" * 6_000_000 + '<a TargetMode="External"/>'})
+def test_a_part_cannot_escape_the_check_by_using_up_its_memory(caplog):
+    content = docx(parts={"word/more.dat": "<a>" * 2_000_000 + '<a TargetMode="External"/>'})
 
-    with pytest.raises(ValidationError, match="too long to be checked"):
-        uploads.check(upload("minutes.docx", content))
+    with pytest.raises(separate.StoppedError):
+        separate.call(uploads._look_inside, content, "docx", seconds=60, memory=200_000_000)
+
+    assert "MemoryError" in caplog.text

@@ -61,7 +61,7 @@ def test_nothing_leads_to_what_a_closed_group_no_longer_has(cast, sign_in, book,
     cancellation = emails_to(cast.member)[-1]
     assert cancellation.subject.startswith("Cancelled: Spring meeting")
     assert "See the meeting" not in cancellation.body
-    remove = reverse("clusters:take_out", args=[meeting.group.memberships.first().pk])
+    remove = reverse("take_out", args=[meeting.group.memberships.first().pk])
     assert remove not in text(sign_in(cast.officer).get(cast.cluster.get_absolute_url()))
 
 

@@ -97,10 +97,12 @@ def test_the_page_names_the_working_parties_in_which_the_school_stays(cast, sign
     assert f"{cast.moss_bank} stays in {party}" in text(sign_in(cast.member).get(page))
 
 
-def test_organisers_hear_of_a_meeting_that_the_school_was_to_host(cast, sign_in, page, news_to):
+@pytest.mark.parametrize(("who", "name"), [("member", "leave_group"), ("officer", "take_out")])
+def test_organisers_hear_of_a_meeting_that_the_school_was_to_host(cast, sign_in, news_to, who, name):
+    page = reverse(name, args=[cast.cluster.memberships.get(school=cast.moss_bank).pk])
     at = {"starts_at": NOW + timedelta(days=9), "ends_at": NOW + timedelta(days=9, hours=1)}
     schedule(Meeting(group=cast.cluster, title="Spring", host_school=cast.moss_bank, **at), by=cast.organiser)
 
-    send(sign_in(cast.member), page, **today_in("ends_on"))
+    send(sign_in(getattr(cast, who)), page, **today_in("ends_on"))
 
     assert f"{cast.moss_bank} was to host this" in news_to(cast.organiser)[-1]

@@ -117,3 +117,18 @@ def test_a_school_that_has_left_is_not_counted_among_those_that_asked(cast):
     cast.ferndale.memberships.update(ends_on="2026-11-01")
 
     assert Needs(cast.cluster, 2026).called("Attendance").among_first == 2
+
+
+@pytest.mark.parametrize("is_new", [True, False])
+def test_a_reworded_priority_still_shows_how_many_schools_need_it(cast, sign_in, page, priority, is_new):
+    cast.moss_bank.plan_items.create(year=priority.year, text="attendance")
+    client, form = sign_in(cast.organiser), reverse("partnerships:change_priority", args=[priority.pk])
+    if is_new:
+        priority.delete()
+        form = reverse("partnerships:new_priority", args=[cast.cluster.slug], query={"title": "attendance"})
+
+    press(client, client.get(form), title="Every child in school", reason="One in eleven is away")
+
+    shown = client.get(page)
+    assert [need.priority.title for need in shown.context["needs"].rows] == ["Every child in school"]
+    assert "1 of 2 schools have it in their own plan" in text(shown)

@@ -40,7 +40,7 @@ clusters:school_invitation        in   -   -    -   -   -   yes  -    -   -     
 clusters:start_network            in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  yes
 clusters:succession               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:successions              in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
-clusters:take_out                 in   -   -    -   no  no  no   no   no  no    no   no   no    no   no    no  yes
+take_out                          in   -   -    -   no  no  no   no   no  no    no   no   no    no   no    no  yes
 clusters:transfer                 in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:without_cluster          in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:without_head             in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
@@ -69,7 +69,7 @@ def stage(cast):
         "school": cast.moss_bank.pk,
         "code": cast.ashworth.code,
         "clusters:invite_leader": cast.cluster.memberships.get(school=cast.college).pk,
-        "clusters:take_out": cast.cluster.memberships.get(school=cast.moss_bank).pk,
+        "take_out": cast.cluster.memberships.get(school=cast.moss_bank).pk,
         "end_post": at_school.pk,
         "write_note": at_school.pk,
         "end_post@group": in_group.pk,

@@ -27,7 +27,7 @@ clusters:partner_address   in   yes  no  no   no    no   no  yes
 clusters:rename_school     in   yes  no  no   no    no   no  yes
 clusters:school_history    in   yes  yes yes  no    no   no  yes
 clusters:school_invitation in   yes  -   -    -     -    -   yes
-clusters:take_out          in   no   no  -    -     no   yes yes
+take_out                   in   no   no  -    -     no   yes yes
 leave_group                in   yes  -   -    -     -    -   yes
 ledger:agree               in   yes  yes -    -     no   no  -
 ledger:finance             in   yes  yes no   no    no   no  no
@@ -71,7 +71,7 @@ def stage(cast):
     return {
         "slug": cast.partnership.slug,
         "school": cast.college.pk,
-        **dict.fromkeys(["clusters:invite_leader", "clusters:take_out", "leave_group"], membership.pk),
+        **dict.fromkeys(["clusters:invite_leader", "take_out", "leave_group"], membership.pk),
         "clusters:school_invitation": invitation.pk,
         "ledger:agree": invoice.shares.get(school=cast.college).pk,
         "meetings": factories.meeting(cast.cluster, cast.organiser, cast.brook_lane).pk,

@@ -230,5 +230,5 @@ QUERIES = {
     "questions": 4,
     "new_question": 3,
     "priorities": 4,
-    "new_priority": 4,
+    "new_priority": 8,
 }

@@ -281,3 +281,13 @@ def test_a_school_marked_away_a_second_time_is_told_of_its_new_last_day(cast, be
     told()
     tap(sign_in(cast.organiser), begun, f"away-{cast.moss_bank.pk}")
     assert cast.member.email in told()
+
+
+@pytest.mark.parametrize(("days_ago", "is_shown"), [(0, True), (1, False)])
+def test_the_minutes_give_no_last_day_that_has_passed(cast, sign_in, sent, days_ago, is_shown):
+    Minutes.objects.update(correct_by=timezone.localdate() - timedelta(days=days_ago))
+
+    shown = text(sign_in(cast.member).get(page("minutes", sent)))
+
+    assert "Something wrong?" in shown
+    assert ("Tell us by" in shown) is is_shown

@@ -9,10 +9,12 @@ from clusters.models import School, Succession
 from clusters.successions import actions as successions
 from meetings.terms.models import ClosedDay
 from outbox.models import Email
+from outbox.rendering import text_of
 from resources import actions as resources
 from resources.bookings import actions
 from resources.home import waiting_for
 from resources.models import Booking, Resource
+from resources.tasks import warn_of_closures
 from tests import factories
 from tests.pages import confirm, hidden, queries, send, text
 from tests.resources.helpers import at, boxes, page
@@ -164,3 +166,26 @@ def test_things_of_a_school_that_may_close_take_no_more_queries_to_find(cast, mi
         share(name=f"Minibus {number}")
 
     assert queries(client, address) == with_one
+
+
+def test_whoever_booked_for_after_a_closure_is_warned_once_it_is_confirmed(cast, swimming, told):
+    owner = School.objects.filter(pk=cast.brook_lane.pk)
+    owner.update(closes_on="2027-01-14")
+    told()
+    warn_of_closures()
+    assert not told()
+
+    owner.update(status=School.Status.CLOSED)
+    warn_of_closures()
+    warn_of_closures()
+
+    assert told() == {cast.sbm.email: ["You can’t have Minibus after Thursday 14 January 2027"]}
+
+
+def test_the_warning_of_a_closure_lists_the_bookings_after_the_last_day(cast, swimming, emails_to):
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-14", status=School.Status.CLOSED)
+
+    warn_of_closures()
+
+    listed = [line for line in text_of(emails_to(cast.sbm)[-1].body).splitlines() if line.startswith("- ")]
+    assert listed == [f"- Thursday {day} February 2027, 10am to midday" for day in (4, 11)]

@@ -1,0 +1,72 @@
+"""Pages on which a school leaves a group, or is removed from it."""
+
+from django.core.exceptions import PermissionDenied
+
+from clusters import members
+from clusters.forms import LeaveForm, TakeOutForm
+from clusters.models import Membership, OwnMembership
+from clusters.permissions.guard import requires
+from clusters.permissions.table import Permission
+from common import dates
+from common.pages import form_page
+from home import actions
+from ledger.models import Recharge, Share
+
+
+@requires(Permission.SCHOOL_LEAVE_GROUP, on=OwnMembership)
+def leave_group(request, membership):
+    """Take one's own school out of a group, once one has read what it still owes there."""
+    school, group = membership.school, membership.group
+    may_see = request.user.has_perm(Permission.STATEMENT_VIEW, school)
+    return form_page(
+        request,
+        LeaveForm(request.POST or None, membership=membership),
+        lambda form: actions.leave_group(membership, **form.cleaned_data, by=request.user),
+        title=f"Leave {group}",
+        about="home/_still_owed.html" if may_see else "",
+        leaving=True,
+        recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
+        shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
+        happens=[
+            f"From that day {school} isn’t invited to its meetings. Please delete later ones from your calendars",
+            *members.what_stays_after(membership),
+            "Places on courses, bookings and cover stay, and are charged as usual",
+            "Contracts and shared staff carry on, and you go on paying until you leave those too",
+            "Its organisers, and anyone else who has to act on it, see this in their daily summary",
+        ],
+        refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
+        button="Leave the group",
+        stops=True,
+        done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",
+        back=school,
+    )
+
+
+@requires(Permission.GROUP_INVITE_SCHOOLS, on=Membership)
+def take_out(request, membership):
+    """End a school's time in a group. Which schools a cluster has is for its council's officers to say."""
+    group, member = membership.group, membership.school
+    if not (group.is_part or member.is_partner or request.user.has_perm(Permission.GROUP_SET_SCHOOLS, group)):
+        raise PermissionDenied
+    posts = members.seated_posts(group, schools=[member])[member]
+    leaving = ", ".join(f"{post.holder} ({post.job_in_text})" for post in posts)
+    refusal = f"{member} left the group on {dates.day(membership.ends_on)}." if membership.is_over else ""
+    return form_page(
+        request,
+        TakeOutForm(request.POST or None, membership=membership),
+        lambda form: actions.leave_group(membership, **form.cleaned_data, by=request.user),
+        title=f"Remove {member} from {group}",
+        lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
+        happens=[
+            *([f"Once it has left, these people no longer represent it in the group: {leaving}"] if leaving else []),
+            *members.what_stays_after(membership),
+            "Any meetings that it was to host stay booked there until an organiser moves them",
+            "The school’s earlier answers and meetings are kept",
+            "The group’s organisers see this in their daily summary. Please tell the school yourself",
+        ],
+        button="Remove it",
+        stops=True,
+        refusal=refusal,
+        done=lambda _: f"{member} is no longer in {group} from {dates.day(membership.ends_on)}.",
+        back=group,
+    )
