@@ -78,6 +78,11 @@ def school_followed(membership, *, successors, by):
 
 def school_left(membership, *, successors=(), by):
     """Those who organise the group hear that a school leaves it, and which schools take its place."""
-    line = f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"
+    if membership.is_to_come and membership.ends_on == membership.starts_on:
+        line = f"{membership.school} won’t be joining after all"
+    elif membership.is_over:
+        line = f"{membership.school} has left: its last day was {dates.day(membership.last_day)}"
+    else:
+        line = f"{membership.school} is leaving: its last day is {dates.day(membership.last_day)}"
     line += "".join(f". {school} takes its place: invite it if it should stay in the group" for school in successors)
     _tell_organisers(line, membership, by=by)

@@ -12,6 +12,7 @@ from django.utils.text import slugify
 from clusters.models import Group, School, SchoolInvitation
 from clusters.permissions.table import Profile, job_name
 from clusters.schools.search import CLOSE_ENOUGH, telling
+from common import dates
 from common.editing import SharedForm
 from common.forms import Choice, DateField, ReasonField
 from common.validators import FURTHEST_AHEAD, refuse_unlikely
@@ -343,6 +344,8 @@ class TakeOutForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.membership = membership
         self.fields["ends_on"].initial = membership.ends_on or max(timezone.localdate(), membership.starts_on)
+        if membership.is_to_come:
+            self.fields["ends_on"].help_text = f"Enter {dates.short_day(membership.starts_on)} if it won’t join at all"
 
     def clean_ends_on(self):
         day = self.cleaned_data["ends_on"]

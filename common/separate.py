@@ -20,7 +20,7 @@ class StoppedError(Exception):
 
 
 def call(function, *args, seconds, memory=MOST_MEMORY):
-    """Return `function(*args)`, or raise its ValidationError. Raises StoppedError for any other failure.
+    """Return `function(*args)`, or raise its ValidationError. Raises StoppedError if it fails otherwise.
 
     Django isn't set up in that process, so the module of `function` can't import models.
     """
@@ -28,7 +28,7 @@ def call(function, *args, seconds, memory=MOST_MEMORY):
     options = {"cwd": settings.BASE_DIR, "capture_output": True, "check": True, "timeout": seconds}
     try:
         done = subprocess.run(command, input=pickle.dumps((function, args)), **options)  # noqa: S603 - our own program
-    except (OSError, subprocess.SubprocessError) as problem:
+    except subprocess.SubprocessError as problem:
         logger.warning("%s.%s was stopped: %s", function.__module__, function.__name__, problem)
         raise StoppedError from problem
     result, failure = pickle.loads(done.stdout)  # noqa: S301 - written by `_answer`

@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 from common import separate, untrusted
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
-MOST_SECONDS = 20
+MOST_COLUMNS, MOST_SECONDS = 200, 20
 ZIP = b"PK\x03\x04"
 TOO_MUCH = "The file has more in it than we can read. Save just the sheet you need as a CSV file, then choose that"
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
@@ -53,17 +53,19 @@ def has_hidden_rows(file):
 
 
 def rows_of(text):
-    """The rows of a `text`, separated by tabs if most have one, or else by whatever it has most of."""
+    """The rows of a `text`, separated by tabs if most have one, or else by whatever it has most of. Raises
+    ValidationError if it is too long or too wide."""
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     has_tabs = sum("\t" in line for line in lines) > len(lines) / 2
     try:
         separator = "\t" if has_tabs else max("\t,;|", key=text.count)
-        return list(csv.reader(io.StringIO(text, newline=None), delimiter=separator, skipinitialspace=True))
+        rows = csv.reader(io.StringIO(text, newline=None), delimiter=separator, skipinitialspace=True)
+        return _whole(map(_without_empty_end, rows), most=2 * MOST_ROWS)  # some programs leave every other line empty
     except csv.Error as broken:
         raise ValidationError(CHOOSE) from broken
 
 
-def without_empty_end(row):
+def _without_empty_end(row):
     """`row` up to its last cell with a value. Formatting a whole row can add thousands of empty ones."""
     end = len(row)
     while end and row[end - 1] in (None, ""):
@@ -80,15 +82,26 @@ def _sheets(content):
         sheets = [sheet for sheet in book.worksheets if sheet.sheet_state == "visible"]
         for sheet in sheets:
             sheet.reset_dimensions()  # Some programs write wrong ones.
-        tables = [list(map(without_empty_end, islice(sheet.values, 2 * MOST_ROWS))) for sheet in sheets]
+        return list(_tables_in(sheets))
     except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
         raise ValidationError(CHOOSE) from broken
-    # Any number of cells can share one long text.
-    if sum(1 + len(str(cell or "")) for rows in tables for row in rows for cell in row or [""]) > MOST_BYTES:
-        raise ValidationError(TOO_MUCH)
-    return tables
+
+
+def _tables_in(sheets):
+    """The rows of each sheet, ending with None once they hold more text than a CSV file may. The size of the file
+    doesn't limit that: any number of cells can share one long text."""
+    length = 0
+    for sheet in sheets:
+        rows = []
+        for row in islice(sheet.values, 2 * MOST_ROWS):
+            rows.append(_without_empty_end(row))
+            length += 1 + sum(1 + len(str(cell or "")) for cell in rows[-1])
+            if length > MOST_BYTES:
+                yield None
+                return
+        yield rows
 
 
 def _checked(packed):
@@ -108,7 +121,13 @@ def _checked(packed):
     return checked
 
 
-def _whole(rows):
-    if any(any(row) for row in rows[MOST_ROWS:]):  # some programs write empty rows up to the millionth
+def _whole(rows, most=MOST_ROWS):
+    if rows is None:
+        raise ValidationError(TOO_MUCH)
+    rest = iter(rows)
+    table = list(islice(rest, most))
+    if any(any(row) for row in rest):  # some programs write empty rows up to the millionth
         raise ValidationError("The file has more than 5,000 rows. Choose a shorter one")
-    return rows[:MOST_ROWS]
+    if any(len(row) > MOST_COLUMNS for row in table):
+        raise ValidationError(f"There are more than {MOST_COLUMNS} columns. Delete those that aren’t needed")
+    return table

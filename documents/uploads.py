@@ -6,14 +6,17 @@ import re
 import unicodedata
 import zipfile
 import zlib
+from contextlib import suppress
 from dataclasses import dataclass
+from itertools import zip_longest
 from xml.parsers import expat
 
 import puremagic
 from django.core.exceptions import ValidationError
 from django.core.files import File
 from pypdf import PdfReader
-from pypdf.generic import IndirectObject, StreamObject
+from pypdf.errors import PdfReadError
+from pypdf.generic import IndirectObject, StreamObject, read_object
 
 from common import separate, untrusted
 from documents.antivirus import refuse_virus
@@ -69,7 +72,7 @@ LOADS = "The file loads a template, picture or data from elsewhere. Put it into 
 STARTS = "The file contains a formula that starts another program. Delete the formula, then choose the file again"
 SCRIPTS = "The PDF runs or sends something, or opens another file. Print it to a new PDF, then choose that"
 LOCKED = "The PDF needs a password. Save it without one, then choose it again"
-TOO_LONG = "The file is too long to be checked. Split it, or save it as a PDF, then choose that"
+TOO_LONG = "The file is too long to be checked. Split it, or print it to a new PDF, then choose that"
 CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
 
 UNREADABLE = (RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
@@ -109,6 +112,7 @@ SCRIPT = re.compile(
     rb"/(JavaScript|Launch|SubmitForm|ImportData|GoToR|Rendition|RichMedia|EmbeddedFiles?|XFA)([\0\s()<>\[\]{}/%]|\Z)"
 )
 """The names by which a PDF runs or sends something, or opens or carries another file."""
+OBJECT = re.compile(rb"(?<!\d)\d+\s+\d+\s+obj\s*")
 ESCAPED = re.compile(rb"#([0-9A-Fa-f]{2})")
 
 
@@ -172,7 +176,7 @@ def _is_text(content):
         text = content.decode("utf-8-sig")
     except UnicodeDecodeError:
         text = content.decode("cp1252", errors="replace")
-    return all(each in "\t\r\n\f" or unicodedata.category(each) != "Cc" for each in text) and "\ufffd" not in text
+    return all(each in "\t\r\n\f" or unicodedata.category(each) != "Cc" for each in set(text)) and "\ufffd" not in text
 
 
 def _is_stored(packed, names):
@@ -296,6 +300,8 @@ def _packed_objects(content, plain):
             raise ValidationError(LOCKED)
         numbers = [(number, generation) for generation, listed in reader.xref.items() for number in listed]
         objects = [reader.get_object(IndirectObject(*each, reader)) for each in numbers]
+        if not reader.is_encrypted:
+            objects += _unlisted_streams(content, reader)
         unpacked, length = [], 0
         for each in objects:
             if isinstance(each, StreamObject) and "/First" in each:
@@ -310,6 +316,18 @@ def _packed_objects(content, plain):
         if b"/ObjStm" in plain or b"/XRef" in plain:
             raise ValidationError(DISGUISED.format(ending="pdf", kind="PDF")) from broken
         return []
+
+
+def _unlisted_streams(content, reader):
+    """What may be object streams, though `reader` doesn't list them. It skips lists that other programs can read."""
+    listed = {offset for offsets in reader.xref.values() for offset in offsets.values()}
+    file, starts = io.BytesIO(content), list(OBJECT.finditer(content))
+    for start, following in zip_longest(starts, starts[1:]):
+        body = content[start.end() : following and following.start()]
+        if start.start() not in listed and b"/First" in _without_escapes(body):
+            file.seek(start.end())
+            with suppress(PdfReadError):  # it only looked like an object
+                yield read_object(file, reader)
 
 
 def _without_escapes(part):

@@ -209,8 +209,7 @@ class Budget(models.Model):
         sums = (row.awarded_pence, row.from_reserve_pence, row.paid_pence)
         return Purse(self.amount_pence, self.reserve_pence, *sums)
 
-    def shortfall(self):
-        """The pence that its `purse` has left to award and its fund no longer has. Two more queries."""
-        purse = self.purse()
-        left = purse.left + purse.reserve_left
-        return max(left - max(self.fund.balance() - self.fund.promised(), 0), 0)
+    def limit_of_fund(self):
+        """The pence that its fund can still give, if that is less than its `purse` has left; otherwise None."""
+        purse, in_fund = self.purse(), max(self.fund.balance() - self.fund.promised(), 0)
+        return in_fund if in_fund < purse.left + purse.reserve_left else None

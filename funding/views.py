@@ -41,7 +41,7 @@ def budget(request, budget):
     context = {
         "budget": budget,
         "purse": budget.purse(),
-        "shortfall": budget.shortfall() if sees_fund and not budget.why_closed else 0,
+        "limit": budget.limit_of_fund() if sees_fund and not budget.why_closed else None,
         "rounds": rounds,
         "next_round": next((each for each in rounds if each.is_open), None),
         "requests": requests,

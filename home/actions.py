@@ -44,7 +44,7 @@ def leave_group(membership, *, ends_on, by):
     groups.leave(membership, ends_on=ends_on, by=by)
     school, group = membership.school, membership.group
     for meeting in Meeting.objects.of_group(group).open().filter(host_school=school, starts_at__date__gte=ends_on):
-        line = f"{school} was to host this, and will have left the group. Check that it still can"
+        line = f"{school} was to host this, but won’t be in the group then. Check that it can still host"
         outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
 
 
@@ -59,6 +59,6 @@ def set_closed_days(school, closed, *, before=(), by):
     staff_emails.closed_days_changed(school, expected, expected_at(school, days), by=by)
     bookings.tell_of_open_days(school, opened, by=by)
     for meeting in Meeting.objects.open().filter(host_school=school, starts_at__date__in=list(new)):
-        line = f"{school} is to host this, and is now closed that day. Check that it still can"
+        line = f"{school} is to host this, and is now closed that day. Check that it can still host"
         outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
     return new

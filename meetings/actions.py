@@ -261,7 +261,7 @@ def invite_newcomers(meeting):
         is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)
         emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by if is_still_there else None)
         names = ", ".join(map(str, newcomers)) if len(newcomers) <= 7 else f"{len(newcomers)} people"
-        text = f"invited {names} to “{meeting}”, who came in or changed their address after it was booked"
+        text = f"invited {names} to “{meeting}”, who came in, came back or changed their address after it was booked"
         _record(text, meeting, by=None)
 
 

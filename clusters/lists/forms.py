@@ -10,9 +10,7 @@ from openpyxl.cell.cell import ERROR_CODES
 from clusters.forms import LEAVE_OUT
 from clusters.lists import people
 from common.forms import Choice, FormLayout
-from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, rows_of, tables_of, without_empty_end
-
-MOST_COLUMNS = 200
+from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, rows_of, tables_of
 
 
 class ListForm(forms.Form):
@@ -154,7 +152,4 @@ def _rows(data, files):
         lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)
     rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(cell.strip() for cell in row)]
-    rows = [without_empty_end(row) for row in rows]
-    if any(len(row) > MOST_COLUMNS for row in rows):
-        raise ValidationError(f"Your list has more than {MOST_COLUMNS} columns. Delete those that aren’t needed")
     return data, rows

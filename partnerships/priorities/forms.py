@@ -40,6 +40,6 @@ class PriorityForm(SharedForm, forms.ModelForm):
         if own in named or self.instance.need:
             self.initial["need"] = own
             named.append(own)
-        self.fields["need"].choices = {"": "None of these"} | {text: text for text in named}
+        self.fields["need"].choices = {"": "The one with the same name, if any"} | {text: text for text in named}
         if not named:
             del self.fields["need"]

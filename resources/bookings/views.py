@@ -98,7 +98,7 @@ def _weekly(booking, weeks):
     days, both = [dates.in_london(each.starts_at).date() for each in free], [booking.school, owner]
     return {
         "title": "Check before you book",
-        "rows": [*_rows(booking, [each.when for each in free]), *total],
+        "rows": [("What", booking.resource.name), *_rows(booking, [each.when for each in free]), *total],
         "warnings": [*left_out, *closures.beyond_terms(both, days, closures.terms_of(both))],
         "happens": [f"{owner} approves or rejects them. Until then the times are kept for you"]
         * booking.needs_approval,
@@ -234,7 +234,7 @@ def used(request, booking):
 
 def _rows(booking, also):
     """What both schools need to know, and the times in the following weeks that go with it."""
-    return [*booking.rows, *([("And also", "\n".join(also))] if also else [])]
+    return [*booking.rows, *([("Later weeks", "\n".join(also))] if also else [])]
 
 
 def _if_held(booking, warning):

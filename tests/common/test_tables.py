@@ -6,6 +6,7 @@ import zipfile
 
 import pytest
 from django.core.exceptions import ValidationError
+from openpyxl import Workbook
 
 from common import tables
 from common.tables import tables_of
@@ -58,10 +59,31 @@ def with_rows(rows):
     return with_part("xl/worksheets/sheet1.xml", lambda xml: xml.replace(b"</sheetData>", rows + b"</sheetData>"))
 
 
-@pytest.mark.parametrize("rows", [400, 10_000], ids=["too much to hand back", "too much memory"])
-def test_a_small_file_with_millions_of_cells_is_refused(rows):
+def test_a_small_file_with_millions_of_cells_is_refused():
     with pytest.raises(ValidationError, match="more in it than we can read"):
-        tables_of(with_rows(b'<row><c r="XFD2"><v>1</v></c></row>' * rows))
+        list(tables_of(with_rows(b'<row><c r="XFD2"><v>1</v></c></row>' * 10_000)))
+
+
+def test_a_sheet_that_takes_too_long_is_refused(monkeypatch):
+    monkeypatch.setattr(tables, "MOST_SECONDS", 1)
+
+    with pytest.raises(ValidationError, match="more in it than we can read"):
+        tables_of(with_rows(b'<row><c r="XFD2"/></row>' * 10_000))
+
+
+def test_a_large_second_sheet_doesnt_stop_the_first_being_read():
+    book, file = Workbook(), io.BytesIO()
+    book.active.append(["Moss Bank"])
+    book.create_sheet().append(["x" * 30_000] * 200)
+    book.save(file)
+
+    assert next(tables_of(upload("list.xlsx", file.getvalue()))) == [("Moss Bank",)]
+
+
+@pytest.mark.parametrize(("text", "times", "refusal"), [(b"a,", 201, "200 columns"), (b"a\n", 11_000, "5,000 rows")])
+def test_a_csv_file_has_limits_too(text, times, refusal):
+    with pytest.raises(ValidationError, match=refusal):
+        tables_of(upload("list.csv", text * times))
 
 
 def test_empty_cells_at_the_end_of_a_row_are_left_out():

@@ -3,11 +3,13 @@ elsewhere when someone opens it."""
 
 import io
 import zipfile
+import zlib
+from unittest.mock import Mock
+from xml.parsers import expat
 
 import pytest
 from django.core.exceptions import ValidationError
 
-from common import separate
 from documents import uploads
 from tests.documents.files import (
     EXE,
@@ -28,6 +30,7 @@ from tests.documents.files import (
     pdf,
     pptx,
     relation,
+    upload,
     xlsx,
 )
 
@@ -281,10 +284,29 @@ def test_a_part_whose_compression_has_no_limit_is_refused():
         checked("minutes.docx", content.getvalue())
 
 
-def test_a_part_cannot_escape_the_check_by_using_up_its_memory(caplog):
-    content = docx(parts={"word/more.dat": "<a>" * 2_000_000 + '<a TargetMode="External"/>'})
+def test_a_part_cannot_escape_the_check_by_using_up_its_memory():
+    problem = expat.ExpatError()  # a real one can't be had reliably: Python often runs out first
+    problem.code = expat.errors.codes[expat.errors.XML_ERROR_NO_MEMORY]
 
-    with pytest.raises(separate.StoppedError):
-        separate.call(uploads._look_inside, content, "docx", seconds=60, memory=200_000_000)
+    with pytest.raises(MemoryError):
+        uploads._XMLReader().read(Mock(**{"read.side_effect": problem}), is_xml=False)
 
-    assert "MemoryError" in caplog.text
+
+def test_a_file_whose_check_takes_too_long_is_refused(monkeypatch):
+    monkeypatch.setattr(uploads, "MOST_SECONDS", 1)
+    content = docx(parts={f"word/{number}.dat": f"<x>{'<a/>' * 200_000}<<" for number in range(50)})
+
+    with pytest.raises(ValidationError, match="too long to be checked"):
+        uploads.check(upload("minutes.docx", content))
+
+
+def test_a_script_is_found_in_a_stream_that_a_pdf_does_not_list():
+    script = zlib.compress(b"98 0 <</S/JavaScript>>" + b" " * 100)
+    head = b"\n99 0 obj\n<</N 1/First 5/Filter/FlateDecode/Length %d>>stream\n" % len(script)
+    harmless = packed_pdf(b"<<>>")
+    uploads.check(upload("paper.pdf", harmless))
+    content = harmless.replace(b"startxref", head + script + b"\nendstream\nendobj\nstartxref")
+    assert b"JavaScript" not in content
+
+    with pytest.raises(ValidationError, match="runs or sends something"):
+        uploads.check(upload("paper.pdf", content))

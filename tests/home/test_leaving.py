@@ -106,3 +106,14 @@ def test_organisers_hear_of_a_meeting_that_the_school_was_to_host(cast, sign_in,
     send(sign_in(getattr(cast, who)), page, **today_in("ends_on"))
 
     assert f"{cast.moss_bank} was to host this" in news_to(cast.organiser)[-1]
+
+
+@pytest.mark.parametrize(("starts_on", "news"), [("2026-09-01", "has left"), ("2027-09-01", "won’t be joining")])
+def test_organisers_read_whether_a_removed_school_had_joined(cast, sign_in, news_to, starts_on, news):
+    memberships = cast.cluster.memberships.filter(school=cast.moss_bank)
+    memberships.update(starts_on=starts_on)
+    client = sign_in(cast.officer)
+
+    press(client, client.get(reverse("take_out", args=[memberships.get().pk])))
+
+    assert f"{cast.moss_bank} {news}" in news_to(cast.organiser)[-1]

@@ -131,4 +131,4 @@ def test_a_hand_typed_file_of_links_puts_no_school_into_a_foreign_group(here, th
         sign_in(here.officer).post(succession.get_absolute_url(), {"x": "x"})
 
     assert not Membership.objects.filter(group=there.partnership, school__in=others).exists()
-    assert any(f"{member} is leaving" in line for line in news_to(there.organiser))
+    assert any(f"{member} has left" in line for line in news_to(there.organiser))

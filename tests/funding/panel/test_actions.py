@@ -191,10 +191,10 @@ def test_the_organisers_are_emailed_an_urgent_request_that_nobody_can_decide(cas
 def test_the_page_of_a_budget_says_what_was_taken_out_of_the_fund(money, cast, sign_in):
     money.award(money.request(60_000), by=cast.organiser)
     client, page = sign_in(cast.member), money.budget.get_absolute_url()
-    assert "can’t be awarded" not in text(client.get(page))
+    assert "taken out of the fund" not in text(client.get(page))
 
     enter(money.budget.fund, pence=-250_000, text="Moved", by=cast.organiser)
 
-    assert "£2,500 of what is left can’t be awarded" in text(client.get(page))
+    assert "Only £6,900 can be awarded" in text(client.get(page))
     clerk = sign_in(cast.of_cluster.clerk).get(page)
-    assert (clerk.status_code, "can’t be awarded" in text(clerk)) == (200, False)
+    assert (clerk.status_code, "taken out of the fund" in text(clerk)) == (200, False)

@@ -189,3 +189,9 @@ def test_the_warning_of_a_closure_lists_the_bookings_after_the_last_day(cast, sw
 
     listed = [line for line in text_of(emails_to(cast.sbm)[-1].body).splitlines() if line.startswith("- ")]
     assert listed == [f"- Thursday {day} February 2027, 10am to midday" for day in (4, 11)]
+
+
+def test_the_page_of_a_booking_says_that_its_owner_closes(cast, swimming, sign_in):
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-14", status=School.Status.CLOSED)
+
+    assert "later days will be cancelled" in text(sign_in(cast.sbm).get(swimming.get_absolute_url()))
