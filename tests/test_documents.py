@@ -1,6 +1,7 @@
 """What documents say of tests is true."""
 
 import re
+import tomllib
 
 import pytest
 from django.conf import settings
@@ -40,3 +41,10 @@ def test_the_tests_that_show_how_money_works_and_what_faults_do_exist(document):
 
     assert named
     assert [file for file in named if not (settings.BASE_DIR / file).exists()] == []
+
+
+def test_the_guide_installs_this_release():
+    version = tomllib.loads((settings.BASE_DIR / "pyproject.toml").read_text())["project"]["version"]
+    guide = (settings.BASE_DIR / "deploy/README.md").read_text()
+
+    assert set(re.findall(r"(?:--branch |releases/)(\d[\d.]+)", guide)) == {version}
