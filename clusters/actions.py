@@ -237,7 +237,7 @@ def take_out(membership, *, ends_on, by):
 
 @transaction.atomic
 def leave(membership, *, ends_on, by):
-    """`take_out` a school, and tell the group's organisers."""
+    """Take a school out of its group as `take_out` does, and tell the organisers."""
     take_out(membership, ends_on=ends_on, by=by)
     emails.school_left(membership, by=by)
 

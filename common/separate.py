@@ -48,7 +48,7 @@ def _answer():
             return function(*args), ""
     except ValidationError as refusal:
         return refusal, ""
-    except Exception as problem:
+    except Exception as problem:  # whatever it is, `call` logs it and raises StoppedError
         return None, type(problem).__name__
 
 

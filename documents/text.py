@@ -53,8 +53,8 @@ def _read(content, kind):
             length += len(words[-1])
             if length > MOST_CHARACTERS or time.monotonic() > until:
                 break
-    except Exception:
-        if not length:  # otherwise keep the pages before a damaged one
+    except Exception:  # whatever is wrong with one page, keep those before it
+        if not length:
             raise
     return "\n".join(filter(None, words))[:MOST_CHARACTERS]
 

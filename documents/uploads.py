@@ -319,7 +319,7 @@ def _packed_objects(content, plain):
 
 
 def _unlisted_streams(content, reader):
-    """What may be object streams, though `reader` doesn't list them. It skips lists that other programs can read."""
+    """Possible object streams that `reader` missed. pypdf skips an index that it can't read; a PDF viewer may not."""
     listed = {offset for offsets in reader.xref.values() for offset in offsets.values()}
     file, starts = io.BytesIO(content), list(OBJECT.finditer(content))
     for start, following in zip_longest(starts, starts[1:]):

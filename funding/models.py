@@ -211,5 +211,5 @@ class Budget(models.Model):
 
     def limit_of_fund(self):
         """The pence that its fund can still give, if that is less than its `purse` has left; otherwise None."""
-        purse, in_fund = self.purse(), max(self.fund.balance() - self.fund.promised(), 0)
+        purse, in_fund = self.purse(), max(self.fund.unpromised(), 0)
         return in_fund if in_fund < purse.left + purse.reserve_left else None

@@ -50,7 +50,7 @@ def left_in(fund):
     """The pence that `fund` has and hasn't promised. Nobody else takes or promises any until the caller's transaction
     ends."""
     fund = Fund.objects.select_for_update(no_key=True).get(pk=fund.pk)
-    return fund.balance() - fund.promised()
+    return fund.unpromised()
 
 
 def move(invoice, *, by):

@@ -64,6 +64,10 @@ class Fund(models.Model):
             came_in=Sum("amount_pence", filter=came, default=0), went_out=-Sum("amount_pence", filter=went, default=0)
         )
 
+    def unpromised(self):
+        """What is in it and isn't promised, in pence. Two queries."""
+        return self.balance() - self.promised()
+
     def promised(self, besides=None):
         """What schools were promised from it: its part of shared invoices about which they were asked and that aren't
         issued yet, and OTHER_PROMISES, leaving out what the invoice `besides` pays. One query."""

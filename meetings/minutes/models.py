@@ -53,7 +53,7 @@ class Minutes(models.Model):
 
     @property
     def has_time_to_correct(self):
-        """Whether the last day for corrections is still to come. Later ones are taken too."""
+        """Whether the last day for corrections hasn't passed. Late corrections are still accepted."""
         return bool(self.correct_by) and not self.agreed_at and timezone.localdate() <= self.correct_by
 
     @property
