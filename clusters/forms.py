@@ -350,7 +350,7 @@ class TakeOutForm(forms.Form):
     def clean_ends_on(self):
         day = self.cleaned_data["ends_on"]
         if day < self.membership.starts_on:
-            raise ValidationError("The day must be the same as or after the day it joined")
+            raise ValidationError(f"The day must be {dates.day(self.membership.starts_on)} or later")
         if day > timezone.localdate() + FURTHEST_AHEAD:
             raise ValidationError("Check the year: the day must be within the next two years")
         return day

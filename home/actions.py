@@ -4,6 +4,7 @@ from django.db import transaction
 
 from clusters import actions as groups
 from home.rooms import actions as rooms
+from meetings import emails as meeting_emails
 from meetings.invited import who_runs
 from meetings.models import Meeting
 from meetings.polls import actions as polls
@@ -42,10 +43,7 @@ def close_group(group, *, reason, by):
 def leave_group(membership, *, ends_on, by):
     """End a school's time in a group. The organisers hear of that, and of meetings that it was to host."""
     groups.leave(membership, ends_on=ends_on, by=by)
-    school, group = membership.school, membership.group
-    for meeting in Meeting.objects.of_group(group).open().filter(host_school=school, starts_at__date__gte=ends_on):
-        line = f"{school} was to host this, but won’t be in the group then. Check that it can still host"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
+    meeting_emails.host_leaves(membership, by=by)
 
 
 @transaction.atomic

@@ -3,6 +3,7 @@
 from collections import defaultdict
 
 from django.db.models import Count, Q, Sum
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
@@ -22,8 +23,8 @@ TERMS = ["Autumn", "Spring", "Summer"]
 
 def page_of(group, user, *, year="", chosen=""):
     """All that the template needs. `chosen` is the number of the priority whose story is told; the first by default."""
-    year = years.shown(year)
-    is_this_year = year == years.year_of()
+    year = years.shown(year, with_next=True)
+    is_open = year >= years.year_of()
     needs = Needs(group, year)
     sessions = _sessions(needs.priorities)
     priority = next((each for each in needs.priorities if str(each.pk) == chosen), None) or next(
@@ -31,12 +32,15 @@ def page_of(group, user, *, year="", chosen=""):
     )
     return {
         "group": group,
+        "year": year,
+        "is_open": is_open,
         "school_year": years.label(year),
         "needs": needs,
-        "own": members.schools_answered_for(user, group) if is_this_year else [],
+        "own": members.schools_answered_for(user, group) if is_open else [],
+        "priority_url": reverse("partnerships:new_priority", args=[group.slug], query={"year": year}),
         "terms": TERMS,
-        "now": _term_of(timezone.localdate()) if is_this_year else None,
-        "years": years.picks(year),
+        "now": _term_of(timezone.localdate()) if year == years.year_of() else None,
+        "years": years.picks(year, with_next=True),
         "rows": [(each, _by_term(sessions[each.pk])) for each in needs.priorities],
         "picks": [(each, f"?year={year}&priority={each.pk}#changed", each == priority) for each in needs.priorities],
         "priority": priority,

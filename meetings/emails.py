@@ -115,3 +115,11 @@ def _coming(people):
         return f"{len(people)} schools are"
     people = list(dict.fromkeys(people))  # someone may come for two schools
     return f"{listed(people)} {'is' if len(people) == 1 else 'are'}" if people else ""
+
+
+def host_leaves(membership, *, by):
+    """Those who run a meeting that the school was to host after its `membership` ends, in their daily summary."""
+    school = membership.school
+    line = f"{school} was to host this, but won’t be in the group then. Check that it can still host"
+    for meeting in membership.group.meetings.open().filter(host_school=school, starts_at__date__gte=membership.ends_on):
+        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)

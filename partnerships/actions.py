@@ -9,6 +9,7 @@ from clusters.models import Group
 from clusters.people import actions as posts
 from clusters.permissions.table import Job
 from common import dates
+from meetings import emails as meeting_emails
 from outbox import actions as outbox
 
 
@@ -60,6 +61,7 @@ def add_schools(partnership, schools, *, starts_on, by):
 def end_membership(membership, *, ends_on, by):
     """End `membership` and tell the head teacher: `ends_on` is the first day on which the school is no longer in."""
     groups.take_out(membership, ends_on=ends_on, by=by)
+    meeting_emails.host_leaves(membership, by=by)
     school = membership.school
     line = f"{by} ended the membership of {school} from {dates.day(ends_on)}"
     outbox.tell(line, to=who_is_told([school])[school.pk], about=membership.group, must_act=True, by=by)

@@ -220,6 +220,7 @@ def end_membership(request, membership):
         happens=[
             "From that day its people no longer see the partnership’s pages for members",
             *group_members.what_stays_after(membership),
+            "Any meetings that it was to host stay booked there until an organiser moves them",
             "Fees and other costs from before stay as they are",
         ],
         told=actions.who_is_told([school])[school.pk],

@@ -24,18 +24,23 @@ def to_plan():
     return year_of() if timezone.localdate().month in (9, 10) else year_of() + 1
 
 
-def shown(text=""):
+def shown(text="", *, with_next=False):
     """The school year that an address names as `text`, such as "2025"; by default this one."""
-    return next((year for year, _ in _recent() if str(year) == text), year_of())
+    return next((year for year, _ in _recent(with_next) if str(year) == text), year_of())
 
 
-def picks(chosen):
+def this_or_next(text=""):
+    """The same where a year that is over won't do."""
+    return max(year_of(), shown(text, with_next=True))
+
+
+def picks(chosen, *, with_next=False):
     """(label, address, whether it is `chosen`) of each school year that a page can show."""
-    return [(text, f"?year={year}", year == chosen) for year, text in _recent()]
+    return [(text, f"?year={year}", year == chosen) for year, text in _recent(with_next)]
 
 
-def _recent():
-    return choices(before=SHOWN - 1)[1:]
+def _recent(with_next):
+    return [(year, text) for year, text in choices(before=SHOWN - 1) if with_next or year <= year_of()]
 
 
 class OfSchoolYear(models.Model):

@@ -3,6 +3,7 @@
 import re
 from html import unescape
 from html.parser import HTMLParser
+from urllib.parse import urljoin
 
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
@@ -76,6 +77,12 @@ def press(client, response, step=None, **typed):
     the page that follows."""
     sent = _Fields(response.content.decode()).sent | ({"step": step} if step else {}) | typed
     return client.post(response.wsgi_request.get_full_path(), sent, follow=True)
+
+
+def follow(client, response, begins):
+    """On the page that `response` shows, follow the first link whose text `begins` so."""
+    href = re.search(rf'href="([^"]*)"[^>]*>{re.escape(begins)}', text(response))[1]
+    return client.get(urljoin(response.wsgi_request.path, unescape(href)))
 
 
 def send(client, url, **typed):

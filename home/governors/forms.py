@@ -19,9 +19,7 @@ class GovernorGroupsForm(forms.Form):
             ("ending", "A term of office ends within 90 days"),
         ],
     )
-    sort = forms.ChoiceField(
-        label="Sort by", required=False, choices=[("", "What needs attention"), ("school", "Schools from A to Z")]
-    )
+    sort = forms.ChoiceField(label="Sort by", required=False, choices=[("", "Most urgent"), ("school", "School name")])
 
     def __init__(self, *args, groups, **kwargs):
         super().__init__(*args, **kwargs)

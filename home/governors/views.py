@@ -15,6 +15,7 @@ from training.qualifications.taken import taken_by
 HEADER = [
     *("Group", "School", "URN", "Post", "Type", "Person", "Joined", "Term runs out on"),
     *("Meetings the school attended this year", "The school last attended", "Training", "Needs attention"),
+    "Resigned or removed",
 ]
 
 
@@ -51,6 +52,6 @@ def _cells(rows):
             joined = "Yes" if post.accepted_at else "Invited"
             until = dates.short_day(post.last_day) if post.ends_on else ""
             person = [post.job_name, post.get_category_display(), post.holder, joined, until]
-            yield [*begins, *person, place.attendance, last, "; ".join(taken), needs]
+            yield [*begins, *person, place.attendance, last, "; ".join(taken), needs, "Yes" if post.notice_at else ""]
         if not posts:
-            yield [*begins, "", "", "Vacant", "", "", place.attendance, last, "", needs]
+            yield [*begins, "", "", "Vacant", "", "", place.attendance, last, "", needs, ""]

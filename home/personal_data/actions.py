@@ -49,7 +49,8 @@ def erase(user):
     means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
     user.grants_received.update(name="")  # as someone else typed it
-    Email.objects.filter(sender=user).update(reply_to="")  # it may be an address that they had before
+    earlier = user.emails.exclude(address__in=User.objects.values("email")).values("address")
+    Email.objects.filter(Q(sender=user) | Q(reply_to__in=earlier)).update(reply_to="")
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)

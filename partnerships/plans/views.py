@@ -19,7 +19,7 @@ from partnerships.plans.needs import Needs
 def enter_plan(request, group):
     """Enter the priorities of one's own school's development plan; for one of several, ?school= says which."""
     school = members.one_of(members.schools_answered_for(request.user, group), request.GET.get("school"))
-    year = years.year_of()
+    year = years.this_or_next(request.GET.get("year"))
     entered = [item.text for item in PlanItem.objects.of_school(school, year)]
     needs = Needs(group, year)
     # What was ticked may have become less wanted since.
@@ -31,7 +31,7 @@ def enter_plan(request, group):
         title=f"{school.short_name}’s priorities for {years.label(year)}",
         lead="Your groups see how many schools have the same priority, so that you can work on it together.",
         shows=(checksum(*sorted(entered)), _saved_meanwhile(entered)),
-        back=reverse("plan", args=[group.slug]),
+        back=reverse("plan", args=[group.slug], query={"year": year}),
         back_name="Our plan",
     )
 

@@ -23,10 +23,12 @@ class PriorityForm(SharedForm, forms.ModelForm):
         fields = ["title", "need", "reason", "year", "measure"]
         widgets = {"reason": forms.Textarea({"rows": 4})}
 
-    def __init__(self, *args, **kwargs):
+    def __init__(self, *args, asks_year=True, **kwargs):
         super().__init__(*args, **kwargs)
         priority = self.instance
         self.fields["year"].choices = dict(years.choices(before=1)) | {priority.year: priority.school_year}
+        if not asks_year:
+            del self.fields["year"]
         measures = priority.group.measures.order_by("title")
         self.fields["measure"].queryset, self.fields["measure"].empty_label = measures, "Nothing that we measure"
         if not measures:

@@ -24,16 +24,24 @@ def priorities(request, group):
 
 @requires(Permission.PARTNERSHIP_LEAD, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
 def new_priority(request, group):
-    priority = Priority(group=group, year=years.year_of(), title=request.GET.get("title", "")[:150])
+    """Set a priority. A group's plan names its ?year=, which then isn't asked for, and is where this leads back to."""
+    is_from_plan, year = "year" in request.GET, years.this_or_next(request.GET.get("year"))
+    priority = Priority(group=group, year=year, title=request.GET.get("title", "")[:150])
+    plan = reverse("plan", args=[group.slug], query={"year": year})
+
+    def agree(form):
+        actions.agree(priority, by=request.user)
+        return redirect(plan) if is_from_plan else priority
+
     return form_page(
         request,
-        PriorityForm(request.POST or None, instance=priority),
-        lambda form: actions.agree(form.instance, by=request.user),
-        title="Set a priority",
+        PriorityForm(request.POST or None, instance=priority, asks_year=not is_from_plan),
+        agree,
+        title=f"Set a priority for {priority.school_year}" if is_from_plan else "Set a priority",
         button="Set the priority",
         done="The priority is set.",
-        back=reverse("partnerships:priorities", args=[group.slug]),
-        back_name="Shared priorities",
+        back=plan if is_from_plan else reverse("partnerships:priorities", args=[group.slug]),
+        back_name="Our plan" if is_from_plan else "Shared priorities",
     )
 
 

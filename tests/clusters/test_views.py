@@ -8,6 +8,7 @@ from django.urls import reverse
 from clusters import actions, history, members
 from clusters.models import Group, Membership, SchoolInvitation
 from clusters.permissions.table import Job
+from common import dates
 from tests import factories
 from tests.pages import confirm, day_in, pages_in, queries, send, submit, text, today_in, words
 
@@ -196,7 +197,7 @@ def test_a_school_is_taken_out_from_a_day(cast, officer, membership):
     left = send(officer, page, **today_in("ends_on"))
 
     assert "Enter the day" in text(missing)
-    assert "The day must be the same as or after the day it joined" in text(early)
+    assert f"The day must be {dates.day(membership.starts_on)} or later" in text(early)
     assert "Moss Bank Primary School is no longer in North cluster from" in text(left)
     assert "left the group on" in text(officer.get(page))
 

@@ -108,6 +108,16 @@ def test_organisers_hear_of_a_meeting_that_the_school_was_to_host(cast, sign_in,
     assert f"{cast.moss_bank} was to host this" in news_to(cast.organiser)[-1]
 
 
+def test_so_they_do_when_a_partnership_ends_its_membership(cast, sign_in, news_to):
+    page = reverse("partnerships:end_membership", args=[cast.partnership.memberships.get(school=cast.moss_bank).pk])
+    at = {"starts_at": NOW + timedelta(days=9), "ends_at": NOW + timedelta(days=9, hours=1)}
+    schedule(Meeting(group=cast.partnership, title="Spring", host_school=cast.moss_bank, **at), by=cast.lead)
+
+    send(sign_in(cast.officer), page, **today_in("ends_on"))
+
+    assert f"{cast.moss_bank} was to host this" in news_to(cast.lead)[-1]
+
+
 @pytest.mark.parametrize(("starts_on", "news"), [("2026-09-01", "has left"), ("2027-09-01", "won’t be joining")])
 def test_organisers_read_whether_a_removed_school_had_joined(cast, sign_in, news_to, starts_on, news):
     memberships = cast.cluster.memberships.filter(school=cast.moss_bank)

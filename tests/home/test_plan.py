@@ -9,7 +9,7 @@ from django.utils import timezone
 from partnerships import years
 from partnerships.models import Measure, NeedsAudit, Priority
 from partnerships.plans.needs import Needs
-from tests.pages import press, queries, text
+from tests.pages import follow, press, queries, text
 from training.models import Course, Feedback
 
 
@@ -132,3 +132,22 @@ def test_a_reworded_priority_still_shows_how_many_schools_need_it(cast, sign_in,
     shown = client.get(page)
     assert [need.priority.title for need in shown.context["needs"].rows] == ["Every child in school"]
     assert "1 of 2 schools have it in their own plan" in text(shown)
+
+
+def test_next_year_is_planned_without_changing_this_one(cast, sign_in, page):
+    client, next_year = sign_in(cast.organiser), years.year_of() + 1
+    plan = follow(client, client.get(page), years.label(next_year))
+
+    plan = press(client, follow(client, plan, "Add Brook Lane"), own="Oracy")
+    plan = press(client, follow(client, plan, "Choose<"), title="Talking well", reason="We all need it")
+
+    assert f"Our plan for {years.label(next_year)}" in text(plan)
+    assert "1 of 2 schools have it in their own plan" in text(plan)
+    assert Priority.objects.get().year == next_year
+    assert "Oracy" not in text(client.get(page))
+
+
+def test_a_schools_plan_for_a_year_that_is_over_cant_be_changed(cast, sign_in):
+    own = reverse("partnerships:enter_plan", args=[cast.cluster.slug], query={"year": years.year_of() - 1})
+
+    assert f"priorities for {years.label(years.year_of())}" in text(sign_in(cast.member).get(own))

@@ -167,9 +167,11 @@ def test_the_page_offers_to_invite_where_nobody_is(cast, sign_in, page):
     assert "Vacant" in text
 
 
-def test_the_file_has_a_row_for_each_person_and_each_vacancy(cast, sign_in, held):
+@pytest.mark.parametrize("resigned", ["", "Yes"])
+def test_the_file_has_a_row_for_each_person_and_each_vacancy(cast, sign_in, held, resigned):
     held(8, cast.moss_bank)
     post = cast.governor.posts.get()
+    post.notice_at = timezone.now() if resigned else None
     post.ends_on = date(2030, 9, 1)
     post.save()
     cast.governor.name = "=1+1"
@@ -181,7 +183,7 @@ def test_the_file_has_a_row_for_each_person_and_each_vacancy(cast, sign_in, held
     urns = [str(cast.brook_lane.urn), str(cast.moss_bank.urn)]
     assert rows == [
         HEADER,
-        ["North governors", "Brook Lane Primary School", urns[0], "", "", "Vacant", "", "", "", "", "", "Vacant"],
+        ["North governors", "Brook Lane Primary School", urns[0], "", "", "Vacant", "", "", "", "", "", "Vacant", ""],
         [
             "North governors",
             "Moss Bank Primary School",
@@ -195,6 +197,7 @@ def test_the_file_has_a_row_for_each_person_and_each_vacancy(cast, sign_in, held
             "8 October 2026",
             "",
             "",
+            resigned,
         ],
     ]
 

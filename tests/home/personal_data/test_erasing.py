@@ -332,3 +332,16 @@ def test_emails_that_they_sent_dont_keep_an_earlier_address(cast, leaver):
     erase(leaver)
 
     assert not Email.objects.filter(reply_to=EMAIL).exists()
+
+
+@pytest.mark.parametrize("is_passed_on", [False, True])
+def test_reminders_keep_an_earlier_address_only_if_it_is_someone_elses_now(cast, leaver, is_passed_on):
+    Email.objects.filter(reply_to=EMAIL).update(sender=None)
+    leaver.email = "later@schools.example"
+    leaver.save()
+    if is_passed_on:
+        factories.person(EMAIL)
+
+    erase(leaver)
+
+    assert Email.objects.filter(reply_to=EMAIL).exists() is is_passed_on
