@@ -126,7 +126,8 @@ def _whole(rows, most=MOST_ROWS):
         raise ValidationError(TOO_MUCH)
     rest = iter(rows)
     table = list(islice(rest, most))
-    if any(any(row) for row in rest):  # some programs write empty rows up to the millionth
+    # Some programs write empty rows up to the millionth.
+    if any(map(any, rest)) or sum(map(any, table)) > MOST_ROWS:
         raise ValidationError("The file has more than 5,000 rows. Choose a shorter one")
     if any(len(row) > MOST_COLUMNS for row in table):
         raise ValidationError(f"There are more than {MOST_COLUMNS} columns. Delete those that aren’t needed")

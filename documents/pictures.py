@@ -9,7 +9,8 @@ from django.core.exceptions import ValidationError
 from django.core.files.base import ContentFile
 from PIL import Image, ImageOps
 
-from documents.uploads import Upload, ending_of
+from common import separate
+from documents.uploads import MOST_SECONDS, Upload, ending_of
 
 ENDINGS = ("jpg", "jpeg", "png")
 LARGEST, SMALL = (1280, 1280), (720, 432)
@@ -35,7 +36,16 @@ def drawn_anew(upload):
     if ending_of(upload.name) not in ENDINGS:
         raise ValidationError(UNKNOWN)
     try:
-        with Image.open(upload.content, formats=["JPEG", "PNG"]) as found:
+        large, small = separate.call(_draw, b"".join(upload.content.chunks()), seconds=MOST_SECONDS)
+    except separate.StoppedError as stopped:
+        raise ValidationError(TOO_MANY_PIXELS) from stopped
+    name = f"{upload.name.rpartition('.')[0]}.jpg"
+    return Picture(Upload(ContentFile(large, name), name, "image/jpeg"), ContentFile(small, name))
+
+
+def _draw(content):
+    try:
+        with Image.open(io.BytesIO(content), formats=["JPEG", "PNG"]) as found:
             is_whole = found.format == "PNG" or "progressive" in found.info
             if found.width * found.height > (MOST_AT_ONCE if is_whole else MOST_PIXELS):
                 raise ValidationError(TOO_MANY_PIXELS)
@@ -47,13 +57,10 @@ def drawn_anew(upload):
     image = image.convert("RGBA")
     paper = Image.new("RGB", image.size, "white")
     paper.paste(image, mask=image)
-    name = f"{upload.name.rpartition('.')[0]}.jpg"
-    return Picture(
-        Upload(_jpeg(paper, name), name, "image/jpeg"), _jpeg(ImageOps.fit(paper, SMALL, centering=(0.5, 0.4)), name)
-    )
+    return _jpeg(paper), _jpeg(ImageOps.fit(paper, SMALL, centering=(0.5, 0.4)))
 
 
-def _jpeg(image, name):
+def _jpeg(image):
     written = io.BytesIO()
     image.save(written, "JPEG", quality=82, optimize=True, progressive=True)
-    return ContentFile(written.getvalue(), name)
+    return written.getvalue()

@@ -8,7 +8,6 @@ import zipfile
 import zlib
 from contextlib import suppress
 from dataclasses import dataclass
-from itertools import zip_longest
 from xml.parsers import expat
 
 import puremagic
@@ -73,6 +72,7 @@ STARTS = "The file contains a formula that starts another program. Delete the fo
 SCRIPTS = "The PDF runs or sends something, or opens another file. Print it to a new PDF, then choose that"
 LOCKED = "The PDF needs a password. Save it without one, then choose it again"
 TOO_LONG = "The file is too long to be checked. Split it, or print it to a new PDF, then choose that"
+UNUSUAL_PDF = "We can’t check part of this PDF. Print it to a new PDF, then choose that"
 CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
 
 UNREADABLE = (RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
@@ -112,7 +112,9 @@ SCRIPT = re.compile(
     rb"/(JavaScript|Launch|SubmitForm|ImportData|GoToR|Rendition|RichMedia|EmbeddedFiles?|XFA)([\0\s()<>\[\]{}/%]|\Z)"
 )
 """The names by which a PDF runs or sends something, or opens or carries another file."""
-OBJECT = re.compile(rb"(?<!\d)\d+\s+\d+\s+obj\s*")
+OBJECT = re.compile(rb"obj(?:[\0\s]|%[^\r\n]*+)*+(?=<<)")
+NUMBERS = re.compile(rb"\s*\d+\s+\d")
+"""How an object stream begins, if it was unpacked as a PDF viewer would."""
 ESCAPED = re.compile(rb"#([0-9A-Fa-f]{2})")
 
 
@@ -300,12 +302,11 @@ def _packed_objects(content, plain):
             raise ValidationError(LOCKED)
         numbers = [(number, generation) for generation, listed in reader.xref.items() for number in listed]
         objects = [reader.get_object(IndirectObject(*each, reader)) for each in numbers]
-        if not reader.is_encrypted:
-            objects += _unlisted_streams(content, reader)
+        objects += _unlisted_objects(content, reader)
         unpacked, length = [], 0
         for each in objects:
             if isinstance(each, StreamObject) and "/First" in each:
-                unpacked.append(each.get_data())
+                unpacked.append(_unpack(each))
                 length += len(unpacked[-1])
                 if length > MOST_XML:
                     raise ValidationError(TOO_LONG)
@@ -313,18 +314,26 @@ def _packed_objects(content, plain):
     except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # whatever is wrong with it
-        if b"/ObjStm" in plain or b"/XRef" in plain:
+        if b"/First" in plain or b"/XRef" in plain:
             raise ValidationError(DISGUISED.format(ending="pdf", kind="PDF")) from broken
         return []
 
 
-def _unlisted_streams(content, reader):
-    """Possible object streams that `reader` missed. pypdf skips an index that it can't read; a PDF viewer may not."""
-    listed = {offset for offsets in reader.xref.values() for offset in offsets.values()}
-    file, starts = io.BytesIO(content), list(OBJECT.finditer(content))
-    for start, following in zip_longest(starts, starts[1:]):
-        body = content[start.end() : following and following.start()]
-        if start.start() not in listed and b"/First" in _without_escapes(body):
+def _unpack(stream):
+    """What an object stream holds. Raises ValidationError where a PDF viewer may find something else in it."""
+    data = stream.get_data()
+    has_short_keys = "/F" in stream or "/DP" in stream  # for /Filter and /DecodeParms, which pypdf ignores
+    if has_short_keys or (stream.get("/N") != 0 and not NUMBERS.match(data)):
+        raise ValidationError(UNUSUAL_PDF)
+    return data
+
+
+def _unlisted_objects(content, reader):
+    """Possible objects that `reader` missed. pypdf skips an index that it can't read; a PDF viewer may not."""
+    listed = {content.find(b"obj", offset) for offsets in reader.xref.values() for offset in offsets.values()}
+    file = io.BytesIO(content)
+    for start in OBJECT.finditer(content):
+        if start.start() not in listed:
             file.seek(start.end())
             with suppress(PdfReadError):  # it only looked like an object
                 yield read_object(file, reader)

@@ -29,6 +29,7 @@ from ledger.shares import asking
 from ledger.shares.models import with_silence
 from ledger.vat import cost_of
 from meetings.models import Decision
+from meetings.terms import closures
 
 HEADER = ["Number", "Credits or corrects", "What was bought", "Status", "Invoice date", "Posting date"]
 HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Split", "Decision"]
@@ -237,9 +238,15 @@ def ask(request, invoice):
     others = asking.to_ask(shares, by=request.user)
     told, not_signed_up = _who_is_told(others)
     own = [share for share in shares if share not in others and share.needs_agreement]
+    earliest = asking.earliest_answer_day(invoice)
+
+    def check_day(form):
+        day = form.cleaned_data["answer_by"]
+        return day > earliest and closures.page_to_check([share.school for share in others], day)
+
     return form_page(
         request,
-        AskForm(request.POST or None, initial={"answer_by": asking.earliest_answer_day(invoice)}),
+        AskForm(request.POST or None, initial={"answer_by": earliest}),
         lambda form: actions.ask(invoice, **form.cleaned_data, by=request.user),
         title=f"Ask the schools to agree {invoice}",
         happens=[
@@ -252,6 +259,7 @@ def ask(request, invoice):
         told=told,
         shows=(str(invoice.version), "Someone has just changed this shared invoice. Go back and check it first."),
         refusal=invoice.why_closed or asking.who_cannot_agree(shares),
+        check=check_day,
         button="Ask the schools",
         done=members.NOBODY_TOLD if others and not told else "We’re asking the schools to agree.",
         back=invoice,

@@ -14,7 +14,7 @@ from django.utils import timezone
 from common import replacing, tasks
 from outbox import rendering
 from outbox.delivery import deliver
-from outbox.models import SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
+from outbox.models import DISTRUSTED, SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
 
 logger = logging.getLogger(__name__)
 
@@ -231,3 +231,10 @@ def choose_summary(user_id, *, is_wanted):
         for news in waiting.filter(must_act=True).select_related("reader").select_for_update(of=["self"]):
             send("outbox/emails/line", to=[news.reader], line=news.line, title=news.title, url=news.url)
         waiting.delete()
+
+
+def record_bounce(bounce):
+    """Save that the emails which `bounce` names didn't arrive."""
+    sent = Email.objects.filter(message_id__in=bounce.message_ids, state=Email.State.SENT)
+    why = DISTRUSTED if bounce.is_distrusted else "The address isn’t accepting emails."
+    sent.update(state=Email.State.FAILED, last_error=why)

@@ -1,12 +1,11 @@
-"""Emails that come back: a mail server took one, couldn't deliver it, and says so in an email of its own."""
+"""Emails that come back: a mail server took one, couldn't deliver it, and says so in an email of its own.
 
-import logging
+It runs in a separate process (ADR 37), so it imports no models.
+"""
+
 import re
+from dataclasses import dataclass
 from email import message_from_bytes
-
-from outbox.models import DISTRUSTED, Email
-
-logger = logging.getLogger(__name__)
 
 FAILED = re.compile(rb"^Action:\s*failed", re.I | re.M)
 REFUSED = re.compile(rb"\b55[0-4][ -]#?5\.\d\.\d|(^|:|--)[ \t]*55[0-4][ -][A-Za-z]", re.M)
@@ -19,25 +18,28 @@ OF_A_SERVER = re.compile(
 )
 
 
-def take(content):
-    """Write down which of our emails the email `content` reports as not delivered. Says whether it is such a report."""
+@dataclass(frozen=True)
+class Bounce:
+    """What a mail server reports."""
+
+    message_ids: list[str]
+    """Of the emails that it gave up on. Empty if it only reports a delay."""
+    is_distrusted: bool
+
+
+def read(content):
+    """The Bounce in the email `content`; None if it is no such report."""
     if not OF_A_SERVER.search(content):
-        return False
-    try:
-        email = message_from_bytes(content)
-        parts = {part.get_content_type(): part for part in reversed(list(_parts_of(email)))}  # the first of each kind
-        why, has_failed = _what_went_wrong(email, parts)
-        answers = f"Message-ID: {email['In-Reply-To']}".encode()
-        returned = b"\n".join([answers, _bytes_of(parts.get("text/rfc822-headers")), content])
-    except Exception as error:  # anyone can write to the address, and what fails would be read again each minute
-        logger.info("A report of an email that came back can't be read: %s", type(error).__name__)
-        return False
-    if has_failed:
-        ids = [found.decode() for found in OUR_ID.findall(returned)[:5]]  # the mail server's own may look like ours
-        sent = Email.objects.filter(message_id__in=ids, state=Email.State.SENT)
-        said = DISTRUSTED if NOT_AUTHENTICATED.search(why) else "The address isn’t accepting emails."
-        sent.update(state=Email.State.FAILED, last_error=said)
-    return has_failed or "message/delivery-status" in parts
+        return None
+    email = message_from_bytes(content)
+    parts = {part.get_content_type(): part for part in reversed(list(_parts_of(email)))}  # the first of each kind
+    why, has_failed = _what_went_wrong(email, parts)
+    if not has_failed:
+        return Bounce([], is_distrusted=False) if "message/delivery-status" in parts else None
+    answers = f"Message-ID: {email['In-Reply-To']}".encode()
+    returned = b"\n".join([answers, _bytes_of(parts.get("text/rfc822-headers")), content])
+    ids = [found.decode() for found in OUR_ID.findall(returned)[:5]]  # the mail server's own may look like ours
+    return Bounce(ids, is_distrusted=bool(NOT_AUTHENTICATED.search(why)))
 
 
 def _what_went_wrong(email, parts):
@@ -51,7 +53,7 @@ def _what_went_wrong(email, parts):
 
 def _parts_of(email):
     """Also where a gateway has wrapped them, but not those of an email that is attached."""
-    if email.get_content_maintype() == "multipart":
+    if email.get_content_maintype() == "multipart" and email.is_multipart():
         for part in email.get_payload():
             yield from _parts_of(part)
     else:

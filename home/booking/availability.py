@@ -63,9 +63,11 @@ class Availability:
         start, end = (datetime.combine(day, each, dates.LONDON) for each in times or (time.min, time.max))
         return [each for each in self._taken[day] if each[1] < end and start < each[2]]
 
-    def is_school_day(self, day):
-        """Whether any of the schools is open. A college or another partner counts only where there is no school."""
-        schools = [school for school in self.schools if not school.is_partner] or self.schools
+    def is_school_day(self, day, among=()):
+        """Whether any of the schools is open, or any `among` some of them. A college or another partner counts only
+        where there is no school."""
+        members = among or self.schools
+        schools = [school for school in members if not school.is_partner] or members
         return any(day not in self.closed[school.pk] for school in schools)
 
     def best_day(self, times, soonest=None):

@@ -225,8 +225,17 @@ class SeveralDaysForm(MeetingForm):
     def last_to_answer(self, first):
         """The last day on which schools can answer, where `first` is the first date: a weekday before it."""
         typed = self.cleaned_data.get("answer_by") if self.is_bound else None
-        eve = first - ONE_DAY
-        return min(typed or self.in_a_week, max(weekdays(timezone.localdate(), eve), default=eve))
+        return _before(first, typed or self.in_a_week)
+
+    def usual_last_to_answer(self, first):
+        """The same if nobody chooses. The page sends it as empty, so that it follows the dates that are ticked."""
+        return _before(first, self.in_a_week)
+
+
+def _before(first, day):
+    """`day`, or the weekday before `first` if that is earlier."""
+    eve = first - ONE_DAY
+    return min(day, max(weekdays(timezone.localdate(), eve), default=eve))
 
 
 class MoveForm(SharedForm, MeetingForm):

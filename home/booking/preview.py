@@ -300,7 +300,8 @@ class PreviewOfSeveral(Preview):
         days = weekdays(timezone.localdate(), self.answer_by) if self.day else ()
         if not self._availability.schools:
             return ["This group has no schools yet, so nobody can answer. Add schools first."]
-        if self.day and not any(map(self._availability.is_school_day, days)):
+        signed_up = [guest.school for guest in self.guests if guest.people]
+        if self.day and not any(self._availability.is_school_day(day, among=signed_up) for day in days):
             return [NO_DAY_TO_ANSWER, *self._about_term_dates]
         return self._about_term_dates
 
@@ -312,6 +313,10 @@ class PreviewOfSeveral(Preview):
     @property
     def answer_by(self):
         return self.form.last_to_answer(self.day) if self.day else None
+
+    @property
+    def usual_answer_by(self):
+        return self.form.usual_last_to_answer(self.day)
 
     @property
     def last_days(self):

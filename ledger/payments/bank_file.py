@@ -119,7 +119,7 @@ def _columns(row):
 
 def _heading(cell):
     """The words of a heading: "receipt no" for "Receipt #", and "total" for "Total (inc. VAT)"."""
-    words = re.findall(r"[a-z£]+", str(cell or "").lower().replace("#", " no"))
+    words = re.findall(r"[a-z£]+", str(cell or "")[:200].lower().replace("#", " no"))
     return ASIDES.sub("", " ".join(words))
 
 

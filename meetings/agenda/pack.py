@@ -2,10 +2,11 @@
 
 import io
 import logging
+from contextlib import suppress
 
 from pypdf import PdfReader, PdfWriter
 
-from common import pdf
+from common import pdf, separate
 from common.facts import facts
 
 logger = logging.getLogger(__name__)
@@ -14,43 +15,64 @@ MOST_BYTES = 100_000_000
 """Papers beyond these are only named, so that no pack takes all of a server's memory."""
 MOST_PAGES = 2_000
 """The same for papers with more pages than this together: a small file can have 100,000."""
+LIMITS = {"seconds": 25, "memory": 2**30}
 
 
 def pack_of(meeting):
-    """The pack of `meeting`, as an open file. Papers that aren't PDFs are named in it."""
+    """The pack of `meeting`, as an open file. Papers that aren't PDFs are only named in it, and so are all of them if
+    they take too much time or memory."""
     items = list(meeting.agenda.accepted().for_listing())
-    read = _readers([paper for item in items for paper in item.papers.all()])
-    first = len(PdfReader(io.BytesIO(_agenda(meeting, items, dict.fromkeys(read, 1)))).pages) + 1
-    begins = {}
-    for paper, reader in read.items():
-        begins[paper] = first
-        first += len(reader.pages)
-    pack = PdfWriter(clone_from=io.BytesIO(_agenda(meeting, items, begins)))  # keeps what screen readers need
-    for paper, reader in read.items():
-        pack.append(reader, outline_item=str(paper))
-    whole = io.BytesIO()
-    pack.write(whole)
-    whole.seek(0)
-    return whole
+    if contents := _contents([paper for item in items for paper in item.papers.all()]):
+        with suppress(separate.StoppedError):
+            return io.BytesIO(_with_papers(meeting, items, contents))
+    return io.BytesIO(_agenda(meeting, items, {}))
 
 
-def _readers(papers):
-    """{paper: reader} of the PDFs among `papers` that can be read."""
-    readers, size, pages = {}, 0, 0
+def _contents(papers):
+    """{paper: its bytes} of the PDFs among `papers`."""
+    contents, size = {}, 0
     for paper in papers:
-        size += paper.size
-        if paper.kind != "PDF" or size > MOST_BYTES:
-            continue
-        try:
-            reader = PdfReader(io.BytesIO(paper.file.read()))
-            if pages + len(reader.pages) > MOST_PAGES:
-                continue
-            pages += len(reader.pages)
-            PdfWriter().append(reader)
-            readers[paper] = reader
-        except Exception:  # whatever is wrong with one file must not keep people from the others
-            logger.exception("Paper %s can't be put into a pack.", paper.pk)
-    return readers
+        if paper.kind == "PDF" and size + paper.size <= MOST_BYTES:
+            size += paper.size
+            try:
+                contents[paper] = paper.file.read()
+            except Exception:  # whatever the storage raises for one file must not keep people from the others
+                logger.exception("Paper %s can't be put into a pack.", paper.pk)
+    return contents
+
+
+def _with_papers(meeting, items, contents):
+    counted = separate.call(_count_pages, list(contents.values()), **LIMITS)
+    lengths = {paper: pages for paper, pages in zip(contents, counted, strict=True) if pages}
+    first = len(PdfReader(io.BytesIO(_agenda(meeting, items, dict.fromkeys(lengths, 1)))).pages) + 1
+    begins = {}
+    for paper, pages in lengths.items():
+        begins[paper] = first
+        first += pages
+    papers = [(str(paper), contents[paper]) for paper in lengths]
+    return separate.call(_join, _agenda(meeting, items, begins), papers, **LIMITS)
+
+
+def _count_pages(contents):
+    """How many pages each PDF adds to the pack: 0 if it can't be read, or doesn't fit."""
+    counted = [0] * len(contents)
+    for number, content in enumerate(contents):
+        with suppress(Exception):  # whatever is wrong with one file must not keep people from the others
+            reader = PdfReader(io.BytesIO(content))
+            if sum(counted) + len(reader.pages) <= MOST_PAGES:
+                PdfWriter().append(reader)
+                counted[number] = len(reader.pages)
+    return counted
+
+
+def _join(agenda, papers):
+    pack, whole = PdfWriter(clone_from=io.BytesIO(agenda)), io.BytesIO()  # a clone keeps what screen readers need
+    for title, content in papers:
+        pack.append(PdfReader(io.BytesIO(content)), outline_item=title)
+    pack.write(whole)
+    if whole.tell() > 2 * MOST_BYTES:  # each page gets its own copy of what a paper's pages share
+        raise MemoryError
+    return whole.getvalue()
 
 
 def _agenda(meeting, items, begins):

@@ -2,6 +2,7 @@
 
 import logging
 import ssl
+import time
 from imaplib import IMAP4, IMAP4_SSL
 from urllib.parse import unquote, urlsplit
 
@@ -13,12 +14,15 @@ logger = logging.getLogger(__name__)
 
 PATIENCE = 30
 """Seconds that a server has for each answer."""
+MOST_SECONDS = 40
+"""Then the rest is left to the next minute's run, so that a full mailbox never keeps more than one worker busy."""
 
 
 def for_each_new(action, *, largest):
     """Call `action(content)` for each email that isn't marked as read, the oldest first, and mark it afterwards. If one
     fails it is logged and stays as it was, so the next run tries again. One larger than `largest` bytes is only
     marked."""
+    until = time.monotonic() + MOST_SECONDS
     with _connected() as server:
         for number in _search(server, f"UNSEEN LARGER {largest}"):
             _mark(server, number)
@@ -32,6 +36,8 @@ def for_each_new(action, *, largest):
                 logger.exception("An email in the mailbox for replies stays unread; the next run tries again.")
             else:
                 _mark(server, number)
+            if time.monotonic() > until:
+                return
 
 
 def _connected():

@@ -1,20 +1,20 @@
 """What people answer with the buttons of their own calendar: it comes back as an email that holds a calendar file."""
 
 import logging
-from dataclasses import dataclass
-from datetime import UTC, datetime
-from email import message_from_bytes
+from dataclasses import replace
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
-from icalendar import Calendar
 
 from clusters.permissions.roles import roles_of
+from common import separate
 from meetings import actions
 from meetings.answers import emails
 from meetings.answers.actions import answer
 from meetings.answers.links import read_reply_address
 from meetings.answers.models import Answer
+from meetings.calendars import incoming
+from outbox import actions as outbox
 from outbox import bounces
 
 logger = logging.getLogger(__name__)
@@ -24,25 +24,7 @@ LARGEST = 2_000_000
 """Bytes of an email. A reply has a few thousand, and perhaps the picture in someone's signature."""
 MOST_SEMICOLONS = 10_000
 """A header with many more would take Python half an hour to read."""
-
-
-@dataclass(frozen=True)
-class Reply:
-    """A button that someone pressed."""
-
-    uid: str
-    sequence: int
-    """Of the invitation that they answered."""
-    status: str
-    """ACCEPTED, DECLINED or TENTATIVE."""
-    suggests: datetime | None
-    """When they would rather meet."""
-    made_at: datetime
-    sent_to: str
-    """The addresses among which ours is, with its token."""
-    attendee: str
-    """The address of whoever pressed: an alias of the person whom we invited, or someone they forwarded it to."""
-    comment: str
+MOST_SECONDS = 10
 
 
 def take(content):
@@ -51,40 +33,18 @@ def take(content):
     invited does."""
     if content.count(b";") > MOST_SEMICOLONS:
         return
-    reply = None if bounces.take(content[:LARGEST]) else read(content)
-    for question in read_reply_address(reply.sent_to) if reply else []:
-        if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
-            _keep(reply, question)
-
-
-def read(content):
-    """The Reply in an email; None if there is none that we understand."""
-    if len(content) > LARGEST:
-        return None
+    read = bounces.read if len(content) > LARGEST else incoming.read  # a bounce may bring back a long email
     try:
-        email = message_from_bytes(content)  # email.policy.default takes hours to read a header of this size
-        file = next((part for part in email.walk() if part.get_content_type() == "text/calendar"), None)
-        calendar = file and Calendar.from_ical(file.get_payload(decode=True))
-        if not calendar or calendar["METHOD"] not in ("REPLY", "COUNTER"):
-            return None
-        (event,) = calendar.events
-        # Exchange leaves the organiser out, and a mail server may write another address into To.
-        sent_to = [event.get("ORGANIZER"), email["To"], email["Delivered-To"], email["X-Original-To"]]
-        attendee = event.attendees[0]
-        comment = str(event.get("COMMENT") or attendee.params.get("X-RESPONSE-COMMENT", ""))  # the second is Google's
-        return Reply(
-            uid=str(event["UID"]),
-            sequence=int(event.get("SEQUENCE", 0)),
-            status=attendee.params["PARTSTAT"].upper(),
-            suggests=event.start.astimezone(UTC) if calendar["METHOD"] == "COUNTER" else None,
-            made_at=min(event["DTSTAMP"].dt, timezone.now()),
-            sent_to=" ".join(map(str, sent_to)),
-            attendee=attendee.lower().removeprefix("mailto:"),
-            comment=" ".join(comment.replace("\0", "").split()),
-        )
-    except Exception as error:  # anyone can write to the address, and whatever they write must not stop the others
-        logger.info("An email to the address for replies can't be read: %s", type(error).__name__)
-        return None
+        found = separate.call(read, content[:LARGEST], seconds=MOST_SECONDS)
+    except separate.StoppedError:  # anyone can write to the address, and what fails would be read again each minute
+        return
+    if isinstance(found, bounces.Bounce):
+        outbox.record_bounce(found)
+    elif found:
+        reply = replace(found, made_at=min(found.made_at, timezone.now()))
+        for question in read_reply_address(reply.sent_to):
+            if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
+                _keep(reply, question)
 
 
 def _keep(reply, question):

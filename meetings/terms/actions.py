@@ -15,7 +15,7 @@ from clusters.models import LocalAuthority, School
 from common.school_days import weekdays
 from meetings.invited import who_runs
 from meetings.models import Meeting
-from meetings.terms.closures import by_school, holidays_of, in_a_row
+from meetings.terms.closures import by_school, holidays_of, in_a_row, unknown_days
 from meetings.terms.models import ClosedDay, Term
 from outbox import actions as outbox
 
@@ -29,7 +29,6 @@ def set_terms(authority, terms, *, by):
     come, those who plan for the schools are told."""
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
     new, gone = changes(authority, terms)
-    _tell_of_changes(authority, changed_days(new, gone), by=by)
     for term in gone:
         term.delete()
     for term in new:
@@ -37,6 +36,7 @@ def set_terms(authority, terms, *, by):
         term.full_clean()
         term.save()
     if new or gone:
+        _tell_of_changes(authority, changed_days(new, gone), by=by)
         told = "; ".join([*map(str, new), *(f"no {term}" for term in gone)])
         history.record(f"changed the term dates: {told}", by=by, authority=authority)
 
@@ -52,20 +52,28 @@ def changed_days(new, gone):
     return was - now, now - was
 
 
-def _line_about(changed):
+def _unknown(days, authority):
+    """Those of `days` about which the terms of `authority` say nothing, as when only part of a year was entered."""
+    return unknown_days(days, list(authority.terms.order_by("first_day")))
+
+
+def _line_about(changed, authority):
     closed, opened = changed
-    said = "; ".join(map(str, in_a_row(dict.fromkeys(closed, "now holidays") | dict.fromkeys(opened, "now in term"))))
+    days = dict.fromkeys(closed, "now holidays") | dict.fromkeys(opened, "now in term")
+    days |= dict.fromkeys(_unknown(closed, authority), "no term dates at the moment")
+    said = "; ".join(map(str, in_a_row(days)))
     return said and f"The term dates have changed: {said}. Check bookings and shared staff on those days"
 
 
 def _tell_of_changes(authority, changed, *, by):
-    closed, line = changed[0], _line_about(changed)
+    closed, line = changed[0], _line_about(changed, authority)
     if not line:
         return
     outbox.tell(line, to=members.budget_holders(authority.schools.open()), about=authority, url=reverse("dates"), by=by)
-    meetings = Meeting.objects.open().filter(starts_at__date__in=closed)
+    meetings, unknown = Meeting.objects.open().filter(starts_at__date__in=closed), _unknown(closed, authority)
     for meeting in {*meetings.filter(group__authority=authority), *meetings.filter(host_school__authority=authority)}:
-        line = "The term dates have changed, so this is now in the holidays"
+        is_certain = timezone.localdate(meeting.starts_at) not in unknown
+        line = f"The term dates have changed, so this {'is now' if is_certain else 'may now be'} in the holidays"
         outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
 
 
@@ -90,7 +98,7 @@ def change_calendar(schools, *, old, new):
     past = {day: why for day, why in holidays[old.pk].items() if day < today and day not in holidays[new.pk]}
     days = [ClosedDay(school=school, day=day, reason=why) for school in schools for day, why in past.items()]
     ClosedDay.objects.bulk_create(days, ignore_conflicts=True)
-    if line := _line_about(changed_days(new.terms.all(), old.terms.all())):
+    if line := _line_about(changed_days(new.terms.all(), old.terms.all()), new):
         outbox.tell(line, to=members.budget_holders(schools), about=new, url=reverse("dates"))
 
 

@@ -4,11 +4,15 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common import dates
+from common import dates, separate
+from meetings.terms.calendar_file import events_in
 from meetings.terms.closures import in_a_row
-from meetings.terms.reading import TermDates, closed_days_in, events_in
+from meetings.terms.reading import TermDates, closed_days_in
 
 MOST_BYTES = 1_000_000
+MOST_SECONDS = 20
+LONGEST_TEXT = 100_000
+"""Of a file's events, which is well over a thousand of them."""
 
 
 class TermsForm(forms.Form):
@@ -40,12 +44,16 @@ class TermsForm(forms.Form):
     def clean_file(self):
         """The TermDates of the file, if there is one."""
         file = self.cleaned_data["file"]
-        if file and file.size > MOST_BYTES:
+        if not file:
+            return None
+        if file.size > MOST_BYTES:
             raise ValidationError("This file is too big for term dates. Choose one of up to 1 MB")
         try:
-            text = "\n".join(events_in(file)) if file else ""
-            return file and TermDates(text, near=timezone.localdate(), nation=self.nation, is_a_calendar=True)
-        except (ValueError, OverflowError, OSError) as problem:  # the last for a time zone that can't be looked up
+            text = "\n".join(separate.call(events_in, file.read(), seconds=MOST_SECONDS))
+            if len(text) > LONGEST_TEXT:
+                raise ValidationError("This calendar has too many events. Choose one with just the term dates")
+            return TermDates(text, near=timezone.localdate(), nation=self.nation, is_a_calendar=True)
+        except (separate.StoppedError, ValueError, OverflowError) as problem:
             raise ValidationError("This isn’t a calendar file. Choose one that ends in .ics") from problem
 
     def clean(self):

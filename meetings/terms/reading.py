@@ -6,15 +6,14 @@ from the weekday and from the days around it.
 
 import re
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 from difflib import get_close_matches
 from itertools import pairwise
-
-from icalendar import Calendar
 
 from common import dates
 from common.forms import MONTHS
 from common.school_days import bank_holidays, in_a_row, weekdays
+from meetings.terms.calendar_file import REPEATS
 from meetings.terms.models import ClosedDay, Term
 
 ONE_DAY, THREE_WEEKS, ELEVEN_WEEKS = timedelta(days=1), timedelta(days=20), timedelta(days=77)
@@ -242,8 +241,6 @@ TERM_OR_HOLIDAYS = re.compile(
     rf"\b(?:terms?|{SEASONS}|winter|christmas|xmas|easter|whit|michaelmas|lent|hols|vacation|tymor|gwyliau)",
     re.IGNORECASE,
 )
-REPEATS = ", repeated"
-"""Ends the line of an event that a calendar file repeats."""
 
 
 class TermDates:
@@ -382,20 +379,3 @@ def _middle_of(words):
 
 def _is_summer(first, last):
     return first <= date(last.year, 8, 1) <= last and last - first < ELEVEN_WEEKS
-
-
-def events_in(file):
-    """The events of a calendar `file` as lines of text, in order. Raises ValueError if it's no such file."""
-    lines = []
-    for event in Calendar.from_ical(file.read()).walk("VEVENT"):
-        if str(event.get("status", "")).upper() == "CANCELLED":
-            continue
-        first, last = dates.in_london(event.start), dates.in_london(event.end)
-        if isinstance(first, datetime):
-            first, last = first.date(), max(first, last - timedelta(seconds=1)).date()  # midnight ends the day before
-        else:
-            last -= ONE_DAY  # such an event ends as the next day begins
-        name = " ".join(str(event.get("summary", "")).split())
-        until = f" to {dates.day(last)}" if first < last else ""
-        lines.append((first, f"{name}: {dates.day(first)}{until}{REPEATS if 'rrule' in event else ''}"))
-    return [line for _, line in sorted(lines)]

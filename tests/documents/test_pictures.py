@@ -42,22 +42,28 @@ def test_what_is_no_whole_picture_is_refused_kindly(name, content, said):
         pictures.drawn_anew(checked(name, content))
 
 
-def test_a_picture_that_would_fill_the_memory_is_refused(monkeypatch):
-    monkeypatch.setattr(pictures, "MOST_PIXELS", 100)
-
-    with pytest.raises(ValidationError, match="too large"):
-        pictures.drawn_anew(checked("poster.jpg", photo()))
-
-
-@pytest.mark.parametrize(("kind", "options"), [("png", {}), ("jpeg", {"progressive": True})])
-def test_a_small_file_that_is_read_whole_may_hold_fewer_pixels(monkeypatch, kind, options):
-    """A quarter of a megabyte can hold 60 million white pixels."""
-    monkeypatch.setattr(pictures, "MOST_AT_ONCE", 100)
+@pytest.mark.parametrize(
+    ("kind", "mode", "size", "options"),
+    [
+        ("jpeg", "L", (8000, 8000), {}),
+        ("jpeg", "L", (5001, 5000), {"progressive": True}),  # read whole, like a PNG
+        ("png", "L", (5001, 5000), {}),
+        ("png", "RGBA", (1, 25_000_000), {}),  # few enough pixels, but each row takes memory too
+    ],
+)
+def test_a_small_file_that_would_fill_the_memory_is_refused(kind, mode, size, options):
     white = io.BytesIO()
-    Image.new("RGB", (11, 10), "white").save(white, kind, **options)
+    Image.new(mode, size, "white").save(white, kind, **options)
 
     with pytest.raises(ValidationError, match="too large"):
         pictures.drawn_anew(checked(f"white.{kind}", white.getvalue()))
+
+
+def test_the_largest_picture_that_is_allowed_fits_into_the_memory():
+    white = io.BytesIO()
+    Image.new("RGBA", (5000, 5000), "white").save(white, "png")
+
+    assert Image.open(pictures.drawn_anew(checked("white.png", white.getvalue())).large.content).size == (1280, 1280)
 
 
 def test_damaged_exif_data_is_refused_kindly():

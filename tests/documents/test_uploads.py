@@ -300,13 +300,31 @@ def test_a_file_whose_check_takes_too_long_is_refused(monkeypatch):
         uploads.check(upload("minutes.docx", content))
 
 
-def test_a_script_is_found_in_a_stream_that_a_pdf_does_not_list():
+@pytest.mark.parametrize(
+    ("begins", "refusal"),
+    [
+        (b"obj\n<</Filter/FlateDecode", uploads.SCRIPTS),
+        (b"%\nobj %\n<</Filter/FlateDecode", uploads.SCRIPTS),
+        (b"obj\n<</Filter/FlateDecode/X(9 0 obj 1 )", uploads.SCRIPTS),
+        (b"obj\n<</Filter/FlateDecode/DP<<>>", uploads.UNUSUAL_PDF),
+        (b"obj\n<</F/FlateDecode", uploads.UNUSUAL_PDF),
+        (b"obj\n<</Filter[]/Filter/FlateDecode", uploads.UNUSUAL_PDF),
+    ],
+)
+def test_a_script_cant_hide_in_a_stream_that_a_pdf_does_not_list(begins, refusal):
     script = zlib.compress(b"98 0 <</S/JavaScript>>" + b" " * 100)
-    head = b"\n99 0 obj\n<</N 1/First 5/Filter/FlateDecode/Length %d>>stream\n" % len(script)
+    head = b"\n99 0 %s/N 1/First 5/Length %d>>stream\n" % (begins, len(script))
     harmless = packed_pdf(b"<<>>")
     uploads.check(upload("paper.pdf", harmless))
     content = harmless.replace(b"startxref", head + script + b"\nendstream\nendobj\nstartxref")
     assert b"JavaScript" not in content
 
-    with pytest.raises(ValidationError, match="runs or sends something"):
+    with pytest.raises(ValidationError, match=refusal):
+        uploads.check(upload("paper.pdf", content))
+
+
+def test_a_pdf_that_does_not_say_what_its_streams_are_is_refused():
+    content = packed_pdf(SCRIPT + b" " * 100).replace(b"/ObjStm", b"/Others").replace(b"/XRef", b"/List")
+
+    with pytest.raises(ValidationError):
         uploads.check(upload("paper.pdf", content))

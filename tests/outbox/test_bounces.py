@@ -140,7 +140,7 @@ def test_an_invitation_that_fails_dmarc_is_not_blamed_on_the_heads_address(cast,
     ],
 )
 def test_a_mail_server_that_sends_no_standard_report_is_understood(sent, report):
-    assert bounces.take(report.format(sent.message_id).encode())
+    replies.take(report.format(sent.message_id).encode())
 
     sent.refresh_from_db()
     assert sent.came_back
@@ -151,4 +151,4 @@ def test_a_delay_notice_with_a_phone_number_is_no_failure(sent):
         f"From: postmaster@gateway.example\nIn-Reply-To: <{sent.message_id}@council.example>\n\nDelayed. Ring 555 123"
     )
 
-    assert not bounces.take(notice.encode())
+    assert not bounces.read(notice.encode())

@@ -193,6 +193,17 @@ def test_a_paper_with_more_pages_than_anyone_reads_is_only_named_in_the_pack(cas
     assert "Long PDF file" in pack.pages[0].extract_text()
 
 
+def test_a_small_paper_that_would_make_an_enormous_pack_is_only_named(cast, sign_in, meeting):
+    kids = b" ".join(b"%d 0 R" % number for number in range(3, 1503))
+    pages = b"<</Type /Pages /Count 1500 /Kids [%s] /Resources <</X <%s>>>>>" % (kids, b"7f" * 100_000)
+    paper = pdf_with(b"<</Type /Catalog /Pages 2 0 R>>", pages, *[b"<</Type /Page /MediaBox [0 0 9 9]>>"] * 1500)
+    factories.paper(meeting.agenda.first(), "Small.pdf", paper)
+
+    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+
+    assert "Small PDF file" in pack.pages[0].extract_text()
+
+
 @pytest.mark.parametrize(("items", "changed"), [("ABCD", "B"), ("ABCDEFGHI", "I")])
 def test_changing_an_item_after_another_was_removed_leaves_the_order(cast, draft, sign_in, items, changed):
     meeting = meetings_actions.schedule(draft(), agenda=list(items), by=cast.organiser)

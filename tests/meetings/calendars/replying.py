@@ -1,5 +1,7 @@
 """Emails with which calendar programs answer an invitation, as each of them writes it."""
 
+import re
+
 OUTLOOK_ZONE = """\
 BEGIN:VTIMEZONE
 TZID:GMT Standard Time
@@ -97,3 +99,6 @@ END:VCALENDAR
 
 --alternative--
 """
+
+ENDLESS_ZONE = re.sub("RRULE:.*", "RRULE:FREQ=SECONDLY", OUTLOOK_ZONE)
+"""Its clocks change every second."""

@@ -1,7 +1,6 @@
 """Answers that people give with the buttons of their own calendar."""
 
 import io
-import time
 from datetime import timedelta
 from imaplib import IMAP4
 from types import SimpleNamespace
@@ -18,7 +17,7 @@ from meetings.models import Answer
 from meetings.series import actions as series
 from outbox.models import Hold, News
 from tests import factories, imap_server, token_server
-from tests.meetings.calendars.replying import EXCHANGE, GOOGLE, OUTLOOK_ZONE
+from tests.meetings.calendars.replying import ENDLESS_ZONE, EXCHANGE, GOOGLE, OUTLOOK_ZONE
 from tests.meetings.changing import change, move
 
 COMING, SENDING, CANT_COME = Answer.Choice
@@ -253,11 +252,9 @@ def test_other_emails_do_no_harm(cast, meeting, pressed):
 def test_long_headers_hold_nothing_up(cast, meeting, pressed):
     reply = pressed(cast.member).replace(b"To: ", b"To: " + b"a@example.org, " * 5_000)
     reply = reply.replace(b"; method", b"; a=" * 5_000 + b"; method")
-    began = time.process_time()
 
     replies.take(reply)
 
-    assert time.process_time() - began < 2
     assert given() == {"Moss Bank": COMING}
 
 
@@ -304,6 +301,37 @@ def test_a_mailbox_is_read_once_whatever_lies_in_it(cast, meeting, pressed, mail
 
     assert given() == {"Moss Bank": COMING}
     assert unread(mailbox) == []
+
+
+def test_an_email_that_takes_for_ever_is_given_up_and_the_next_is_read(cast, meeting, pressed, mailbox, caplog):
+    for zone in ENDLESS_ZONE, OUTLOOK_ZONE:
+        reply = pressed(cast.member, "DECLINED", program=EXCHANGE, method="COUNTER", zone=zone)
+        mailbox.append("INBOX", None, None, reply)
+
+    tasks.take_replies()
+
+    assert caplog.text.count("was stopped") == 1
+    assert given() == {"Moss Bank": CANT_COME}
+    assert unread(mailbox) == []
+
+
+def test_a_strangers_time_zone_does_not_move_what_others_suggest(cast, meeting, pressed, news_to):
+    reply = pressed(cast.member, "TENTATIVE", program=EXCHANGE, method="COUNTER").replace(b"GMT Standard", b"Our Own")
+    replies.take(reply.replace(b"replies+", b"").replace(b"+0000", b"+0900"))
+
+    replies.take(reply)
+
+    assert "suggests Thursday 14 January 2027, 1:30pm" in news_to(cast.organiser)[-1]
+
+
+def test_a_run_that_has_had_its_time_leaves_the_rest_to_the_next(db, mailbox, monkeypatch):
+    monkeypatch.setattr(tasks.mailbox, "MOST_SECONDS", 0)
+    for _ in range(2):
+        mailbox.append("INBOX", None, None, b"Subject: Away")
+
+    tasks.take_replies()
+
+    assert unread(mailbox) == [b"2"]
 
 
 def test_an_email_stays_unread_until_its_answer_is_kept(cast, meeting, pressed, mailbox, monkeypatch):

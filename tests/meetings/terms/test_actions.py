@@ -89,3 +89,16 @@ def test_whoever_runs_a_meeting_hears_that_its_host_is_closed(cast, news_to):
     home.set_closed_days(cast.moss_bank, {date(2027, 1, 14): "INSET"}, by=cast.sbm)
 
     assert "is now closed that day" in news_to(cast.organiser)[-1]
+
+
+def test_a_term_that_is_left_out_is_not_called_holidays(cast, told):
+    spring = Term(first_day=date(2027, 1, 4), last_day=date(2027, 3, 25))
+    summer = Term(first_day=date(2027, 4, 12), last_day=date(2027, 7, 20))
+    actions.set_terms(cast.ashworth, [spring, summer], by=cast.officer)
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-04-22")
+
+    actions.set_terms(cast.ashworth, [spring], by=cast.officer)
+
+    heard = told()
+    assert "12 April to 20 July, no term dates at the moment" in heard[cast.sbm.email][-1]
+    assert "The term dates have changed, so this may now be in the holidays" in heard[cast.organiser.email]

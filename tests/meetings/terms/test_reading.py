@@ -6,7 +6,8 @@ from datetime import date
 
 import pytest
 
-from meetings.terms.reading import TermDates, closed_days_in, events_in
+from meetings.terms.calendar_file import events_in
+from meetings.terms.reading import TermDates, closed_days_in
 
 TODAY = date(2026, 11, 23)
 AUTUMN = ["1 September to 23 October 2026", "2 November to 18 December 2026"]
@@ -167,7 +168,7 @@ def test_a_calendar_file_tells_terms_holidays_and_closed_schools():
     ]
     file = io.BytesIO("\n".join(["BEGIN:VCALENDAR", *lines, "END:VCALENDAR"]).encode())
 
-    found = read("\n".join(events_in(file)))
+    found = read("\n".join(events_in(file.read())))
 
     assert [short(term) for term in found.terms] == [
         "1 September to 9 October 2026",
@@ -348,7 +349,7 @@ def test_cancelled_and_repeated_events_of_a_calendar_file_close_no_school():
     ]
     lines = ["BEGIN:VCALENDAR", *(f"BEGIN:VEVENT\n{event}\nEND:VEVENT" for event in events), "END:VCALENDAR"]
 
-    found = read("\n".join(events_in(io.BytesIO("\n".join(lines).encode()))))
+    found = read("\n".join(events_in("\n".join(lines).encode())))
 
     assert [short(term) for term in found.terms] == AUTUMN[:1]
     assert [why for _, why in found.left_out] == ["We can’t read dates that repeat. Write the first and the last day"]

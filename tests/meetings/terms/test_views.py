@@ -108,6 +108,20 @@ def test_what_holds_no_terms_is_refused(cast, sign_in, terms_page, typed, proble
     assert problem in text(send(sign_in(cast.officer), terms_page, **typed))
 
 
+@pytest.mark.parametrize(
+    ("inside", "problem"),
+    [
+        ("BEGIN:VTIMEZONE\nTZID:A\nTZID:B\nEND:VTIMEZONE\n", "This isn’t a calendar file"),
+        (f"BEGIN:VEVENT\nDTSTART:20270701T100000Z\nSUMMARY:{'1,' * 100}\nEND:VEVENT\n" * 500, "too many events"),
+    ],
+    ids=["damaged", "long"],
+)
+def test_a_calendar_that_cant_be_read_is_refused(cast, sign_in, terms_page, inside, problem):
+    file = SimpleUploadedFile("terms.ics", f"BEGIN:VCALENDAR\n{inside}END:VCALENDAR\n".encode())
+
+    assert problem in text(send(sign_in(cast.officer), terms_page, file=file))
+
+
 # --- closed days -----------------------------------------------------------------------------------
 
 
