@@ -72,4 +72,5 @@ def change_round(request, round):
 
 
 def _closed_schools(form):
-    return closures.page_to_check(members.member_schools(form.instance.budget.group), form.instance.meets_on)
+    round = form.instance
+    return closures.page_to_check(members.member_schools(round.budget.group), round.closes_on, round.meets_on)

@@ -117,10 +117,13 @@ def beyond_terms(schools, days, known):
     return [f"We don’t have the term dates for {when}. Check that the schools are open."]
 
 
-def page_to_check(schools, day):
-    """For the `check` of a form page: a second page with the `warnings` about `day`; None if there are none."""
-    said = warnings(schools, day)
-    return {"title": "Check the date", "lead": f"{dates.day(day)}.", "warnings": said} if said else None
+def page_to_check(schools, *days):
+    """For the `check` of a form page: a second page with the `warnings` about `days`; None if there are none."""
+    said = {day: found for day in days if (found := warnings(schools, day))}
+    if not said:
+        return None
+    lead = f"{listed([dates.day(day) for day in said])}."
+    return {"title": "Check the date", "lead": lead, "warnings": [each for found in said.values() for each in found]}
 
 
 def coming_up(school):

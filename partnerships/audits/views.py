@@ -3,6 +3,7 @@
 from django.http import Http404
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group
@@ -12,6 +13,7 @@ from clusters.schools.models import in_number
 from common import dates
 from common.pages import form_page
 from common.wording import count
+from meetings.terms import closures
 from partnerships import years
 from partnerships.audits import actions, emails
 from partnerships.audits.forms import AnswerForm, AuditForm, LastDayForm
@@ -59,6 +61,7 @@ def open_audit(request, group):
             *members.not_signed_up(members.budget_holders_by_school(members.member_schools(group))),
         ],
         told=told,
+        check=lambda form: _closed_schools(form, group),
         button="Ask the schools",
         done=f"The audit of need is open{', and we’re asking the schools' if told else ''}.",
         back=reverse("partnerships:audits", args=[group.slug]),
@@ -79,8 +82,15 @@ def change_audit(request, audit):
             "Those that haven’t answered get a reminder in the last week",
         ],
         refusal="" if audit.is_open else actions.CLOSED,
+        check=lambda form: _closed_schools(form, audit.group),
+        button="Save",
         back=audit,
     )
+
+
+def _closed_schools(form, group):
+    day = form.cleaned_data["closes_on"]  # one that is past is refused instead
+    return day >= timezone.localdate() and closures.page_to_check(members.member_schools(group), day)
 
 
 @requires(Permission.AUDIT_ANSWER, on=NeedsAudit)

@@ -102,3 +102,9 @@ def test_a_csv_file_may_begin_with_the_same_letters_as_a_workbook():
     file = upload("list.csv", b"PK,Name")
 
     assert (tables_of(file), tables.has_hidden_rows(file)) == ([[["PK", "Name"]]], False)
+
+
+def test_only_empty_lines_may_go_beyond_the_most_rows():
+    assert len(tables.rows_of("a,b\n\n" * 5_000)) == 10_000
+    with pytest.raises(ValidationError, match="more than 5,000 rows"):
+        tables.rows_of("a,b\n" * 10_000)

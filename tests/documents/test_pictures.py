@@ -48,7 +48,8 @@ def test_what_is_no_whole_picture_is_refused_kindly(name, content, said):
         ("jpeg", "L", (8000, 8000), {}),
         ("jpeg", "L", (5001, 5000), {"progressive": True}),  # read whole, like a PNG
         ("png", "L", (5001, 5000), {}),
-        ("png", "RGBA", (1, 25_000_000), {}),  # few enough pixels, but each row takes memory too
+        # Few enough pixels, but each row takes memory too.
+        pytest.param("png", "RGBA", (1, 25_000_000), {}, marks=pytest.mark.trial),
     ],
 )
 def test_a_small_file_that_would_fill_the_memory_is_refused(kind, mode, size, options):

@@ -20,10 +20,12 @@ from tests import factories
 from tests.documents.files import checked
 from tests.funding.conftest import give_money
 from tests.ledger.conftest import seven
-from tests.pages import day_in, send, submit, text, words
+from tests.pages import confirm, day_in, send, submit, text, words
 from tests.present import now
 
 __all__ = ["now", "seven"]
+
+CHRISTMAS = date(2026, 12, 25)
 
 
 def test_a_wrong_paper_can_be_removed_during_the_meeting(cast, now, sign_in):
@@ -65,6 +67,33 @@ def test_a_last_day_to_answer_in_the_wrong_year_is_refused(seven, sign_in):
     next_year = day_in("answer_by", timezone.localdate() + timedelta(days=380))
 
     assert "Check the year" in words(submit(sign_in(seven.organiser), "ledger:ask", seven.drafted().pk, **next_year))
+
+
+def test_a_last_day_to_answer_on_a_holiday_is_checked_first(seven, sign_in):
+    client = sign_in(seven.organiser)
+
+    warned = submit(client, "ledger:ask", seven.drafted().pk, **day_in("answer_by", CHRISTMAS))
+
+    assert "closed on Friday 25 December" in words(warned)
+    assert "We’re asking the schools to agree" in words(confirm(client, warned))
+
+
+def test_so_is_that_of_an_audit_of_need(cast, sign_in):
+    client, typed = sign_in(cast.lead), {"themes": "Reading\nMaths", **day_in("closes_on", CHRISTMAS)}
+
+    warned = submit(client, "partnerships:open_audit", cast.partnership.slug, **typed)
+
+    assert "closed on Friday 25 December" in words(warned)
+    assert "The audit of need is open" in words(confirm(client, warned))
+    assert cast.partnership.audits.get().themes.count() == 2
+
+
+def test_so_is_the_last_day_to_ask_for_money(cast, sign_in):
+    days = day_in("closes_on", CHRISTMAS) | day_in("panel_on", date(2027, 1, 14))
+
+    warned = submit(sign_in(cast.organiser), "funding:new_round", give_money(cast).budget.pk, **days)
+
+    assert "closed on Friday 25 December" in words(warned)
 
 
 def test_the_emails_of_a_withdrawn_request_keep_nothing_that_the_school_wrote(cast):

@@ -421,3 +421,12 @@ def test_a_poll_of_a_group_without_schools_says_to_add_some(cast, sign_in):
     url = reverse("book_meeting", args=[factories.cluster("New cluster").slug])
 
     assert "Add schools first" in text(sign_in(cast.officer).get(url, {"mode": "several"}))
+
+
+def test_nobody_is_called_free_on_a_date_that_is_refused(cast, sign_in, booking):
+    client, last_year = sign_in(cast.organiser), {"date_day": 14, "date_month": 1, "date_year": 2026}
+
+    shown = text(press(client, client.get(booking), "look", day="other", **last_year))
+
+    assert "Check the date<br>" in shown
+    assert "2 schools invited</h3>" in shown

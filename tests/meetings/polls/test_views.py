@@ -159,6 +159,18 @@ def test_the_same_page_that_books_asks_about_several_dates(cast, sign_in):
     assert not Meeting.objects.exists()
 
 
+def test_unticking_an_early_date_gives_schools_their_week_back(cast, sign_in):
+    client, days = sign_in(cast.organiser), ["2027-01-14", "2027-01-21"]
+    page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
+    early = press(client, page, "look", days=["2026-11-25", *days])
+
+    later = press(client, early, "look", days=days)
+    chosen = press(client, press(client, later, "look", days=days, answer_by="2026-12-02"), "look", days=days)
+
+    last_days = [str(each.context["preview"].answer_by) for each in (early, later, chosen)]
+    assert last_days == ["2026-11-24", "2026-11-30", "2026-12-02"]
+
+
 def test_schools_answer_by_a_weekday_and_closed_days_are_no_time_to_answer(cast, sign_in):
     client, days = sign_in(cast.organiser), ["2026-11-30", "2026-12-01"]
     page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
@@ -167,6 +179,7 @@ def test_schools_answer_by_a_weekday_and_closed_days_are_no_time_to_answer(cast,
     assert str(shown.context["preview"].answer_by) == "2026-11-27"
     assert "closed on every day" not in text(shown)
 
+    factories.membership(cast.cluster, factories.school())  # it's open, but nobody there has signed up
     for school in (cast.moss_bank, cast.brook_lane):
         for day in range(23, 28):
             ClosedDay.objects.create(school=school, day=f"2026-11-{day}", reason="Flood")
