@@ -7,6 +7,7 @@ from celery.signals import before_task_publish
 from django.utils import timezone
 
 from config.celery import app
+from outbox.models import Email
 
 MOST_SECONDS = 10
 SENDING = {"outbox.delivery.deliver"}
@@ -14,15 +15,17 @@ SENDING = {"outbox.delivery.deliver"}
 
 
 def run():
-    """Run each to its end, and print how long it kept a worker at a time, and in all."""
+    """Run each to its end, and print how long it kept a worker at a time and in all, and how many emails it wrote."""
     app.autodiscover_tasks(force=True)
-    print(f"{'task':45}{'longest batch':>14}{'batches':>9}{'in all':>10}")
+    print(f"{'task':45}{'longest batch':>14}{'batches':>9}{'in all':>10}{'emails':>9}")
     now = timezone.localtime()
     with time_machine.travel(max(now, now.replace(hour=7, minute=0))):  # at night, many would do nothing
         for name in sorted({entry["task"] for entry in app.conf.beat_schedule.values()} - SENDING):
+            newest = Email.objects.latest("pk")
             seconds = list(_batches(name))
             verdict = "" if max(seconds) <= MOST_SECONDS else "  NOT met"
-            print(f"{name:45}{max(seconds):>12.1f} s{len(seconds):>9}{sum(seconds):>8.1f} s{verdict}", flush=True)
+            times = f"{max(seconds):>12.1f} s{len(seconds):>9}{sum(seconds):>8.1f} s"
+            print(f"{name:45}{times}{Email.objects.filter(pk__gt=newest.pk).count():>9,}{verdict}", flush=True)
 
 
 def _batches(name):

@@ -98,7 +98,7 @@ def give_money(page, cluster):
 def plan_a_panel(page, cluster):
     page.goto(cluster.budget.get_absolute_url())
     follow(page, "Plan one more panel")
-    closes_on = timezone.localdate() + timedelta(days=7)
+    closes_on = school_days.after(timezone.localdate(), 5)
     for label, day in ("Last day to ask", closes_on), ("The panel meets on", school_days.after(closes_on, 3)):
         boxes = page.get_by_role("group", name=label)
         for name, number in ("Day", day.day), ("Month", day.month), ("Year", day.year):

@@ -185,7 +185,7 @@ def test_schools_answer_by_a_weekday_and_closed_days_are_no_time_to_answer(cast,
             ClosedDay.objects.create(school=school, day=f"2026-11-{day}", reason="Flood")
     assert "closed on every day on which they can answer" in text(press(client, shown, "save"))
     assert not Poll.objects.exists()
-    far = press(client, shown, "look", days=["2027-06-01", "2027-06-02"], month="2027-06")
+    far = press(client, shown, "look", days=["2027-06-01", "2027-06-02"], month="2027-06", answer_by="2026-11-27")
     assert "closed on every day on which they can answer" in text(far)
 
 
