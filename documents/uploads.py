@@ -329,7 +329,8 @@ def _unpack(stream):
 
 
 def _unlisted_objects(content, reader):
-    """Possible objects that `reader` missed. pypdf skips an index that it can't read; a PDF viewer may not."""
+    """Possible objects that `reader` missed. pypdf skips an index that it can't read; a PDF viewer may not. They aren't
+    decrypted, so an encrypted PDF with such an object stream is refused even if it's harmless."""
     listed = {content.find(b"obj", offset) for offsets in reader.xref.values() for offset in offsets.values()}
     file = io.BytesIO(content)
     for start in OBJECT.finditer(content):

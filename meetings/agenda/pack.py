@@ -44,6 +44,8 @@ def _contents(papers):
 def _with_papers(meeting, items, contents):
     counted = separate.call(_count_pages, list(contents.values()), **LIMITS)
     lengths = {paper: pages for paper, pages in zip(contents, counted, strict=True) if pages}
+    for paper in contents.keys() - lengths.keys():
+        logger.warning("Paper %s can't be read or has too many pages for a pack.", paper.pk)
     first = len(PdfReader(io.BytesIO(_agenda(meeting, items, dict.fromkeys(lengths, 1)))).pages) + 1
     begins = {}
     for paper, pages in lengths.items():

@@ -42,17 +42,23 @@ def read(content):
     sent_to = [event.get("ORGANIZER"), email["To"], email["Delivered-To"], email["X-Original-To"]]
     attendee = event.attendees[0]
     comment = event.get("COMMENT") or attendee.params.get("X-RESPONSE-COMMENT", "")  # the second is Google's
-    # Times leave in UTC: the sender's own time zone has rules that can take for ever to follow.
     return Reply(
         uid=str(event["UID"]),
         sequence=int(event.get("SEQUENCE", 0)),
         status=attendee.params["PARTSTAT"].upper(),
-        suggests=event.start.astimezone(UTC) if calendar["METHOD"] == "COUNTER" else None,
-        made_at=event["DTSTAMP"].dt.astimezone(UTC),
+        suggests=_in_utc(event.start) if calendar["METHOD"] == "COUNTER" else None,
+        made_at=_in_utc(event["DTSTAMP"].dt),
         sent_to=" ".join(map(str, sent_to)),
         attendee=_one_line(attendee).lower().removeprefix("mailto:"),
         comment=_one_line(comment),
     )
+
+
+def _in_utc(moment):
+    """The caller has no time limit, and the rules of the sender's own time zone can take for ever to follow."""
+    if not 1900 <= moment.year < 2100:  # the year 1 can't be shown in London's time
+        raise ValueError("An unlikely year")
+    return moment.astimezone(UTC)
 
 
 def _one_line(text):

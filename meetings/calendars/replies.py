@@ -1,6 +1,7 @@
 """What people answer with the buttons of their own calendar: it comes back as an email that holds a calendar file."""
 
 import logging
+from contextlib import suppress
 from dataclasses import replace
 
 from django.core.exceptions import ValidationError
@@ -24,20 +25,14 @@ LARGEST = 2_000_000
 """Bytes of an email. A reply has a few thousand, and perhaps the picture in someone's signature."""
 MOST_SEMICOLONS = 10_000
 """A header with many more would take Python half an hour to read."""
-MOST_SECONDS = 10
+MOST_SECONDS = 5
 
 
 def take(content):
     """Keep what the email `content` answers to an invitation, or that it brings back one of ours. Any other changes
     nothing, nor does one that comes twice. Who sent it doesn't matter: only the address that we gave to the person we
     invited does."""
-    if content.count(b";") > MOST_SEMICOLONS:
-        return
-    read = bounces.read if len(content) > LARGEST else incoming.read  # a bounce may bring back a long email
-    try:
-        found = separate.call(read, content[:LARGEST], seconds=MOST_SECONDS)
-    except separate.StoppedError:  # anyone can write to the address, and what fails would be read again each minute
-        return
+    found = _read(content)
     if isinstance(found, bounces.Bounce):
         outbox.record_bounce(found)
     elif found:
@@ -45,6 +40,18 @@ def take(content):
         for question in read_reply_address(reply.sent_to):
             if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
                 _keep(reply, question)
+
+
+def _read(content):
+    """The Bounce or Reply in an email, or None. Raises StoppedError only if not even an empty one can be read: then
+    the server is at fault, and the email must wait. Anyone can send one that would fail again each minute."""
+    if content.count(b";") > MOST_SEMICOLONS:
+        return None
+    read = bounces.read if len(content) > LARGEST else incoming.read  # a bounce may bring back a long email
+    for _ in range(2):  # the server may have been busy for a moment
+        with suppress(separate.StoppedError):
+            return separate.call(read, content[:LARGEST], seconds=MOST_SECONDS)
+    return separate.call(read, b"", seconds=MOST_SECONDS)
 
 
 def _keep(reply, question):

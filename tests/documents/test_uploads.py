@@ -9,6 +9,7 @@ from xml.parsers import expat
 
 import pytest
 from django.core.exceptions import ValidationError
+from pypdf import PdfWriter
 
 from documents import uploads
 from tests.documents.files import (
@@ -328,3 +329,14 @@ def test_a_pdf_that_does_not_say_what_its_streams_are_is_refused():
 
     with pytest.raises(ValidationError):
         uploads.check(upload("paper.pdf", content))
+
+
+def test_an_encrypted_pdf_is_taken_unless_it_has_a_stream_that_it_does_not_list():
+    writer, file = PdfWriter(), io.BytesIO()
+    writer.encrypt("", "owner")
+    writer.write(file)
+    uploads.check(upload("paper.pdf", file.getvalue()))
+    unlisted = b"\n99 0 obj\n<</N 1/First 5/Length 6>>stream\nsecret\nendstream\nendobj\nstartxref"
+
+    with pytest.raises(ValidationError, match=uploads.UNUSUAL_PDF):
+        uploads.check(upload("paper.pdf", file.getvalue().replace(b"startxref", unlisted)))

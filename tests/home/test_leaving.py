@@ -108,7 +108,7 @@ def test_organisers_hear_of_a_meeting_that_the_school_was_to_host(cast, sign_in,
     assert f"{cast.moss_bank} was to host this" in news_to(cast.organiser)[-1]
 
 
-def test_so_they_do_when_a_partnership_ends_its_membership(cast, sign_in, news_to):
+def test_organisers_hear_when_the_host_of_a_partnerships_meeting_is_removed(cast, sign_in, news_to):
     page = reverse("partnerships:end_membership", args=[cast.partnership.memberships.get(school=cast.moss_bank).pk])
     at = {"starts_at": NOW + timedelta(days=9), "ends_at": NOW + timedelta(days=9, hours=1)}
     schedule(Meeting(group=cast.partnership, title="Spring", host_school=cast.moss_bank, **at), by=cast.lead)

@@ -78,7 +78,7 @@ def test_a_last_day_to_answer_on_a_holiday_is_checked_first(seven, sign_in):
     assert "We’re asking the schools to agree" in words(confirm(client, warned))
 
 
-def test_so_is_that_of_an_audit_of_need(cast, sign_in):
+def test_an_audit_that_closes_on_a_holiday_is_checked_first(cast, sign_in):
     client, typed = sign_in(cast.lead), {"themes": "Reading\nMaths", **day_in("closes_on", CHRISTMAS)}
 
     warned = submit(client, "partnerships:open_audit", cast.partnership.slug, **typed)
@@ -88,7 +88,7 @@ def test_so_is_that_of_an_audit_of_need(cast, sign_in):
     assert cast.partnership.audits.get().themes.count() == 2
 
 
-def test_so_is_the_last_day_to_ask_for_money(cast, sign_in):
+def test_a_last_day_to_ask_for_money_on_a_holiday_is_checked_first(cast, sign_in):
     days = day_in("closes_on", CHRISTMAS) | day_in("panel_on", date(2027, 1, 14))
 
     warned = submit(sign_in(cast.organiser), "funding:new_round", give_money(cast).budget.pk, **days)

@@ -1,6 +1,8 @@
 """Answers that people give with the buttons of their own calendar."""
 
 import io
+import re
+import time
 from datetime import timedelta
 from imaplib import IMAP4
 from types import SimpleNamespace
@@ -12,7 +14,7 @@ from django.utils import timezone
 
 from meetings import actions, tasks
 from meetings.answers.actions import answer
-from meetings.calendars import replies
+from meetings.calendars import incoming, replies
 from meetings.models import Answer
 from meetings.series import actions as series
 from outbox.models import Hold, News
@@ -252,9 +254,12 @@ def test_other_emails_do_no_harm(cast, meeting, pressed):
 def test_long_headers_hold_nothing_up(cast, meeting, pressed):
     reply = pressed(cast.member).replace(b"To: ", b"To: " + b"a@example.org, " * 5_000)
     reply = reply.replace(b"; method", b"; a=" * 5_000 + b"; method")
+    began = time.process_time()
 
+    incoming.read(reply)
     replies.take(reply)
 
+    assert time.process_time() - began < 2
     assert given() == {"Moss Bank": COMING}
 
 
@@ -310,7 +315,7 @@ def test_an_email_that_takes_for_ever_is_given_up_and_the_next_is_read(cast, mee
 
     tasks.take_replies()
 
-    assert caplog.text.count("was stopped") == 1
+    assert "was stopped" in caplog.text
     assert given() == {"Moss Bank": CANT_COME}
     assert unread(mailbox) == []
 
@@ -322,6 +327,30 @@ def test_a_strangers_time_zone_does_not_move_what_others_suggest(cast, meeting, 
     replies.take(reply)
 
     assert "suggests Thursday 14 January 2027, 1:30pm" in news_to(cast.organiser)[-1]
+
+
+def test_a_reply_waits_while_the_server_can_read_none(cast, meeting, pressed, mailbox, monkeypatch):
+    mailbox.append("INBOX", None, None, pressed(cast.member))
+    monkeypatch.setattr("sys.executable", "false")
+
+    tasks.take_replies()
+
+    assert unread(mailbox) == [b"1"]
+
+
+@pytest.mark.parametrize("line", [b"DTSTAMP", b"DTSTART;"])
+def test_a_reply_with_the_year_1_is_ignored(cast, meeting, pressed, line):
+    reply = pressed(cast.member, "DECLINED", program=EXCHANGE, method="COUNTER")
+
+    replies.take(re.sub(line + rb"[^\r]*", line.strip(b";") + b":00010101T000000Z", reply))
+
+    assert given() == {}
+
+
+def test_an_address_loses_what_the_database_cant_store(cast, meeting, pressed):
+    reply = pressed(cast.member, sender="any\0one@example.org", program=EXCHANGE)
+
+    assert incoming.read(reply).attendee == "anyone@example.org"
 
 
 def test_a_run_that_has_had_its_time_leaves_the_rest_to_the_next(db, mailbox, monkeypatch):
