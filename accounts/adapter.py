@@ -21,6 +21,7 @@ from qrcode import QRCode
 
 from accounts import actions, attempts, organisations, sessions
 from accounts.models import User
+from common.links import LONGEST_LINK
 from outbox import actions as outbox
 
 logger = logging.getLogger(__name__)
@@ -50,6 +51,9 @@ class AccountAdapter(DefaultAccountAdapter):
         "too_many_login_attempts": "Too many wrong attempts, so nothing was done. Wait a few minutes and start again",
         "too_many_passwords": "Too many wrong attempts. Wait ten minutes, or sign in with a code sent by email",
     }
+
+    def is_safe_url(self, url):
+        return len(url) <= LONGEST_LINK and super().is_safe_url(url)
 
     def is_open_for_signup(self, request):
         """No: people come by invitation only."""

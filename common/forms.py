@@ -12,6 +12,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common import dates, money
+from common.links import LONGEST_LINK
 from common.markdown import refuse_if_long
 from common.wording import bare_address
 
@@ -83,6 +84,8 @@ class LinkField(forms.URLField):
 
     def to_python(self, value):
         """The address itself, where Outlook has wrapped it in one that is far longer and names whoever copied it."""
+        if len(value or "") > LONGEST_LINK:
+            raise ValidationError("This link is too long. Enter a shorter one")
         link = super().to_python(value and value.strip().removeprefix("<").removesuffix(">"))
         parts = urlsplit(link)
         if parts.netloc.endswith(".safelinks.protection.outlook.com"):
@@ -276,10 +279,14 @@ class MarkdownField(forms.CharField):
                 "widget": forms.Textarea({"rows": rows}),
                 "help_text": "Leave an empty line between paragraphs. Start a line with # for a heading or - for a "
                 "list. Write [words](https://address) for a link",
-                "validators": [refuse_if_long],
                 **kwargs,
             }
         )
+
+    def clean(self, value):
+        text = super().clean(value)
+        refuse_if_long(text)  # as a validator, it would also parse a text far beyond `max_length`
+        return text
 
 
 class PoundsField(forms.Field):

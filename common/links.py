@@ -12,6 +12,8 @@ SECRET = re.compile(
     re.IGNORECASE,
 )
 """Addresses that end in a secret, also as a mail program may have changed them. deploy/nginx.conf names them too."""
+LONGEST_LINK = 4_000
+"""To take apart a far longer one, made of accents, can take Python minutes."""
 
 
 def absolute(path):

@@ -22,6 +22,7 @@ TAGS = {
 }
 MOST_MARKUP = 300_000
 """Four times what the longest ordinary constitution takes."""
+MOST_CELLS = 20_000
 TABLE = '<div class="table" role="group" aria-label="Table" tabindex="0"><table class="list">'
 
 
@@ -53,8 +54,14 @@ def html_of(text, level=3):
 
 def refuse_if_long(text):
     """Raise ValidationError where a few characters make a page that nobody can read, such as a table of empty cells."""
-    if len(html_of(text)) > MOST_MARKUP:
+    if _most_cells(text) > MOST_CELLS or len(html_of(text)) > MOST_MARKUP:
         raise ValidationError("This page would be too long. Shorten its tables and lists, or add it as a document")
+
+
+def _most_cells(text):
+    """How many cells the tables of `text` can have, without parsing it: short rows are filled up to the widest."""
+    blocks = [block.split("\n") for block in text.replace("\r\n", "\n").replace("\r", "\n").split("\n\n")]
+    return sum(len(lines) * max(line.count("|") for line in lines) for lines in blocks)
 
 
 def _set_headings(tokens, level):
@@ -73,7 +80,8 @@ def _described(renderer, tokens, number, options, env):
     return escape(tokens[number].content)
 
 
-READER = MarkdownIt("commonmark", {"html": False}).enable("table")
+# A link by reference could repeat one very long address thousands of times.
+READER = MarkdownIt("commonmark", {"html": False}).enable("table").disable("reference")
 READER.add_render_rule("image", _described)
 READER.add_render_rule("table_open", lambda renderer, tokens, number, options, env: TABLE)
 READER.add_render_rule("table_close", lambda renderer, tokens, number, options, env: "</table></div>")

@@ -42,8 +42,8 @@ def pence_of(text):
 
     Raises TooFine for more than two decimals and NotAnAmount for anything else that is no amount.
     """
-    found = TYPED.fullmatch(SPACE.sub("", text).replace("£", "", 1))
-    if not found or not (found["pounds"] or found["pence"]) or len(found["pounds"]) > 100:  # int() has a limit
+    found = len(text) <= 100 and TYPED.fullmatch(SPACE.sub("", text).replace("£", "", 1))
+    if not found or not (found["pounds"] or found["pence"]):
         raise NotAnAmount(text)
     rest = found["pence"] or ""
     if len(rest) > 2:

@@ -56,4 +56,5 @@ if __name__ == "__main__":
     seconds, memory = map(int, sys.argv[1:])
     resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds))  # in case the caller is killed first
     resource.setrlimit(resource.RLIMIT_AS, (memory, memory))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))  # a crash must leave no copy of the file on disk
     pickle.dump(_answer(), sys.stdout.buffer)

@@ -242,6 +242,6 @@ def _codes(line):
 
 def _words(text):
     """The words and numbers of `text` in small letters: "st", "aidans" for "ST. AIDAN’S", "ce" for "C of E"."""
-    plain = unicodedata.normalize("NFKD", text.lower())
+    plain = unicodedata.normalize("NFKD", text[:2_000].lower())  # a very long run of accents takes minutes
     words = " ".join(re.findall(r"[a-z0-9]+", re.sub(r"['’`\u0300-\u036f]", "", plain)))
     return re.sub(r"\bc (of )?e\b", "ce", re.sub(r"\br c\b", "rc", words)).split()

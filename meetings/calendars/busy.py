@@ -93,4 +93,4 @@ def _describe_overlap(starts_at, ends_at, taken):
                 joined.append([max(start, midnight), min(end, next_midnight)])
     if joined == [[midnight, next_midnight]]:
         return "all day"
-    return " and ".join(f"{dates.clock(start)} to {dates.clock(end)}" for start, end in joined)
+    return " and ".join(f"{dates.clock(start)} to {dates.clock(end)}" for start, end in joined[:10])

@@ -8,14 +8,18 @@ from icalendar import Calendar
 
 from common.dates import LONDON
 
+MOST_EVENTS = 5_000
+
 
 def busy_times(ics, first, last):
     """(start, end) of each event in the bytes `ics` between the moments `first` and `last`, but for those that are
-    cancelled or leave their owner free. Raises ValueError if `ics` is no calendar."""
+    cancelled or leave their owner free. Raises ValueError if `ics` is no calendar, or has too many."""
     calendar = Calendar.from_ical(ics)
     if calendar.name != "VCALENDAR":
         raise ValueError
     events = recurring_ical_events.of(calendar, skip_bad_series=True).between(first, last)
+    if len(events) > MOST_EVENTS:
+        raise ValueError("Too many events")
     times = (
         (_moment(event.start), _moment(event.end))
         for event in events

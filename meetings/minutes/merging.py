@@ -1,10 +1,12 @@
 """Two people write into the same text at the same time."""
 
 import re
+from collections import Counter
 from difflib import SequenceMatcher
 
 MOST_WORDS = 4_000
 """As many as fit into a note. To compare texts of more, shorter ones can take minutes, so both are kept as they are."""
+MOST_PAIRS = 20_000
 
 
 def merge(base, stored, typed):
@@ -34,7 +36,7 @@ def _words(text):
 
 def _changes(before, after):
     """({place: what was put in there}, the places of the words that were taken out)."""
-    if max(len(before), len(after)) > MOST_WORDS:
+    if max(len(before), len(after)) > MOST_WORDS or _is_repetitive(before, after):
         return {0: "".join(after)}, set(range(len(before)))
     added, gone = {}, set()
     for what, start, end, first, last in SequenceMatcher(None, before, after).get_opcodes():
@@ -42,6 +44,12 @@ def _changes(before, after):
             added[start] = "".join(after[first:last])
             gone |= set(range(start, end))
     return added, gone
+
+
+def _is_repetitive(before, after):
+    """Whether a few words come so often that comparing takes long. From 200 words on, difflib skips those itself."""
+    times = Counter(after)
+    return len(after) < 200 and sum(times[word] for word in before) > MOST_PAIRS
 
 
 def _both(theirs, yours):

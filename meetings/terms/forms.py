@@ -84,7 +84,7 @@ class ClosedDaysForm(forms.Form):
         widget=forms.Textarea({"rows": 8}),
         help_text="For example: 4 January, 12 February INSET. Start a new line for another reason",
     )
-    before = forms.CharField(required=False, widget=forms.HiddenInput)
+    before = forms.CharField(required=False, max_length=20_000, widget=forms.HiddenInput)
 
     def __init__(self, *args, school, **kwargs):
         super().__init__(*args, **kwargs)

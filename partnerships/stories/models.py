@@ -105,8 +105,8 @@ class Story(models.Model):
     @property
     def opening(self):
         """The first paragraph that is no heading, to tell in a list what it's about."""
-        paragraphs = re.split(r"\s*\n\s*\n", self.text.strip())
-        return next((each for each in paragraphs if not each.startswith("#")), "")
+        paragraphs = re.split(r"\n\s*\n", self.text.strip())
+        return next((each.rstrip()[:1_000] for each in paragraphs if not each.startswith("#")), "")
 
     @property
     def is_public(self):

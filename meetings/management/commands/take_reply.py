@@ -5,6 +5,7 @@ import sys
 from django.core.management.base import BaseCommand, CommandError
 from django.db import DatabaseError
 
+from common.separate import StoppedError
 from meetings.calendars import replies
 
 TRY_AGAIN = 75
@@ -19,3 +20,5 @@ class Command(BaseCommand):
             replies.take(sys.stdin.buffer.read(replies.LARGEST + 1))
         except DatabaseError as error:
             raise CommandError("The database is away.", returncode=TRY_AGAIN) from error
+        except StoppedError as error:
+            raise CommandError("No email can be read now.", returncode=TRY_AGAIN) from error

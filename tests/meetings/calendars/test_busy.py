@@ -165,3 +165,8 @@ def test_addresses_that_make_no_sense_ask_about_nothing(cast, sign_in, own):
 
     assert busy.times_in(["", "1", "a-b", "5-4", f"0-{day:.0f}", "9" * 30 + "-1", "1-2-3", last]) == []
     assert sign_in(cast.organiser).get(reverse("meetings:busy")).status_code == 200
+
+
+def test_a_calendar_with_thousands_of_events_is_not_read():
+    with pytest.raises(ValueError, match="Too many"):
+        taken("DTSTART:20270614T120000Z\nDURATION:PT1S\nRRULE:FREQ=MINUTELY;COUNT=5001")

@@ -1,0 +1,75 @@
+"""Text that is made to be slow keeps no server busy."""
+
+import time
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.test import Client
+from django.urls import reverse
+
+from common import pdf, separate
+from common.forms import LinkField, MarkdownField, PoundsField
+from common.markdown import html_of
+from meetings.minutes.merging import merge
+from meetings.terms.forms import ClosedDaysForm
+from partnerships.models import Story
+
+ACUTE = "\N{COMBINING ACUTE ACCENT}"
+ACCENTS = ACUTE * 50_000 + "\N{COMBINING GRAVE ACCENT BELOW}" * 50_000
+
+
+@pytest.fixture(autouse=True)
+def takes_little_time():
+    began = time.process_time()
+    yield
+    assert time.process_time() - began < 4
+
+
+def test_a_long_name_of_a_field_is_refused_quickly(db):
+    sent = f"{'password' * 20_000}%0A=x"
+
+    assert Client(enforce_csrf_checks=True).post("/", sent, "application/x-www-form-urlencoded").status_code == 403
+
+
+def test_signing_in_ignores_a_very_long_address_to_go_to(db, client, no_earlier_attempts):
+    assert client.post(reverse("account_login"), {"next": f"//a{ACCENTS}"}).status_code == 200
+
+
+@pytest.mark.parametrize(
+    ("field", "typed"),
+    [
+        (LinkField(max_length=500), f"https://a{ACCENTS}"),
+        (PoundsField(), f"1{' ' * 30_000}1"),
+        (MarkdownField(max_length=20_000), ("|a" * 256 + "\n" + "|-" * 256 + "\n" + "a\n" * 256 + "\n") * 12),
+        (MarkdownField(max_length=20_000), "![" * 200_000),
+    ],
+    ids=["link", "amount", "tables", "too long"],
+)
+def test_a_field_refuses_it_before_reading_it(field, typed):
+    with pytest.raises(ValidationError):
+        field.clean(typed)
+
+
+def test_the_hidden_closed_days_have_a_limit_too(cast):
+    assert "before" in ClosedDaysForm({"before": f"4 Jan x{' ' * 100_000}x"}, school=cast.moss_bank).errors
+
+
+def test_a_link_cant_be_repeated_by_reference():
+    assert "<a" not in html_of("[a]: https://example.org\n\n[a] [a]")
+
+
+def test_the_opening_of_a_story_is_short():
+    assert len(Story(text="![" * 10_000).opening) == 1_000
+
+
+def test_a_letter_with_thousands_of_accents_is_given_up():
+    facts = [("Note", letter + ACUTE * 19_990) for letter in "ae"]
+
+    with pytest.raises(separate.StoppedError):
+        pdf.draw("meetings/agenda/pack.typ", title="Spring meeting", facts=facts, items=[])
+
+
+def test_notes_that_repeat_one_word_are_both_kept():
+    merged = merge("a " * 3_999, "a b " * 99, "a c " * 99)
+
+    assert (merged.count("b"), merged.count("c")) == (99, 99)
