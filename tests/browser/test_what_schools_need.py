@@ -1,12 +1,11 @@
 """An audit of need from the question to a course, and a measure from its first figure to its chart; real mail."""
 
-from datetime import timedelta
-
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from common import school_days
 from outbox.models import News
 from partnerships.audits import actions as audits
 from partnerships.models import NeedsAudit
@@ -54,7 +53,7 @@ def refuses(page, sentence):
 
 
 def ask_the_schools(page, partnership):
-    day = timezone.localdate() + timedelta(days=30)
+    day = school_days.after(timezone.localdate(), 20)
     page.goto(partnership.get_absolute_url())
     follow(page, "What our schools need")
     look(page)
