@@ -13,7 +13,7 @@ SECRET = re.compile(
 )
 """Addresses that end in a secret, also as a mail program may have changed them. deploy/nginx.conf names them too."""
 LONGEST_LINK = 4_000
-"""To take apart a far longer one, made of accents, can take Python minutes."""
+"""Python can take minutes to parse a much longer link that is full of accents."""
 
 
 def absolute(path):

@@ -4,6 +4,7 @@ import nh3
 from django.core.exceptions import ValidationError
 from django.utils.html import escape
 from django.utils.safestring import SafeString
+from django.utils.text import normalize_newlines
 from markdown_it import MarkdownIt
 
 CLASSES = {"div": {"table"}, "table": {"list"}, "th": {"num"}, "td": {"num"}}
@@ -60,7 +61,7 @@ def refuse_if_long(text):
 
 def _most_cells(text):
     """How many cells the tables of `text` can have, without parsing it: short rows are filled up to the widest."""
-    blocks = [block.split("\n") for block in text.replace("\r\n", "\n").replace("\r", "\n").split("\n\n")]
+    blocks = [block.split("\n") for block in normalize_newlines(text).split("\n\n")]
     return sum(len(lines) * max(line.count("|") for line in lines) for lines in blocks)
 
 

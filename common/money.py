@@ -42,7 +42,7 @@ def pence_of(text):
 
     Raises TooFine for more than two decimals and NotAnAmount for anything else that is no amount.
     """
-    found = len(text) <= 100 and TYPED.fullmatch(SPACE.sub("", text).replace("£", "", 1))
+    found = len(text) <= 100 and TYPED.fullmatch(SPACE.sub("", text).replace("£", "", 1))  # SPACE is slow on long text
     if not found or not (found["pounds"] or found["pence"]):
         raise NotAnAmount(text)
     rest = found["pence"] or ""

@@ -56,6 +56,14 @@ def reminder(meeting, *, to):
     _send("reminder", meeting, to=to, once="the day before", is_today=is_today)
 
 
+def host_leaves(membership, *, by):
+    """Those who run a meeting that the school was to host after its `membership` ends, in their daily summary."""
+    school = membership.school
+    line = f"{school} was to host this, but won’t be in the group then. Check that it can still host"
+    for meeting in membership.group.meetings.open().filter(host_school=school, starts_at__date__gte=membership.ends_on):
+        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
+
+
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):
     """Send a `template`, by default to everyone invited, also to whoever did it: the meeting goes into calendars."""
     agenda = meeting.agenda.accepted()
@@ -115,11 +123,3 @@ def _coming(people):
         return f"{len(people)} schools are"
     people = list(dict.fromkeys(people))  # someone may come for two schools
     return f"{listed(people)} {'is' if len(people) == 1 else 'are'}" if people else ""
-
-
-def host_leaves(membership, *, by):
-    """Those who run a meeting that the school was to host after its `membership` ends, in their daily summary."""
-    school = membership.school
-    line = f"{school} was to host this, but won’t be in the group then. Check that it can still host"
-    for meeting in membership.group.meetings.open().filter(host_school=school, starts_at__date__gte=membership.ends_on):
-        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)

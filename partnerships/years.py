@@ -30,7 +30,7 @@ def shown(text="", *, with_next=False):
 
 
 def this_or_next(text=""):
-    """The same where a year that is over won't do."""
+    """Next school year if `text` names it, or else this one."""
     return max(year_of(), shown(text, with_next=True))
 
 

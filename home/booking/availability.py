@@ -64,7 +64,7 @@ class Availability:
         return [each for each in self._taken[day] if each[1] < end and start < each[2]]
 
     def is_school_day(self, day, among=()):
-        """Whether any of the schools is open, or any `among` some of them. A college or another partner counts only
+        """Whether any school is open. `among` limits which are checked. A college or another partner counts only
         where there is no school."""
         members = among or self.schools
         schools = [school for school in members if not school.is_partner] or members

@@ -314,7 +314,7 @@ class PreviewOfSeveral(Preview):
     def answer_by(self):
         return self.form.last_to_answer(self.day) if self.day else None
 
-    @property
+    @cached_property
     def usual_answer_by(self):
         return self.form.usual_last_to_answer(self.day)
 

@@ -1,4 +1,7 @@
-"""The agenda pack: agenda, views and papers as one PDF."""
+"""The agenda pack: agenda, views and papers as one PDF.
+
+Papers are read in a separate process (ADR 37), so this module imports no models.
+"""
 
 import io
 import logging

@@ -43,8 +43,8 @@ def take(content):
 
 
 def _read(content):
-    """The Bounce or Reply in an email, or None. Raises StoppedError only if not even an empty one can be read: then
-    the server is at fault, and the email must wait. Anyone can send one that would fail again each minute."""
+    """The Bounce or Reply in an email, or None. An unreadable email gives None too, so that it isn't retried for ever.
+    If even an empty email fails, the server is at fault: this raises StoppedError, and the email stays unread."""
     if content.count(b";") > MOST_SEMICOLONS:
         return None
     read = bounces.read if len(content) > LARGEST else incoming.read  # a bounce may bring back a long email

@@ -57,7 +57,7 @@ def by_school(schools, first, last, *, known=None):
     closed = {school.pk: dict(holidays[school.authority_id, school.is_partner]) for school in schools}
     own = ClosedDay.objects.between(first, last).filter(school__in=list(closed))
     for school, day, reason in own.values_list("school", "day", "reason"):
-        closed[school].setdefault(day, reason)  # one in the holidays mustn't split them
+        closed[school].setdefault(day, reason)  # keep the holidays' name, so that they stay in one piece
     return closed
 
 

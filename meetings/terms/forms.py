@@ -12,7 +12,7 @@ from meetings.terms.reading import TermDates, closed_days_in
 MOST_BYTES = 1_000_000
 MOST_SECONDS = 20
 LONGEST_TEXT = 100_000
-"""Of a file's events, which is well over a thousand of them."""
+"""Enough characters for over a thousand events."""
 
 
 class TermsForm(forms.Form):

@@ -24,7 +24,7 @@ def priorities(request, group):
 
 @requires(Permission.PARTNERSHIP_LEAD, on=Group, may_see=Permission.PARTNERSHIP_VIEW)
 def new_priority(request, group):
-    """Set a priority. A group's plan names its ?year=, which then isn't asked for, and is where this leads back to."""
+    """Set a priority. Links from a group's plan give the ?year=, and then the form leads back to that plan."""
     is_from_plan, year = "year" in request.GET, years.this_or_next(request.GET.get("year"))
     priority = Priority(group=group, year=year, title=request.GET.get("title", "")[:150])
     plan = reverse("plan", args=[group.slug], query={"year": year})
