@@ -10,9 +10,13 @@ from django.urls import reverse
 from common import pdf, separate
 from common.forms import LinkField, MarkdownField, PoundsField
 from common.markdown import html_of
+from meetings.minutes.forms import ReadNoteFormSet
 from meetings.minutes.merging import merge
+from meetings.models import AgendaItem
 from meetings.terms.forms import ClosedDaysForm
 from partnerships.models import Story
+from tests.funding.conftest import give_money
+from tests.pages import submit, words
 
 ACUTE = "\N{COMBINING ACUTE ACCENT}"
 ACCENTS = ACUTE * 50_000 + "\N{COMBINING GRAVE ACCENT BELOW}" * 50_000
@@ -73,3 +77,20 @@ def test_notes_that_repeat_one_word_are_both_kept():
     merged = merge("a " * 3_999, "a b " * 99, "a c " * 99)
 
     assert (merged.count("b"), merged.count("c")) == (99, 99)
+
+
+def test_a_form_that_claims_thousands_of_notes_is_refused(db):
+    sent = {"form-TOTAL_FORMS": 2_000, "form-INITIAL_FORMS": 0}
+
+    notes = ReadNoteFormSet(sent, form_kwargs={"items": AgendaItem.objects.all()})
+
+    assert (notes.is_valid(), len(notes)) == (False, 200)
+
+
+def test_a_request_for_money_has_at_most_a_hundred_lines(cast, sign_in):
+    sent = {"line-TOTAL_FORMS": 2_000, "step": "line"}
+
+    page = submit(sign_in(cast.member), "funding:ask", give_money(cast).budget.pk, **sent)
+
+    assert len(page.context["form"].lines) == 100
+    assert "Add a line" not in words(page)

@@ -297,7 +297,7 @@ class Course(models.Model):
     @property
     def groups(self):
         """Its own, which runs it, and those that are invited too."""
-        return [self.group, *self.other_groups.all()]
+        return [self.group, *(self.other_groups.all() if self.pk else [])]
 
     @property
     def for_whom(self):

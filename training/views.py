@@ -136,10 +136,18 @@ def commission(request, group):
         adds="a course",
         lead="Nobody is told yet. You add the sessions next, and then open the course for places.",
         warnings=[NEVER_ENDS] if initial["award"] and not initial.get("renew_after_months") else [],
+        check=_closed_on_deadlines,
         button="Save the course",
         done="The course is saved. Add its sessions, then open it for places.",
         back=group,
     )
+
+
+def _closed_on_deadlines(form):
+    """A second page if schools are closed on a day that was just chosen for deciding, or for cancelling for free."""
+    course = form.instance
+    days = [getattr(course, name) for name in ("decide_on", "free_until") if name in form.changed_data]
+    return closures.page_to_check(course.schools(), *days)
 
 
 @requires(Permission.COURSE_RUN, on=Course)
@@ -212,6 +220,8 @@ def change(request, course):
         ),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change the course",
+        check=_closed_on_deadlines,
+        button="Save",
         lead=told,
         happens=_frees_places("If the price rises", course) if course.opened_at else [],
         warnings=[CHANGES_AWARDS] if course.award and course.places.attended().exists() else [],

@@ -14,7 +14,7 @@ TEXTS = ("case_reference", "title", "years", "difficulty", "tried", "plan", "wor
 LONG = ("difficulty", "tried", "plan", "worked_if")
 QUESTION = "question_"
 """How the fields of a council's own questions begin."""
-LINES = 2
+LINES, MOST_LINES = 2, 100
 """How many empty ones a new request has."""
 
 
@@ -74,7 +74,9 @@ class RequestForm(forms.ModelForm):
         answers = dict(instance.answers)
         for question in self.questions:
             self.fields[f"{QUESTION}{question.pk}"] = _field_for(question, answers.get(question.text))
-        factory = forms.formset_factory(LineForm, LinesFormSet, extra=max(LINES, len(lines)))
+        factory = forms.formset_factory(
+            LineForm, LinesFormSet, extra=max(LINES, len(lines)), max_num=MOST_LINES, absolute_max=MOST_LINES
+        )
         # With an initial value, a line that is sent as it was would count as left empty.
         saved = None if data else [forms.model_to_dict(line) for line in lines]
         self.lines = factory(data, prefix="line", initial=saved)

@@ -54,6 +54,9 @@ class Availability:
         busy = {school for school, *_ in self._taken_on(day, times)}
         return [school for school in self.schools if school.pk not in busy and day not in self.closed[school.pk]]
 
+    def closed_on(self, day):
+        return [school for school in self.schools if day in self.closed[school.pk]]
+
     def busy_on(self, day, times=None):
         """{school's id: why it isn't free then, "Training, 1pm"}, but for days on which it is closed."""
         taken = self._taken_on(day, times)

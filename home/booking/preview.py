@@ -320,11 +320,11 @@ class PreviewOfSeveral(Preview):
 
     @property
     def last_days(self):
-        """The days on which answering can end."""
+        """(day, the schools that are closed then) of each on which answering can end."""
         if not self.day:
             return []
         possible = weekdays(timezone.localdate(), min(self.day - ONE_DAY, self.form.in_a_week + MORE_DAYS))
-        return sorted({self.answer_by, *possible})
+        return [(day, self._availability.closed_on(day)) for day in sorted({self.answer_by, *possible})]
 
     @property
     def button(self):

@@ -15,6 +15,8 @@ from meetings.minutes.models import ConfidentialPart, Correction
 from meetings.minutes.reading import MOST_SUGGESTIONS
 from meetings.models import AgendaItem, Decision, Followup, Paper
 
+MOST_NOTES = 200
+
 
 class LineForm(SharedForm, forms.ModelForm):
     """A decision or an action that is open on the page, with what someone else changed of it meanwhile."""
@@ -228,4 +230,4 @@ class ReadNoteForm(forms.Form):
 
 
 FoundFormSet = forms.formset_factory(FoundForm, extra=0, absolute_max=MOST_SUGGESTIONS, max_num=MOST_SUGGESTIONS)
-ReadNoteFormSet = forms.formset_factory(ReadNoteForm, extra=0)
+ReadNoteFormSet = forms.formset_factory(ReadNoteForm, extra=0, absolute_max=MOST_NOTES, max_num=MOST_NOTES)

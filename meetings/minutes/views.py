@@ -62,7 +62,7 @@ def write(request, meeting):
                 raise ValidationError("Save your correction first, or press “Leave it as it is”.")
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):
                 address = writing.follow_button(meeting, request.POST, by=request.user)
-                return redirect(f"{address}#item-{line.item.pk}" if line and address == request.path else address)
+                return redirect(address + line.next_place if line and address == request.path else address)
         except ValidationError as error:
             refusal = error.messages[0]
     line = line or writing.line_of(meeting, request.GET.get("line", ""))
@@ -105,7 +105,9 @@ def send(request, meeting):
     """Finish the minutes and send them out for corrections."""
     last_day, unfinished = actions.last_day_to_correct(meeting.group), meeting.followups.unfinished()
     is_sent = hasattr(meeting, "minutes") and meeting.minutes.sent_at
-    seated = members.seated_posts(meeting.group).items()
+    seated = members.seated_posts(meeting.group)
+    signed_up = [(school, any(post.accepted_at for post in posts)) for school, posts in seated.items()]
+    due_when_closed = writing.due_when_closed(meeting.followups.all(), seated)
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
@@ -115,11 +117,12 @@ def send(request, meeting):
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
         lambda form: actions.send(meeting, **form.cleaned_data, by=request.user),
         title="Send the minutes for corrections?",
+        warnings=[f"Check when “{followup}” is due. {why}" for followup, why in due_when_closed.items()],
         happens=[
             f"People can send corrections until {dates.near_day(last_day)}",
             "Schools that weren’t there can object to the decisions",
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
-            *members.not_signed_up((school, any(post.accepted_at for post in posts)) for school, posts in seated),
+            *members.not_signed_up(signed_up),
         ],
         told=emails.who_is_told(meeting),
         rows=[(each, f"Still needs {each.missing}") for each in unfinished],

@@ -13,6 +13,8 @@ from django.core.cache import cache
 from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
+from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.models import School
@@ -22,6 +24,7 @@ from meetings.followups import actions as followups
 from meetings.minutes import actions
 from meetings.minutes.forms import DecisionForm, FollowupForm
 from meetings.models import AgendaItem, Decision, Followup
+from meetings.terms import closures
 
 LINE = re.compile(r"(?P<kind>decision|action)-(?P<item>\d{1,18})(-(?P<row>\d{1,18}))?")
 NOTE = re.compile(r"note-(\d{1,18})")
@@ -51,6 +54,20 @@ class DraftLine:
         """Whether someone took it out while it was open. Only "Save" brings it back."""
         return bool(LINE.fullmatch(self.name)["row"]) and not self.row
 
+    @cached_property
+    def warning(self):
+        """Why the day of a saved action may not suit; empty if it does."""
+        if not isinstance(self.row, Followup):
+            return ""
+        return due_when_closed([self.row], members.seated_posts(self.item.meeting.group)).get(self.row, "")
+
+    @property
+    def next_place(self):
+        """Where the page opens once this is saved. An action stays open if its new day or owner needs a `warning`."""
+        if {"due_on", "owner"} & set(self.form.changed_data) and self.warning:
+            return f"?line=action-{self.item.pk}-{self.row.pk}#id_line-due_on"
+        return f"#item-{self.item.pk}"
+
     def save(self, *, by):
         """Keep it, and say whether it could be; if not, its form says why."""
         if not self.form.is_valid():
@@ -59,7 +76,7 @@ class DraftLine:
             if self.row:
                 self._actions.change(self.row, **self.form.cleaned_data, by=by)
             else:
-                self._actions.record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
+                self.row = self._actions.record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
         except ValidationError as refusal:
             self.form.add_error(None, refusal)
         return self.form.is_valid()
@@ -84,6 +101,21 @@ def line_of(meeting, name, sent=None):
     if said["kind"] == "decision":
         return DraftLine(name, item, row, DecisionForm(sent, instance=row))
     return DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))
+
+
+def due_when_closed(recorded, posts):
+    """{action: sentences} of the `recorded` actions that are due at a weekend, or while their owner's school is closed.
+    `posts` is {school: its posts}. For an owner at none of them, every school counts. At most two queries."""
+    today = timezone.localdate()
+    due = [each for each in recorded if each.is_open and each.due_on and each.due_on >= today]
+    if not due:
+        return {}
+    closed, found = closures.by_school(posts, today, max(each.due_on for each in due)), {}
+    for followup in due:
+        own = [school for school in posts if any(post.user_id == followup.owner_id for post in posts[school])]
+        if warnings := closures.warnings(own or posts, followup.due_on, closed=closed):
+            found[followup] = " ".join(warnings)
+    return found
 
 
 def note_down(meeting, user):

@@ -12,7 +12,7 @@ from clusters.models import Qualification
 from common.facts import simple_fields
 from meetings.terms.models import ClosedDay
 from tests import factories
-from tests.pages import confirm, hidden, pages_in, press, send, text
+from tests.pages import confirm, hidden, pages_in, press, send, submit, text, words
 from tests.training.changing import change, fresh, name
 from training import actions
 from training.attendance.actions import record_attendance
@@ -395,3 +395,17 @@ def test_a_change_keeps_a_host_that_has_left_the_group(cast, opened, on, sign_in
     press(client, client.get(page("change_session", session)), capacity="25")
 
     assert (fresh(session).capacity, fresh(session).host_school) == (25, cast.ferndale)
+
+
+def test_a_deadline_on_a_holiday_is_checked_once(cast, filled, sign_in):
+    client = sign_in(cast.organiser)
+
+    warned = submit(client, "training:commission", cast.cluster.slug, **filled(decide_on_day="25"))
+
+    assert "closed on Friday 25 December" in words(warned)
+    assert "The course is saved" in words(confirm(client, warned))
+    course = Course.objects.get()
+    assert "The change is saved" in words(submit(client, "training:change", course.pk, maximum="4"))
+    warned = submit(client, "training:change", course.pk, free_until_day="12")
+    assert "Saturday 12 December 2026 is at a weekend" in words(warned)
+    assert "The change is saved" in words(confirm(client, warned))

@@ -96,6 +96,18 @@ def test_a_last_day_to_ask_for_money_on_a_holiday_is_checked_first(cast, sign_in
     assert "closed on Friday 25 December" in words(warned)
 
 
+def test_sending_minutes_warns_of_an_action_due_while_its_owners_school_is_closed(cast, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-11-20")
+    day = date(2027, 1, 4)
+    cast.moss_bank.closed_days.create(day=day, reason="INSET")
+    for owner in (cast.member, cast.organiser):
+        followups.record(meeting, text=f"Ask {owner}", owner=owner, due_on=day, by=cast.organiser)
+
+    said = words(sign_in(cast.organiser).get(reverse("meetings:send_minutes", args=[meeting.pk])))
+
+    assert said.count(f"{cast.moss_bank} is closed on Monday 4 January: INSET") == 1
+
+
 def test_the_emails_of_a_withdrawn_request_keep_nothing_that_the_school_wrote(cast):
     money = give_money(cast)
     money.sits(cast.third, cast.ferndale, awards_reserve=True)

@@ -1,12 +1,12 @@
 """Pages of events: what anyone or those invited see, and what organisers do."""
 
+from django.core.cache import caches
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.cache import never_cache
 
 from accounts import attempts
-from clusters import members
 from clusters.forms import GroupsForm
 from clusters.models import Group
 from clusters.permissions.guard import requires
@@ -14,7 +14,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import calendars, dates, pdf
 from common.guards import not_found, public
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.pagination import page_of
 from common.wording import count, lower_first
 from meetings.terms import closures
@@ -112,14 +112,17 @@ def programme(request, pk):
     event = _open_to(request.user, pk)
     if not event:
         return not_found(request)
-    drawn = pdf.draw(
-        "training/events/programme.typ",
-        title=str(event),
-        group=event.kind,
-        about=event.course.description,
-        facts=[["When", str(event.session)], ["Where", event.session.where]],
-        day=[[dates.clock(at), [[item.title, item.detail] for item in items]] for at, items in event.programme()],
-        speakers=event.speakers_in_parts,
+    words = {
+        "title": str(event),
+        "group": event.kind,
+        "about": event.course.description,
+        "facts": [["When", str(event.session)], ["Where", event.session.where]],
+        "day": [[dates.clock(at), [[item.title, item.detail] for item in items]] for at, items in event.programme()],
+        "speakers": event.speakers_in_parts,
+    }
+    # Anyone can ask for it, and drawing starts a process. Changed words have another key, so it's never out of date.
+    drawn = caches["template_fragments"].get_or_set(
+        f"programme:{event.pk}:{checksum(words)}", lambda: pdf.draw("training/events/programme.typ", **words)
     )
     return HttpResponse(drawn, content_type="application/pdf")
 
@@ -192,7 +195,7 @@ def _closed_schools(form):
     day, course = form.cleaned_data["date"], form.event.course
     if day == form.initial.get("date"):
         return None
-    return closures.page_to_check(course.schools() if course.pk else members.member_schools(course.group), day)
+    return closures.page_to_check(course.schools(), day)
 
 
 @requires(Permission.COURSE_RUN, on=Event)

@@ -12,7 +12,7 @@ from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
 from meetings.minutes.actions import send, write
 from meetings.models import Note
-from tests.pages import press, queries, text
+from tests.pages import hidden, press, queries, text, words
 from tests.together import at_once
 
 
@@ -158,6 +158,19 @@ def test_two_people_at_the_same_moment_lose_nothing(cast, begun):
         "Tom spoke. We agreed. Priya asked why.",
         "Tom spoke. Priya asked why. We agreed.",
     )
+
+
+def test_an_action_due_on_a_closed_day_is_saved_and_stays_open_with_a_warning(cast, sign_in, begun, page):
+    client = sign_in(cast.organiser)
+    cast.moss_bank.closed_days.create(day="2027-02-01", reason="INSET")
+    typed = {"do": "save", "line-text": "Ask", "line-owner": cast.member.pk, "line-due_on": "2027-02-01"}
+
+    warned = client.post(page, typed | {"line": f"action-{begun.agenda.first().pk}"}, follow=True)
+
+    assert f"{cast.moss_bank} is closed on Monday 1 February: INSET. The action is saved." in words(warned)
+    kept = client.post(page, hidden(warned) | typed, follow=True)
+    assert not kept.context["line"]
+    assert str(begun.followups.get().due_on) == "2027-02-01"
 
 
 def test_the_page_takes_few_queries_however_much_there_is(cast, sign_in, begun, page, more_schools):

@@ -171,6 +171,17 @@ def test_unticking_an_early_date_gives_schools_their_week_back(cast, sign_in):
     assert last_days == ["2026-11-24", "2026-11-30", "2026-12-02"]
 
 
+def test_the_last_days_to_answer_say_when_schools_are_closed(cast, sign_in):
+    client = sign_in(cast.organiser)
+    cast.moss_bank.closed_days.create(day="2026-12-02", reason="INSET")
+    page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
+
+    page = text(press(client, page, "look", days=["2027-01-14", "2027-01-21"]))
+
+    assert ">Wednesday 2 December (1 closed)<" in page
+    assert ">Thursday 3 December<" in page
+
+
 def test_schools_answer_by_a_weekday_and_closed_days_are_no_time_to_answer(cast, sign_in):
     client, days = sign_in(cast.organiser), ["2026-11-30", "2026-12-01"]
     page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")

@@ -1,6 +1,8 @@
 """An organiser plans an event on one page, publishes it, and changes or cancels it."""
 
+import subprocess
 from datetime import UTC, datetime
+from unittest import mock
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -8,7 +10,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from tests import factories
-from tests.pages import confirm, press, queries, send, text, words
+from tests.pages import confirm, press, queries, send, submit, text, words
 from tests.training.events.typed import EVENT, publish
 from training.costs.actions import BOOKED, places_by_school
 from training.events import actions
@@ -161,6 +163,21 @@ def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
     assert client.get(reverse("training:programme", args=[event.pk])).content.startswith(b"%PDF")
     assert 'content="Conference on early language, Thursday 11 March' in text(client.get(event.get_absolute_url()))
     assert queries(client, event.get_absolute_url()) <= 12
+
+
+def test_a_programme_is_drawn_again_only_when_it_changes(cast, plan, sign_in, settings):
+    settings.CACHES = {**settings.CACHES, "template_fragments": settings.CACHES["forms"]}
+    plan()
+    event, client = Event.objects.get(), sign_in(cast.organiser)
+    address = reverse("training:programme", args=[event.pk])
+
+    with mock.patch("subprocess.run", wraps=subprocess.run) as started:
+        first, second = client.get(address), client.get(address)
+        submit(client, "training:change_event", event.pk, title="Every child reads")
+        changed = client.get(address)
+
+    assert first.content == second.content != changed.content
+    assert started.call_count == 2
 
 
 def test_the_browser_keeps_no_copy_of_a_guests_form(cast, plan, sign_in, client):
