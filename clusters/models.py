@@ -167,7 +167,7 @@ class Group(models.Model):
     authority = models.ForeignKey(LocalAuthority, on_delete=models.PROTECT, related_name="groups")
     name = models.CharField(max_length=120, validators=[refuse_links])
     slug = models.SlugField(max_length=140, unique=True)
-    purpose = models.TextField(blank=True)
+    purpose = models.TextField(max_length=5000, blank=True)
     seats = ArrayField(
         models.CharField(max_length=60),
         default=list,

@@ -9,6 +9,7 @@ from crispy_forms.helper import FormHelper
 from crispy_forms.layout import Fieldset, Layout
 from django import forms
 from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
 from django.utils import timezone
 
 from common import dates, money
@@ -74,6 +75,12 @@ class EmailField(forms.EmailField):
 
     def to_python(self, value):
         return bare_address(super().to_python(value))
+
+    def validate(self, value):
+        """Django accepts some addresses that it can't send to, and sends "=?utf-8?q?ann?=@…" to ann@…."""
+        super().validate(value)
+        if not (value.isascii() and value.isprintable()) or "=?" in value:
+            raise ValidationError(validate_email.message, code="invalid")
 
 
 class LinkField(forms.URLField):
@@ -246,7 +253,7 @@ class LinesField(forms.CharField):
 
     widget = forms.Textarea
 
-    def __init__(self, *, longest, most=None, **kwargs):
+    def __init__(self, *, longest, most=200, **kwargs):
         super().__init__(**kwargs)
         self.longest, self.most = longest, most
 
@@ -258,7 +265,7 @@ class LinesField(forms.CharField):
         """The lines that say something."""
         lines = [" ".join(line.split()) for line in super().to_python(value).splitlines()]
         lines = [line for line in lines if line]
-        if self.most and len(lines) > self.most:
+        if len(lines) > self.most:
             raise ValidationError(f"Enter {self.most} lines or fewer. You entered {len(lines)}")
         for number, line in enumerate(lines, start=1):
             if len(line) > self.longest:

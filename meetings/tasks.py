@@ -15,6 +15,7 @@ from clusters import members
 from common import tasks
 from meetings import actions
 from meetings.agenda.actions import read_paper
+from meetings.answers.links import read_reply_address
 from meetings.calendars import mailbox, replies
 from meetings.models import Meeting, Paper, Poll
 from meetings.polls import actions as polls
@@ -57,7 +58,7 @@ def take_replies():
     that is on hold leaves it to the portal that may still be running."""
     if settings.REPLY_MAILBOX_URL and not Hold.objects.exists():
         try:
-            mailbox.for_each_new(replies.take, largest=replies.LARGEST)
+            mailbox.for_each_new(replies.take, largest=replies.LARGEST, is_expected=read_reply_address)
         except (OSError, IMAP4.error) as error:
             logger.warning("The mailbox for replies can't be read, so they wait: %s", error)
 

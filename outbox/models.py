@@ -47,6 +47,7 @@ class EmailQuerySet(OutgoingQuerySet):
         in_turn = self.filter(sent_at__isnull=False, is_secret=False)  # codes to sign in with go ahead of older ones
         newest_sent = in_turn.order_by("-pk").values("pk")[:1]
         refused = self.filter(Q(state=Email.State.FAILED) | Q(state=Email.State.QUEUED, attempts__gt=3))
+        refused = refused.exclude(recipient=None)  # anyone can type a guest's address
         since = refused.filter(pk__gt=Coalesce(Subquery(newest_sent), 0))
         return since.order_by().values("address").distinct().count() >= TOO_MANY
 

@@ -3,6 +3,7 @@
 import time
 
 import pytest
+from django import forms
 from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
@@ -94,3 +95,22 @@ def test_a_request_for_money_has_at_most_a_hundred_lines(cast, sign_in):
 
     assert len(page.context["form"].lines) == 100
     assert "Add a line" not in words(page)
+
+
+def _forms(kind):
+    for form in kind.__subclasses__():
+        yield form
+        yield from _forms(form)
+
+
+def test_every_box_whose_text_is_saved_has_a_limit():
+    reverse("home")  # imports every form
+    unlimited = [
+        f"{form.__name__}.{name}"
+        for form in _forms(forms.ModelForm)
+        for name, field in form.base_fields.items()
+        if type(field) in (forms.CharField, MarkdownField) and not (field.max_length or field.widget.is_hidden)
+        if not form.__module__.startswith("django.")
+    ]
+
+    assert unlimited == []

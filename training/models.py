@@ -193,7 +193,7 @@ class Course(models.Model):
     )
     title = models.CharField("name of the course", max_length=150)
     provider = models.CharField(max_length=150, help_text="Who gives the course, for example a training company")
-    description = models.TextField("what it is about", blank=True)
+    description = models.TextField("what it is about", max_length=5000, blank=True)
     award = models.CharField(
         "qualification",
         max_length=150,

@@ -139,7 +139,9 @@ def answered(request, token):
 def answered_ics(request, token):
     """The meeting as a file for a calendar program."""
     question = read_link(token)
-    return file_of(question.meeting, question.person) if question else closed(request, question)
+    if question is None or not question.meeting.is_open:
+        return closed(request, question)
+    return file_of(question.meeting, question.person)
 
 
 def _asked(request, meeting):

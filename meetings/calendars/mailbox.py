@@ -16,22 +16,28 @@ PATIENCE = 30
 """Seconds that a server has for each answer."""
 MOST_SECONDS = 40
 """Then the rest is left to the next minute's run, so that a full mailbox never keeps more than one worker busy."""
+LOOKED_AT = 100
+"""So many of the newest emails can go ahead of the others."""
 
 
-def for_each_new(action, *, largest):
-    """Call `action(content)` for each email that isn't marked as read, the oldest first, and mark it afterwards. If one
-    fails it is logged and stays as it was, so the next run tries again. One larger than `largest` bytes is only
-    marked."""
+def for_each_new(action, *, largest, is_expected):
+    """Call `action(content)` for each email that isn't marked as read, and mark it afterwards. If one fails it is logged
+    and stays as it was, so the next run tries again. One larger than `largest` bytes is only marked.
+
+    Those whose To line `is_expected` go first, so that strangers' emails don't hold them up. Otherwise the oldest do.
+    """
     until = time.monotonic() + MOST_SECONDS
     with _connected() as server:
         for number in _search(server, f"UNSEEN LARGER {largest}"):
             _mark(server, number)
-        for number in _search(server, "UNSEEN"):
-            _, found = server.uid("FETCH", number, "(BODY.PEEK[])")
-            if found[0] is None:
-                continue  # someone deleted it meanwhile
+        unread = _search(server, "UNSEEN")
+        first = [number for number in unread[-LOOKED_AT:] if is_expected(_to_line(server, number))]
+        for number in dict.fromkeys(first + unread):
+            content = _fetch(server, number)
+            if content is None:
+                continue
             try:
-                action(found[0][1])
+                action(content)
             except Exception:  # one that can't be kept now must not hold up the others
                 logger.exception("An email in the mailbox for replies stays unread; the next run tries again.")
             else:
@@ -63,6 +69,16 @@ def _connected():
 def _search(server, what):
     _, (numbers,) = server.uid("SEARCH", what)
     return (numbers or b"").decode().split()
+
+
+def _fetch(server, number, section=""):
+    """None if someone deleted it meanwhile."""
+    _, found = server.uid("FETCH", number, f"(BODY.PEEK[{section}])")
+    return next((part[1] for part in found if isinstance(part, tuple)), None)
+
+
+def _to_line(server, number):
+    return (_fetch(server, number, "HEADER.FIELDS (TO)") or b"").decode(errors="replace")
 
 
 def _mark(server, number):

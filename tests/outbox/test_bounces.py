@@ -152,3 +152,10 @@ def test_a_delay_notice_with_a_phone_number_is_no_failure(sent):
     )
 
     assert not bounces.read(notice.encode())
+
+
+def test_a_report_whose_parts_are_damaged_still_counts():
+    ours = uuid4()
+    report = f"X-Failed-Recipients: a@b.org\nContent-Type: multipart/report; boundary=x\n\nMessage-ID: <{ours}@b.org>\n"
+
+    assert bounces.read(report.encode()).message_ids == [str(ours)]

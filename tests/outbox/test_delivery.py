@@ -165,14 +165,23 @@ def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_la
     caches["notices"].delete(AWAY)
 
 
+def test_strangers_who_type_wrong_addresses_raise_no_alarm(send, mail_server):
+    for number in range(6):
+        send(f"data-554@{number}.schools.example")
+
+    deliver()
+
+    assert (Email.objects.filter(state="failed").count(), trouble()) == (6, "")
+
+
 def test_a_mail_server_that_refuses_everyone_is_in_trouble(send, mail_server):
     send("taken@schools.example")
     for number in range(4):
-        send(f"data-554@{number}.schools.example")
+        send([factories.person(f"data-554@{number}.schools.example")])
     deliver()
     assert trouble() == ""
 
-    send("data-554@another.schools.example")
+    send([factories.person("data-554@another.schools.example")])
     deliver()
     assert trouble() == "The mail server refuses every email."
 
@@ -253,7 +262,7 @@ def test_a_long_queue_is_no_trouble_while_it_moves(send):
 
 def test_the_daily_limit_raises_an_alarm_though_a_code_went_first(send, mail_server, client, reader):
     for number in range(6):
-        send(f"daily-limit@{number}.schools.example")
+        send([factories.person(f"daily-limit@{number}.schools.example")])
     client.post("/account/login/code/", {"email": reader.email})
 
     for _ in range(5):

@@ -1,5 +1,6 @@
 """Pages of events: what anyone or those invited see, and what organisers do."""
 
+from django.contrib import messages
 from django.core.cache import caches
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
@@ -12,7 +13,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
-from common import calendars, dates, pdf
+from common import calendars, dates, pdf, separate
 from common.guards import not_found, public
 from common.pages import checksum, form_page
 from common.pagination import page_of
@@ -121,10 +122,19 @@ def programme(request, pk):
         "speakers": event.speakers_in_parts,
     }
     # Anyone can ask for it, and drawing starts a process. Changed words have another key, so it's never out of date.
-    drawn = caches["template_fragments"].get_or_set(
-        f"programme:{event.pk}:{checksum(words)}", lambda: pdf.draw("training/events/programme.typ", **words)
-    )
+    drawn = caches["template_fragments"].get_or_set(f"programme:{event.pk}:{checksum(words)}", lambda: _draw(words))
+    if not drawn:
+        messages.error(request, "Sorry, we couldn’t make the PDF. You can print this page instead.")
+        return redirect(event)
     return HttpResponse(drawn, content_type="application/pdf")
+
+
+def _draw(words):
+    """Empty if it fails, so that the failure is cached too."""
+    try:
+        return pdf.draw("training/events/programme.typ", **words)
+    except separate.StoppedError:
+        return b""
 
 
 @public

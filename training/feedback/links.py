@@ -16,6 +16,7 @@ def place_of(token):
     """The place to which such a link belongs; None if it doesn't work (any more)."""
     number = token.partition(":")[0]
     places = Place.objects.select_related("person", "ticket__user", "course__group", "session", "feedback")
+    places = places.exclude(person__is_active=False).exclude(ticket__user__is_active=False)
     place = places.filter(pk=number).first() if number.isdecimal() and len(number) < 19 else None
     return place if place and token == _token_of(place) else None
 

@@ -33,9 +33,9 @@ class Feedback(models.Model):
 
     place = models.OneToOneField("training.Place", on_delete=models.CASCADE, related_name="feedback")
     worth = models.CharField("was it worth your time?", max_length=10, choices=Worth, blank=True)
-    useful = models.TextField("what will you use?", blank=True)
-    better = models.TextField("what should be better next time?", blank=True)
-    changed = models.TextField("what has changed?", blank=True)
+    useful = models.TextField("what will you use?", max_length=2000, blank=True)
+    better = models.TextField("what should be better next time?", max_length=2000, blank=True)
+    changed = models.TextField("what has changed?", max_length=2000, blank=True)
     said_at = models.DateTimeField(default=timezone.now, editable=False)
 
     objects = FeedbackQuerySet.as_manager()

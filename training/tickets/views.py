@@ -8,7 +8,7 @@ from django.views.decorators.cache import never_cache
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
-from common.pages import HAS_CHANGED, answered_before, form_page, press
+from common.pages import HAS_CHANGED, answered_before, checksum, form_page, press
 from training.models import Event, Ticket
 from training.tickets import actions
 from training.tickets.forms import LetInForm, TicketForm
@@ -29,7 +29,7 @@ def ticket(request, token):
             lambda _: actions.confirm(ticket),
             title=f"Confirm your place: {ticket.event}",
             is_full=ticket.event.session.places.count() >= ticket.event.course.maximum,
-            shows=(f"{ticket.event.price} {ticket.event.session}", HAS_CHANGED),
+            shows=(checksum(ticket.event.price, ticket.event.session, ticket, ticket.needs), HAS_CHANGED),
             button="Confirm my place",
             done="Thank you. Your ticket is on its way to you by email.",
             **_about(ticket),

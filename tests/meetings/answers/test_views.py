@@ -257,8 +257,12 @@ def test_only_its_reader_signed_in_sees_what_else_waits(cast, client, sign_in, d
     assert "Summer meeting" not in text(sign_in(cast.organiser).get(f"{link}done/"))
 
 
-def test_the_link_gives_the_meeting_for_ones_calendar(client, link):
+def test_the_link_gives_the_meeting_for_ones_calendar_until_it_is_over(client, link, meeting, now):
     assert b"SUMMARY:Spring meeting" in client.get(f"{link}meeting.ics").content
+
+    now.move_to(meeting.ends_at)
+
+    assert client.get(f"{link}meeting.ics").status_code == 410
 
 
 def end(cast, meeting, how, now):

@@ -320,6 +320,18 @@ def test_an_email_that_takes_for_ever_is_given_up_and_the_next_is_read(cast, mee
     assert unread(mailbox) == []
 
 
+def test_a_reply_goes_ahead_of_strangers_emails(cast, meeting, pressed, mailbox, monkeypatch):
+    monkeypatch.setattr(tasks.mailbox, "MOST_SECONDS", 0)  # time for only one
+    forged = f"replies+{meeting.pk}-{cast.member.pk}-{'0' * 24}@portal.example"
+    for email in pressed(cast.member, organiser=forged), b"Subject: To nobody\r\n\r\n", pressed(cast.member):
+        mailbox.append("INBOX", None, None, email)
+
+    tasks.take_replies()
+
+    assert given() == {"Moss Bank": COMING}
+    assert unread(mailbox) == [b"1", b"2"]
+
+
 def test_a_strangers_time_zone_does_not_move_what_others_suggest(cast, meeting, pressed, news_to):
     reply = pressed(cast.member, "TENTATIVE", program=EXCHANGE, method="COUNTER").replace(b"GMT Standard", b"Our Own")
     replies.take(reply.replace(b"replies+", b"").replace(b"+0000", b"+0900"))
@@ -372,7 +384,7 @@ def test_an_email_stays_unread_until_its_answer_is_kept(cast, meeting, pressed, 
             raise OSError
         replies.take(content)
 
-    tasks.mailbox.for_each_new(take, largest=replies.LARGEST)
+    tasks.mailbox.for_each_new(take, largest=replies.LARGEST, is_expected=lambda _: False)
 
     assert given() == {"Moss Bank": COMING}
     assert unread(mailbox) == [b"1"]

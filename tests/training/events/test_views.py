@@ -180,6 +180,18 @@ def test_a_programme_is_drawn_again_only_when_it_changes(cast, plan, sign_in, se
     assert started.call_count == 2
 
 
+def test_a_programme_that_fails_is_not_tried_for_each_visitor(cast, plan, sign_in, settings):
+    settings.CACHES = {**settings.CACHES, "template_fragments": settings.CACHES["forms"]}
+    plan()
+    client, address = sign_in(cast.organiser), reverse("training:programme", args=[Event.objects.get().pk])
+
+    with mock.patch("subprocess.run", side_effect=subprocess.TimeoutExpired("python", 15)) as started:
+        pages = [text(client.get(address, follow=True)) for _ in range(2)]
+
+    assert all("You can print this page instead" in page for page in pages)
+    assert started.call_count == 1
+
+
 def test_the_browser_keeps_no_copy_of_a_guests_form(cast, plan, sign_in, client):
     plan(is_public="on")
     event = Event.objects.get()

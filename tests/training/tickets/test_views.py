@@ -9,6 +9,7 @@ from outbox.models import Email
 from tests.pages import press, send, text
 from tests.training.events.typed import PROGRAMME
 from training.events import actions as events
+from training.feedback.links import link_to_answer
 from training.models import Place, Ticket
 from training.tickets import actions
 
@@ -250,3 +251,29 @@ def test_the_event_as_a_file_has_the_link_to_join_only_for_whoever_has_a_place(c
     assert "https://teams.example/17" not in other
     assert "X-WR-CALNAME" not in own
     assert ticket.token not in own.replace("\r\n ", "")
+
+
+def test_a_booking_that_someone_else_retyped_is_shown_again_before_it_counts(event, book, client):
+    page = client.get(book())
+    assert "Your needs: No nuts" in text(page)
+    book(needs="")
+
+    assert "Your needs: none given" in text(press(client, page))
+    assert not event.session.places.exists()
+
+
+@pytest.mark.parametrize("address", ["=?utf-8?q?ann?=@b.org", "a@\u05d0a.org", '"a\\\rb"@b.org'])
+def test_an_address_that_no_email_would_reach_is_refused(event, client, address):
+    page = send(client, event.get_absolute_url(), **GUEST | {"email": address})
+
+    assert "Enter an email address like" in text(page)
+
+
+def test_the_link_for_feedback_ends_with_the_account(cast, event, client):
+    link = link_to_answer(actions.book(event, [], by=cast.member).place)
+    assert client.get(link).status_code == 200
+
+    cast.member.is_active = False
+    cast.member.save()
+
+    assert client.get(link).status_code == 404
