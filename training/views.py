@@ -73,7 +73,7 @@ def group(request, group):
 def _list(request, courses, **context):
     is_past, courses = request.GET.get("when") == "past", courses.for_listing()
     page = page_of(courses.past() if is_past else courses.not_over(), request)
-    return render(request, "training/list.html", {"page": page, "is_past": is_past, **context})
+    return render(request, "training/list.html", {"page": page, "is_past": is_past, "is_next": not is_past, **context})
 
 
 @requires(Permission.COURSE_VIEW, on=Course.objects.for_page())

@@ -260,10 +260,10 @@ def box(content, title="", url=None, pale=False, level=2):
 
 
 @register.simple_block_tag
-def ask(content, title, url, when, small="", schools=(), level=3, id=""):
+def ask(content, title, url, when, small="", group="", schools=(), level=3, id=""):
     """Something that waits for the reader's reply; inside, the buttons that answer it. `schools`: as for `roll`."""
     about = {"title": title, "url": url, "tile": shape_of(when), "small": small, "schools": schools, "level": level}
-    return render_to_string("kit/ask.html", {"content": content, "id": id, **about})
+    return render_to_string("kit/ask.html", {"content": content, "id": id, "group": group, **about})
 
 
 @register.simple_block_tag

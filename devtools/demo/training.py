@@ -3,6 +3,8 @@
 Days are school days from today.
 """
 
+from django.utils import timezone
+
 from clusters.models import Qualification, School
 from devtools.demo import catholic, together
 from devtools.demo.lookup import heads, holder, moment, on, organiser, put_in_post, school, school_day
@@ -37,6 +39,9 @@ def build(made, *, officer):
     _governors(made["North governors’ group"], made["Central governors’ group"], officer)
     made["Managing safely"] = _managing_safely(catholics)
     _brought_from_elsewhere(school(990001))
+    for course in Course.objects.to_remind().filter(decide_on__lt=timezone.localdate()):  # schools are closed today
+        with on(course.decide_on):
+            actions.remind_to_decide(course)
     for title, number, host, places, maximum, net_pence, takers in EVENTS:
         event = _course(
             made[together.NAME],

@@ -147,6 +147,10 @@ def test_nothing_is_booked_decided_or_due_on_a_day_without_school(loaded):
     assert [day for day in sorted(days) if day in closed or day.weekday() > 4] == []
 
 
+def test_no_reminder_to_decide_is_left_over_from_before_the_holidays(loaded):
+    assert not Course.objects.to_remind().filter(decide_on__lt=timezone.localdate())
+
+
 def test_shared_invoices_are_in_every_state(loaded):
     states = {invoice.status for invoice in with_status(SharedInvoice.objects.for_listing())}
 

@@ -409,3 +409,11 @@ def test_a_deadline_on_a_holiday_is_checked_once(cast, filled, sign_in):
     warned = submit(client, "training:change", course.pk, free_until_day="12")
     assert "Saturday 12 December 2026 is at a weekend" in words(warned)
     assert "The change is saved" in words(confirm(client, warned))
+
+
+def test_whoever_decides_reads_the_numbers_before_the_button(cast, course, reserve, sign_in):
+    reserve(cast.moss_bank)
+
+    page = words(sign_in(cast.organiser).get(course.get_absolute_url()))
+
+    assert "1 place is taken, and the minimum is 2. Each would cost £1,500.00 with VAT. Confirm the course" in page

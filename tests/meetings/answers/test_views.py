@@ -314,3 +314,7 @@ def test_being_away_counts_meetings_not_schools(cast, meeting, sign_in):
     response = send(sign_in(cast.member), reverse("meetings:away"), **day_in("first", day), **day_in("last", day))
 
     assert "miss 1 meeting" in words(response)
+
+
+def test_an_invitation_on_the_home_page_names_its_group(cast, meeting, sign_in):
+    assert f"{meeting.in_short} {cast.cluster}" in words(sign_in(cast.member).get("/"))
