@@ -14,7 +14,8 @@ TEXTS = ("case_reference", "title", "years", "difficulty", "tried", "plan", "wor
 LONG = ("difficulty", "tried", "plan", "worked_if")
 QUESTION = "question_"
 """How the fields of a council's own questions begin."""
-LINES, MOST_LINES = 2, 100
+MOST_LINES = 100
+LINES = 2
 """How many empty ones a new request has."""
 
 

@@ -16,8 +16,8 @@ PATIENCE = 30
 """Seconds that a server has for each answer."""
 MOST_SECONDS = 40
 """Then the rest is left to the next minute's run, so that a full mailbox never keeps more than one worker busy."""
-LOOKED_AT = 100
-"""So many of the newest emails can go ahead of the others."""
+SECONDS_TO_SORT = 10
+"""How much of that time goes on finding the emails to read first."""
 
 
 def for_each_new(action, *, largest, is_expected):
@@ -31,8 +31,7 @@ def for_each_new(action, *, largest, is_expected):
         for number in _search(server, f"UNSEEN LARGER {largest}"):
             _mark(server, number)
         unread = _search(server, "UNSEEN")
-        first = [number for number in unread[-LOOKED_AT:] if is_expected(_to_line(server, number))]
-        for number in dict.fromkeys(first + unread):
+        for number in dict.fromkeys(_expected(server, unread, is_expected) + unread):
             content = _fetch(server, number)
             if content is None:
                 continue
@@ -77,8 +76,16 @@ def _fetch(server, number, section=""):
     return next((part[1] for part in found if isinstance(part, tuple)), None)
 
 
-def _to_line(server, number):
-    return (_fetch(server, number, "HEADER.FIELDS (TO)") or b"").decode(errors="replace")
+def _expected(server, numbers, is_expected):
+    """Those of `numbers` whose To line `is_expected`, in order. Of a full mailbox, only the newest are checked."""
+    until, found = time.monotonic() + SECONDS_TO_SORT, []
+    for number in reversed(numbers):
+        to_line = _fetch(server, number, "HEADER.FIELDS (TO)") or b""
+        if is_expected(to_line.decode(errors="replace")):
+            found.insert(0, number)
+        if time.monotonic() > until:
+            break
+    return found
 
 
 def _mark(server, number):

@@ -59,6 +59,12 @@ class FollowupForm(LineForm):
             people = User.objects.filter(pk__in=[named, *people.values_list("pk", flat=True)]).by_name()
         self.fields["owner"].queryset, self.fields["owner"].empty_label = people, "Choose"
 
+    def clean_due_on(self):
+        day = self.cleaned_data["due_on"]
+        if day and day != self.instance.due_on:
+            refuse_unlikely(day)
+        return day
+
 
 class NoteTakerForm(forms.Form):
     """Which of the `people` takes the notes."""

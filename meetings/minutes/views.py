@@ -107,8 +107,8 @@ def send(request, meeting):
     is_sent = hasattr(meeting, "minutes") and meeting.minutes.sent_at
     seated = members.seated_posts(meeting.group)
     signed_up = [(school, any(post.accepted_at for post in posts)) for school, posts in seated.items()]
-    due_when_closed = writing.due_when_closed(meeting.followups.all(), seated)
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
+    due_when_closed = {} if refusal else writing.due_when_closed(meeting.followups.all(), seated)
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
         to_hold_over = to_hold_over.accepted()  # only organisers put suggestions on an agenda

@@ -18,6 +18,7 @@ from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.models import School
+from common.validators import FURTHEST_AHEAD
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
@@ -100,14 +101,17 @@ def line_of(meeting, name, sent=None):
         return None
     if said["kind"] == "decision":
         return DraftLine(name, item, row, DecisionForm(sent, instance=row))
-    return DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))
+    line = DraftLine(name, item, row, FollowupForm(sent, instance=row, people=members.who_is_told(meeting.group)))
+    if not sent and line.warning:
+        line.form.fields["due_on"].widget.attrs["aria-describedby"] = "line-warning"
+    return line
 
 
 def due_when_closed(recorded, posts):
     """{action: sentences} of the `recorded` actions that are due at a weekend, or while their owner's school is closed.
     `posts` is {school: its posts}. For an owner at none of them, every school counts. At most two queries."""
     today = timezone.localdate()
-    due = [each for each in recorded if each.is_open and each.due_on and each.due_on >= today]
+    due = [each for each in recorded if each.is_open and each.due_on and today <= each.due_on <= today + FURTHEST_AHEAD]
     if not due:
         return {}
     closed, found = closures.by_school(posts, today, max(each.due_on for each in due)), {}

@@ -119,11 +119,12 @@ def beyond_terms(schools, days, known):
 
 def page_to_check(schools, *days):
     """For the `check` of a form page: a second page with the `warnings` about `days`; None if there are none."""
-    said = {day: found for day in days if (found := warnings(schools, day))}
+    said = {day: found for day in sorted(days) if (found := warnings(schools, day))}
     if not said:
         return None
     lead = f"{listed([dates.day(day) for day in said])}."
-    return {"title": "Check the date", "lead": lead, "warnings": [each for found in said.values() for each in found]}
+    title = "Check the dates" if len(said) > 1 else "Check the date"
+    return {"title": title, "lead": lead, "warnings": [each for found in said.values() for each in found]}
 
 
 def coming_up(school):

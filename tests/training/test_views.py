@@ -416,4 +416,5 @@ def test_whoever_decides_reads_the_numbers_before_the_button(cast, course, reser
 
     page = words(sign_in(cast.organiser).get(course.get_absolute_url()))
 
-    assert "1 place is taken, and the minimum is 2. Each would cost £1,500.00 with VAT. Confirm the course" in page
+    assert "1 place is taken, and the minimum is 2." in page
+    assert "If nobody else comes, a place costs £1,500.00 with VAT. Confirm the course" in page

@@ -323,13 +323,14 @@ def test_an_email_that_takes_for_ever_is_given_up_and_the_next_is_read(cast, mee
 def test_a_reply_goes_ahead_of_strangers_emails(cast, meeting, pressed, mailbox, monkeypatch):
     monkeypatch.setattr(tasks.mailbox, "MOST_SECONDS", 0)  # time for only one
     forged = f"replies+{meeting.pk}-{cast.member.pk}-{'0' * 24}@portal.example"
-    for email in pressed(cast.member, organiser=forged), b"Subject: To nobody\r\n\r\n", pressed(cast.member):
+    junk = [b"Subject: To nobody\r\n\r\n"] * 120
+    for email in pressed(cast.member, organiser=forged), pressed(cast.member), *junk:
         mailbox.append("INBOX", None, None, email)
 
     tasks.take_replies()
 
     assert given() == {"Moss Bank": COMING}
-    assert unread(mailbox) == [b"1", b"2"]
+    assert len(unread(mailbox)) == 121
 
 
 def test_a_strangers_time_zone_does_not_move_what_others_suggest(cast, meeting, pressed, news_to):

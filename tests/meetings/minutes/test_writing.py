@@ -168,6 +168,8 @@ def test_an_action_due_on_a_closed_day_is_saved_and_stays_open_with_a_warning(ca
     warned = client.post(page, typed | {"line": f"action-{begun.agenda.first().pk}"}, follow=True)
 
     assert f"{cast.moss_bank} is closed on Monday 1 February: INSET. The action is saved." in words(warned)
+    assert b'aria-describedby="line-warning"' in warned.content
+    assert "Check the year" in words(client.post(page, hidden(warned) | typed | {"line-due_on": "9999-02-01"}))
     kept = client.post(page, hidden(warned) | typed, follow=True)
     assert not kept.context["line"]
     assert str(begun.followups.get().due_on) == "2027-02-01"
