@@ -21,8 +21,8 @@ SECONDS_TO_SORT = 10
 
 
 def for_each_new(action, *, largest, is_expected):
-    """Call `action(content)` for each email that isn't marked as read, and mark it afterwards. If one fails it is logged
-    and stays as it was, so the next run tries again. One larger than `largest` bytes is only marked.
+    """Call `action(content)` for each email that isn't marked as read, and mark it afterwards. If one fails it is
+    logged and stays as it was, so the next run tries again. One larger than `largest` bytes is only marked.
 
     Those whose To line `is_expected` go first, so that strangers' emails don't hold them up. Otherwise the oldest do.
     """

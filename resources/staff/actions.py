@@ -293,7 +293,8 @@ def charge(shared):
     shared.save(update_fields=["charged_until"])
     by_school = {}
     for sharing, times in found.items():
-        by_school.setdefault(sharing.school, []).append((sharing, times))
+        if any(each.net_pence for each in times.values()):  # an invoice of £0.00 would be refused
+            by_school.setdefault(sharing.school, []).append((sharing, times))
     return [_charge(shared, school, parts, after - DAY) for school, parts in by_school.items()]
 
 

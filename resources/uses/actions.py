@@ -9,6 +9,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group
 from common import constraints, dates
+from common.money import pounds
 from ledger import actions as ledger
 from ledger.models import CfrCode, SharedInvoice
 from ledger.statements.statement import years
@@ -17,6 +18,7 @@ from resources.models import Booking, CoverRequest
 from resources.uses import emails
 from resources.uses.models import first_of_month
 
+MOST_PENCE = 1_000_000_00
 CFR_CODES = {
     "caretaker": CfrCode.PREMISES_STAFF,
     "teacher": CfrCode.SUPPLY_TEACHERS,
@@ -40,6 +42,8 @@ def state(row, *, quantity, by):
         raise ValidationError(row.why_not_used)
     if not row.sides_of(by):
         raise ValidationError("The head teachers and business managers of the two schools agree this.")
+    if row.cost_of(quantity)[0] > MOST_PENCE:
+        raise ValidationError(f"That would cost more than {pounds(MOST_PENCE)}. Check the number", code="quantity")
     school, is_early = row.answers_for(by), row.ends_at > timezone.now()
     is_agreed = row.is_free or (bool(school) and row.used_quantity == quantity)
     if not (school and is_agreed):

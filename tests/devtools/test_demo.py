@@ -11,6 +11,7 @@ from django.core.management import call_command
 from django.db import transaction
 from django.test import override_settings
 from django.urls import resolve
+from django.utils import timezone
 
 import config.urls  # noqa: F401 - before DEBUG is on, so that other tests find the addresses of production
 from accounts.models import User

@@ -32,8 +32,13 @@ def therapist(cast):
 def add(cast, therapist):
     """Put a time into the timetable, by default Thursdays from 9am to midday at the first of `schools`."""
 
-    def added(*schools, weekday=3, starts=9, ends=12, **fields):
-        usual = {"place": schools[0], "starts_on": therapist.starts_on, "starts": time(starts), "ends": time(ends)}
+    def added(*schools, weekday=3, starts=9, ends=12, minutes=0, **fields):
+        usual = {
+            "place": schools[0],
+            "starts_on": therapist.starts_on,
+            "starts": time(starts),
+            "ends": time(ends, minutes),
+        }
         weekly = WeeklyTime(shared=therapist, weekday=weekday, **usual | fields)
         return actions.add_time(weekly, schools=schools, by=cast.lender)
 

@@ -183,6 +183,16 @@ def test_a_month_is_charged_once_a_week_later(cast, add, agree, now):
     assert invoice.items[0]["text"] == "Thursdays, 9am to midday, Moss Bank Primary School: 4 times, 12 hours"
 
 
+def test_a_month_that_costs_one_school_nothing_is_still_charged_to_the_other(cast, therapist, add, agree, now):
+    therapist.rate_pence = 1
+    therapist.save()
+    add(cast.moss_bank, ends=9, minutes=5)
+    add(cast.ferndale, weekday=1)
+    agree()
+
+    assert charged_in(now, 2) == {"Ferndale Primary School": 4 * 3}
+
+
 # --- away ------------------------------------------------------------------------------------------
 
 

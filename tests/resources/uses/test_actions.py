@@ -48,6 +48,10 @@ def test_a_correction_needs_the_other_schools_word_again(cast, used):
     assert agree(corrected, "1.5", cast.lender).used == "1.5 hours"
 
 
+def test_a_number_that_would_cost_over_a_million_is_refused(cast, used):
+    assert "Check the number" in refusal_of(agree, used, 99_999, cast.lender)
+
+
 def test_nobody_agrees_for_both_schools(cast, used):
     cast.sbm.posts.create(school=cast.brook_lane, job="sbm", starts_on="2026-09-01", accepted_at=used.booked_at)
     both = type(cast.sbm).objects.get(pk=cast.sbm.pk)
