@@ -21,7 +21,7 @@ CHECKS = {
             UNION ALL SELECT invoice_id, school_id, -net_pence, -vat_pence FROM ledger_paidline
             UNION ALL SELECT invoice_id, debtor_school_id, -net_pence, -vat_pence FROM ledger_recharge
             UNION ALL SELECT invoice_id, creditor_school_id, net_pence, vat_pence FROM ledger_recharge
-            ORDER BY invoice_id, school_id  -- PostgreSQL expects far fewer groups, and its hash table would overflow
+            ORDER BY invoice_id, school_id  -- for speed: without it, PostgreSQL builds a hash table that spills to disk
         ), difference AS (
             SELECT invoice_id, school_id, sum(net) net, sum(vat) vat FROM line WHERE school_id IS NOT NULL
             GROUP BY invoice_id, school_id HAVING sum(net) <> 0 OR sum(vat) <> 0

@@ -53,7 +53,7 @@ def _what_went_wrong(email, parts):
 
 def _parts_of(email):
     """Also where a gateway has wrapped them, but not those of an email that is attached."""
-    if email.get_content_maintype() == "multipart" and email.is_multipart():  # not so if its boundary is missing
+    if email.get_content_maintype() == "multipart" and email.is_multipart():  # a damaged one has no parts
         for part in email.get_payload():
             yield from _parts_of(part)
     else:

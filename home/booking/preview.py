@@ -320,7 +320,7 @@ class PreviewOfSeveral(Preview):
 
     @property
     def last_days(self):
-        """(day, the schools that are closed then) of each on which answering can end."""
+        """The days on which answering can end, each with the schools that are closed then."""
         if not self.day:
             return []
         possible = weekdays(timezone.localdate(), min(self.day - ONE_DAY, self.form.in_a_week + MORE_DAYS))

@@ -77,7 +77,7 @@ def _fetch(server, number, section=""):
 
 
 def _expected(server, numbers, is_expected):
-    """Those of `numbers` whose To line `is_expected`, in order. Of a full mailbox, only the newest are checked."""
+    """Those of `numbers` whose To line `is_expected`, in order. If time runs out, older ones aren't checked."""
     until, found = time.monotonic() + SECONDS_TO_SORT, []
     for number in reversed(numbers):
         to_line = _fetch(server, number, "HEADER.FIELDS (TO)") or b""

@@ -62,7 +62,7 @@ def write(request, meeting):
                 raise ValidationError("Save your correction first, or press “Leave it as it is”.")
             if do and (not line or not line.form.has_changed() or line.save(by=request.user)):
                 address = writing.follow_button(meeting, request.POST, by=request.user)
-                return redirect(address + line.next_place if line and address == request.path else address)
+                return redirect(address + line.query_and_anchor if line and address == request.path else address)
         except ValidationError as error:
             refusal = error.messages[0]
     line = line or writing.line_of(meeting, request.GET.get("line", ""))
@@ -108,7 +108,7 @@ def send(request, meeting):
     seated = members.seated_posts(meeting.group)
     signed_up = [(school, any(post.accepted_at for post in posts)) for school, posts in seated.items()]
     refusal = why_not_written(meeting) or ("The minutes have already gone out." if is_sent else "")
-    due_when_closed = {} if refusal else writing.due_when_closed(meeting.followups.all(), seated)
+    due_day_warnings = {} if refusal else writing.due_day_warnings(meeting.followups.all(), seated)
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
         to_hold_over = to_hold_over.accepted()  # only organisers put suggestions on an agenda
@@ -117,7 +117,7 @@ def send(request, meeting):
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
         lambda form: actions.send(meeting, **form.cleaned_data, by=request.user),
         title="Send the minutes for corrections?",
-        warnings=[f"Check when “{followup}” is due. {why}" for followup, why in due_when_closed.items()],
+        warnings=[f"Check when “{followup}” is due. {why}" for followup, why in due_day_warnings.items()],
         happens=[
             f"People can send corrections until {dates.near_day(last_day)}",
             "Schools that weren’t there can object to the decisions",

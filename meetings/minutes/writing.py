@@ -60,10 +60,10 @@ class DraftLine:
         """Why the day of a saved action may not suit; empty if it does."""
         if not isinstance(self.row, Followup):
             return ""
-        return due_when_closed([self.row], members.seated_posts(self.item.meeting.group)).get(self.row, "")
+        return due_day_warnings([self.row], members.seated_posts(self.item.meeting.group)).get(self.row, "")
 
     @property
-    def next_place(self):
+    def query_and_anchor(self):
         """Where the page opens once this is saved. An action stays open if its new day or owner needs a `warning`."""
         if {"due_on", "owner"} & set(self.form.changed_data) and self.warning:
             return f"?line=action-{self.item.pk}-{self.row.pk}#id_line-due_on"
@@ -107,9 +107,9 @@ def line_of(meeting, name, sent=None):
     return line
 
 
-def due_when_closed(recorded, posts):
+def due_day_warnings(recorded, posts):
     """{action: sentences} of the `recorded` actions that are due at a weekend, or while their owner's school is closed.
-    `posts` is {school: its posts}. For an owner at none of them, every school counts. At most two queries."""
+    `posts` is {school: its posts}. If the owner is at none of them, all are checked. At most two queries."""
     today = timezone.localdate()
     due = [each for each in recorded if each.is_open and each.due_on and today <= each.due_on <= today + FURTHEST_AHEAD]
     if not due:

@@ -119,7 +119,7 @@ def beyond_terms(schools, days, known):
 
 def page_to_check(schools, *days):
     """For the `check` of a form page: a second page with the `warnings` about `days`; None if there are none."""
-    said = {day: found for day in sorted(days) if (found := warnings(schools, day))}
+    said = {day: found for day in sorted(set(days)) if (found := warnings(schools, day))}
     if not said:
         return None
     lead = f"{listed([dates.day(day) for day in said])}."

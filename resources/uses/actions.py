@@ -19,6 +19,7 @@ from resources.uses import emails
 from resources.uses.models import first_of_month
 
 MOST_PENCE = 1_000_000_00
+"""For one booking or cover. Far larger sums wouldn't fit on the month's recharge."""
 CFR_CODES = {
     "caretaker": CfrCode.PREMISES_STAFF,
     "teacher": CfrCode.SUPPLY_TEACHERS,

@@ -122,14 +122,15 @@ def programme(request, pk):
         "speakers": event.speakers_in_parts,
     }
     # Anyone can ask for it, and drawing starts a process. Changed words have another key, so it's never out of date.
-    drawn = caches["template_fragments"].get_or_set(f"programme:{event.pk}:{checksum(words)}", lambda: _draw(words))
+    key = f"programme:{event.pk}:{checksum(words)}"
+    drawn = caches["template_fragments"].get_or_set(key, lambda: _programme_pdf(words))
     if not drawn:
         messages.error(request, "Sorry, we couldn’t make the PDF. You can print this page instead.")
         return redirect(event)
     return HttpResponse(drawn, content_type="application/pdf")
 
 
-def _draw(words):
+def _programme_pdf(words):
     """Empty if it fails, so that the failure is cached too."""
     try:
         return pdf.draw("training/events/programme.typ", **words)

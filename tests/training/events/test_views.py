@@ -165,8 +165,12 @@ def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
     assert queries(client, event.get_absolute_url()) <= 12
 
 
-def test_a_programme_is_drawn_again_only_when_it_changes(cast, plan, sign_in, settings):
+@pytest.fixture
+def real_cache(settings):
     settings.CACHES = {**settings.CACHES, "template_fragments": settings.CACHES["forms"]}
+
+
+def test_a_programme_is_drawn_again_only_when_it_changes(cast, plan, sign_in, real_cache):
     plan()
     event, client = Event.objects.get(), sign_in(cast.organiser)
     address = reverse("training:programme", args=[event.pk])
@@ -180,8 +184,7 @@ def test_a_programme_is_drawn_again_only_when_it_changes(cast, plan, sign_in, se
     assert started.call_count == 2
 
 
-def test_a_programme_that_fails_is_not_tried_for_each_visitor(cast, plan, sign_in, settings):
-    settings.CACHES = {**settings.CACHES, "template_fragments": settings.CACHES["forms"]}
+def test_a_programme_that_fails_is_not_tried_for_each_visitor(cast, plan, sign_in, real_cache):
     plan()
     client, address = sign_in(cast.organiser), reverse("training:programme", args=[Event.objects.get().pk])
 
