@@ -17,6 +17,7 @@ from devtools.demo.lookup import (
     put_in_post,
     school,
     school_day,
+    school_day_in,
     schools,
 )
 from devtools.demo.names import someone_at
@@ -29,9 +30,9 @@ from resources.uses import actions as uses
 from resources.uses.models import first_of_month
 
 SAFELY = "IOSH Managing Safely"
-# (URN, days since the award, days until it must be renewed)
-CERTIFIED = [(990009, 1010, 85), (990017, 640, 455), (990030, 350, 745), (990063, 1040, 50)]
-WITHOUT_ACCOUNT = (990061, "Norman Pugh", 500, 595)
+# (URN, days until it must be renewed)
+CERTIFIED = [(990009, 85), (990017, 455), (990030, 745), (990063, 50)]
+WITHOUT_ACCOUNT = (990061, "Norman Pugh", 595)
 # (URN, name, kind of work, what they can do, days of the week)
 SUPPLY = [
     (990002, "Yasmin Akhtar", Work.SPECIALIST, "English as an additional language; speaks Urdu and Polish", [0, 2]),
@@ -87,16 +88,18 @@ def build(made):
 
 
 def _certify():
-    for urn, since, left in CERTIFIED:
+    for urn, left in CERTIFIED:
         site = holder(urn, "site_manager")
-        _record(urn, since, left, user=site)
-    urn, name, since, left = WITHOUT_ACCOUNT
-    _record(urn, since, left, name=name, school=school(urn), job="Caretaker")
+        _record(urn, left, user=site)
+    urn, name, left = WITHOUT_ACCOUNT
+    _record(urn, left, name=name, school=school(urn), job="Caretaker")
 
 
-def _record(urn, since, left, **who):
+def _record(urn, left, **who):
+    renew_by = school_day_in(left)
+    awarded_on = renew_by - timedelta(days=3 * 365)
     held = Qualification(
-        title=SAFELY, awarded_by="Beacon Safety Training", awarded_on=day(-since), renew_by=day(left), **who
+        title=SAFELY, awarded_by="Beacon Safety Training", awarded_on=awarded_on, renew_by=renew_by, **who
     )
     with on(school_day(-30)):
         qualifications.record(held, school=school(urn), by=holder(urn))
@@ -147,9 +150,9 @@ def _software(group):
         supplier="Larchwood Systems",
         title="School office software",
         starts_on=day(-280),
-        ends_on=day(140),
+        ends_on=school_day_in(140),
         notice_on=school_day(15),
-        renews_on=day(140),
+        renews_on=school_day_in(140),
         alone_pence=1_180_00,
         together_pence=864_00,
         reference="LS-20418",

@@ -1,7 +1,7 @@
 """The demo's learning partnership: secondary schools, colleges and the council; purpose, fee, priorities, measures."""
 
 from collections import defaultdict
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 from django.core.files.base import ContentFile
@@ -174,13 +174,16 @@ def _measure(partnership, title, lines, lead):
 def _fees(partnership, lead):
     """Last year's fee is in the fund; this year's is asked, and some schools have agreed."""
     this = years.year_of()
-    with on(date(this - 1, 11, 2)):
+    monday = date.fromisocalendar(this - 1, 46, 1)  # in November, after half term
+    with on(monday):
         scheme = FeeScheme(group=partnership, **RATES)
         fees.set_scheme(scheme, seen=0, by=lead)
         last = _collect(partnership, this - 1, lead)
+    with on(monday + timedelta(days=1)):
         for share in last.invoice.shares.select_related("school"):
             shares.agree(share, by=share.school.posts.get(job="head").user)
         ledger.issue(last.invoice, by=lead)
+    with on(monday + timedelta(weeks=2)):
         for number, recharge in enumerate(last.invoice.recharges.order_by("pk"), start=1):
             payment = payments.record(recharge, reference=f"Journal {4100 + number}", by=lead)
             payments.confirm(payment, by=holder(990024))

@@ -64,6 +64,11 @@ def school_day_from(first):
     return next(each for each in past + ahead if each >= first)
 
 
+def school_day_in(days):
+    """The first school day that is at least so many `days` from today."""
+    return school_day_from(day(days))
+
+
 def last_june():
     """The number, for `school_day`, of the last school day in June that is three weeks ago or longer."""
     past, _ = _school_days_around(day(0))
@@ -79,7 +84,7 @@ def last_month():
 @lru_cache
 def _school_days_around(today):
     """(those up to `today`, those after it)"""
-    first, last = today - timedelta(days=450), today + timedelta(days=300)
+    first, last = today - timedelta(days=450), today + timedelta(days=850)
     closed = set().union(*closures.by_school(School.objects.filter(urn__in=WITH_EVERY_CLOSURE), first, last).values())
     days = [each for each in weekdays(first, last) if each not in closed]
     return [each for each in days if each <= today], [each for each in days if each > today]

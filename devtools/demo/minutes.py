@@ -66,6 +66,23 @@ SAID = {
         "We share a swimming teacher and a coach on Tuesdays.",
         "Ask the pool to keep the lane for us",
     ),
+    "Attendance in Year 9": (
+        "Attendance drops in Year 9 at every school, most of all on Fridays. A phone call works better than a text.",
+        "We ring home by 10am on the first day of any absence.",
+        "Collect each school’s Friday figures",
+    ),
+    "Small A level classes": (
+        "No school has more than four students for German or music.",
+        "We teach German and music together from September.",
+        "Compare the sixth form timetables",
+    ),
+    "Summer exams: sharing invigilators": ("Two schools are short in the first week.", "", "List who could help"),
+    "Site safety: who checks what": (
+        "Several schools have nobody with a current safety certificate.",
+        "Every school has two people trained in site safety by the summer.",
+        "Ask each school who it will send",
+    ),
+    "Retreats for Year 6": ("The retreat centre can take three schools at a time.", "", "Ask the centre for dates"),
     "Safeguarding: questions to ask": ("Ask for figures on attendance before each visit.", "", ""),
 }
 

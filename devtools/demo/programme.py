@@ -26,6 +26,8 @@ BUDGETS = ["Energy bills: what each school pays", "Shared invoices this term", "
 MODERATION = ["Year 2 writing: three books from each school", "Year 6 writing: greater depth", "What we take back"]
 SPEECH = ["Speech therapy: who’s waiting, and for how long", "Moderation in the autumn"]
 SWIMMING = ["Welcome", "News from each school", "Swimming: one teacher for all three schools"]
+ATTENDANCE = ["Attendance in Year 9", "Small A level classes", "Summer exams: sharing invigilators"]
+SITES = ["Site safety: who checks what", "Retreats for Year 6"]
 PLANNING = ["What each school plans", "Who does what"]
 GOVERNORS = ["Safeguarding: questions to ask", "Vacancies on our governing bodies", "Dates for training"]
 # (group, meeting, when it is and when it was booked in school days from today, host, agenda). None: it's booked just
@@ -35,9 +37,9 @@ HELD = [
     ("North primary cluster", "Moderation afternoon", -4, -18, 990004, MODERATION),
     ("Central primary cluster", "Head teachers’ meeting", -22, -40, 990014, HEADS),
     ("North governors’ group", "Governors’ briefing", -27, -45, 990002, GOVERNORS),
-    ("Secondary cluster", "Secondary heads’ meeting", -16, -30, 990022, BUDGETS),
+    ("Secondary cluster", "Secondary heads’ meeting", -16, -30, 990022, ATTENDANCE),
     ("Westfold cluster", "Head teachers’ meeting", -20, -35, 990027, SWIMMING),
-    ("Catholic Schools Partnership", "Head teachers’ meeting", -36, -55, 990063, BUDGETS),
+    ("Catholic Schools Partnership", "Head teachers’ meeting", -36, -55, 990063, SITES),
 ]
 UNWRITTEN = ("Planning next term", -1, -10, 990021, PLANNING)
 """A meeting of the secondary cluster, whose organisers have still to write its minutes."""

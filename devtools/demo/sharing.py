@@ -3,7 +3,7 @@
 from datetime import time, timedelta
 from decimal import Decimal
 
-from devtools.demo.lookup import day, holder, last_month, moment, on, school, school_day
+from devtools.demo.lookup import holder, last_month, moment, on, school, school_day, school_day_in
 from resources import actions as resources
 from resources.bookings import actions as bookings
 from resources.models import Booking, Gate, Resource
@@ -24,7 +24,11 @@ def build(made):
 
 def _minibus(groups):
     """Moss Bank's, with its papers; Brook Lane's request waits, Harrow Edge's is approved."""
-    papers = {Gate.Kind.PERMIT: day(400), Gate.Kind.INSURANCE: day(190), Gate.Kind.DRIVER: day(330)}
+    papers = {
+        Gate.Kind.PERMIT: school_day_in(400),
+        Gate.Kind.INSURANCE: school_day_in(190),
+        Gate.Kind.DRIVER: school_day_in(330),
+    }
     minibus = _offer(
         990001,
         "Minibus",
@@ -87,7 +91,7 @@ def _people_and_kit(groups):
         "Speech and language teacher",
         Kind.PERSON,
         groups,
-        {Gate.Kind.CHECKS: day(250)},
+        {Gate.Kind.CHECKS: school_day_in(250)},
         description="Observes, advises and writes a plan with the class teacher. Half days.",
         notice_hours=72,
         rate_pence=38_00,

@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from clusters import members
 from common.school_days import bank_holidays
-from devtools.demo.lookup import heads
+from devtools.demo.lookup import heads, on
 from devtools.demo.people import PRIMARY
 from meetings.terms import actions
 from meetings.terms.reading import TermDates
@@ -23,11 +23,13 @@ def build(made):
         authority = made[name].authority
         text = "\n".join(line for number in (-1, 0, 1) for line in _dates(year + number, october))
         officer = members.officers_of(authority).first()
-        actions.set_terms(authority, TermDates(text, near=today).terms, by=officer)
+        with on(_monday(year, 6, 21)):
+            actions.set_terms(authority, TermDates(text, near=today).terms, by=officer)
     back, half_term = _reopened(_monday(year, 12, 23) + 2 * ONE_WEEK), _monday(year + 1, 2, 21)
     for number, (school, head) in enumerate(heads(PRIMARY["North primary cluster"])):
         days = [back, half_term - 3 * ONE_DAY] if number % 2 else [back]
-        actions.set_closed_days(school, dict.fromkeys(days, "INSET"), by=head)
+        with on(_monday(year, 7, 7)):
+            actions.set_closed_days(school, dict.fromkeys(days, "INSET"), by=head)
 
 
 def _dates(year, october):

@@ -2,7 +2,7 @@
 
 import io
 from collections import Counter
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 import time_machine
@@ -16,17 +16,17 @@ from django.utils import timezone
 import config.urls  # noqa: F401 - before DEBUG is on, so that other tests find the addresses of production
 from accounts.models import User
 from clusters import members
-from clusters.models import Group, School
+from clusters.models import Group, Qualification, School
 from common import dates
 from devtools import demo
 from home.area import areas_of
 from home.person import to_do_of
 from ledger.models import Recharge, SharedInvoice, with_status
 from meetings import home
-from meetings.models import Followup, Meeting
+from meetings.models import Decision, Followup, Meeting
 from meetings.terms import closures
 from partnerships.models import NeedsAudit
-from resources.models import Booking, CoverRequest
+from resources.models import Booking, Contract, CoverRequest
 from training.models import Course, Session
 
 pytestmark = [pytest.mark.trial, pytest.mark.django_db]
@@ -137,15 +137,22 @@ def test_meetings_wait_for_the_answer_of_each(loaded, name):
 def test_nothing_is_booked_decided_or_due_on_a_day_without_school(loaded):
     booked = (model.objects.values_list("starts_at", flat=True) for model in (Meeting, Session, Booking, CoverRequest))
     days = {dates.in_london(moment).date() for moments in booked for moment in moments}
+    in_a_year = timezone.localdate() + timedelta(days=365)
     days.update(
         Course.objects.values_list("decide_on", flat=True),
         NeedsAudit.objects.values_list("closes_on", flat=True),
         Followup.objects.values_list("due_on", flat=True),
         Recharge.objects.unrecorded().due().values_list("due_on", flat=True),
+        Qualification.objects.filter(renew_by__lt=in_a_year).values_list("renew_by", flat=True),
+        *Contract.objects.exclude(renews_on=None).values_list("notice_on", "renews_on"),
     )
     closed = set().union(*closures.by_school(School.objects.schools(), min(days), max(days)).values())
 
     assert [day for day in sorted(days) if day in closed or day.weekday() > 4] == []
+
+
+def test_no_two_meetings_decided_the_same(loaded):
+    assert set(Counter(Decision.objects.values_list("text", flat=True)).values()) == {1}
 
 
 def test_no_reminder_to_decide_is_left_over_from_before_the_holidays(loaded):
