@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.text import slugify
 
-from clusters import emails, history, members
+from clusters import emails, history, leaving, members
 from clusters.models import Group, LocalAuthority, Membership, School, SchoolInvitation
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.roles import roles_of
@@ -223,7 +223,7 @@ def take_out(membership, *, ends_on, by):
         raise ValidationError(f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
-    for each in members.taking_its_place(membership):
+    for each in leaving.taking_its_place(membership):
         history.record(f"took {each.school} out of {group} before it joined", by=by, group=group, school=each.school)
         each.delete()
     membership.ends_on, membership.ended_with_school = ends_on, False  # so no successor takes its place

@@ -1,6 +1,6 @@
 """Who is told what about groups and their schools."""
 
-from clusters import members
+from clusters import leaving, members
 from clusters.permissions.table import Permission
 from common import dates
 from common.wording import listed
@@ -62,7 +62,7 @@ def _tell_organisers(line, membership, *, by):
     """If the school's people still have roles in the group, the officers hear it too: they may have moved to another
     school, so a person decides."""
     group, to = membership.group, members.organisers(membership.group)
-    if offices := members.offices_of_school(membership):
+    if offices := leaving.offices_of_school(membership):
         names = listed(sorted({str(office.user) for office in offices}))
         line += f". Please check the roles that its staff still have in the group: {names}"
         to = [*to, *members.officers_of(group.authority)]

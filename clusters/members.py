@@ -6,11 +6,11 @@ from itertools import chain
 from operator import or_
 
 from django.core.exceptions import NON_FIELD_ERRORS, PermissionDenied, ValidationError
-from django.db.models import Max, Q
+from django.db.models import Q
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import Group, Membership, Post, ReorganisationPart, School, Succession
+from clusters.models import Group, Membership, Post, ReorganisationPart, School
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
@@ -20,7 +20,6 @@ from clusters.schools.models import school_names
 from common.wording import listed
 
 NOBODY_TOLD = "Nobody was told, because nobody has signed up there yet. Please contact them."
-SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 ENOUGH_ORGANISERS = 2
 """With fewer, nobody stands in for the one who is away, and nobody is left to hand over when they go."""
 
@@ -96,7 +95,7 @@ def seated_posts(group, day=None, *, schools=None):
 def seated_and_told(group, schools=None):
     """`seated_posts(group)` and, as a list, `who_is_told(group)`. One query if its `schools` are known already."""
     schools = list(member_schools(group) if schools is None else schools)
-    posts = Post.objects.held_or_offered().filter(reduce(or_, _ways_into([group], schools))).by_name()
+    posts = Post.objects.held_or_offered().filter(reduce(or_, ways_into([group], schools))).by_name()
     told = dict.fromkeys(post.user for post in posts if post.has_holder and post.user.has_joined)
     return _by_school([post for post in posts if post.school_id], schools), list(told)
 
@@ -239,68 +238,7 @@ def officers_of(authority):
 def who_is_told(*groups):
     """Everyone who gets emails about any of `groups`: those who sit in it for a school, those with a post in it and,
     for a governor group, the authority's officers. Only people who joined, by name, each once."""
-    return _people_with(*_ways_into(groups))
-
-
-def groups_left_with(post):
-    """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
-    school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs that
-    they are leaving too don't count, and a governor's or clerk's counts only in groups that governors sit in."""
-    others = _other_jobs(post).staying()
-    schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
-    by_this = _memberships_by(Post.objects.filter(pk=post.pk)).values("group")
-    by_others = _memberships_by(schools).not_ended().values("group")
-    left = Group.objects.filter(Q(pk__in=by_this) | Q(managed_by__in=by_this))
-    left = left.exclude(pk__in=by_others).exclude(managed_by__in=by_others, kind__in=PARTS)
-    return left.exclude(authority__in=councils.values("authority"))
-
-
-def gone_from(group, post):
-    """The first day on which the person of `post`, which ends, is no longer in `group`, one of `groups_left_with`."""
-    return max(post.ends_on, other_jobs_end_on(group, post) or post.ends_on)
-
-
-def other_jobs_end_on(group, post):
-    """The last `ends_on` of the other jobs by which the person of `post` is in `group`; None if there is none."""
-    inside = Membership.objects.not_ended().filter(group__in=_drawn_on_by(group))
-    counts = ~Q(job__in=GOVERNORS) | Q(school__in=inside.filter(SEATS_GOVERNORS).values("school"))
-    others = _other_jobs(post).filter(Q(counts, school__in=inside.values("school")) | Q(authority=group.authority_id))
-    return others.aggregate(last=Max("ends_on"))["last"]
-
-
-def _memberships_by(posts):
-    """The memberships by which `posts` at schools bring their people into groups."""
-    as_staff = Q(school__in=posts.exclude(job__in=GOVERNORS).values("school"))
-    return Membership.objects.filter(as_staff | SEATS_GOVERNORS, school__in=posts.values("school"))
-
-
-def _other_jobs(post):
-    return Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
-
-
-def offices_that_end_with(post):
-    """The jobs in groups that the person of `post` has only because of that job at a school."""
-    offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post))
-    return offices.for_guard().order_by("group__name", "pk")
-
-
-def offices_in_groups_of_school(post):
-    """The jobs that the person of `post` has in the groups of its school, and isn't leaving."""
-    groups = Membership.objects.not_ended().filter(school=post.school_id).values("group")
-    return _other_jobs(post).staying().filter(group__in=groups).for_guard().order_by("group__name", "pk")
-
-
-def seats_lost_with(post):
-    """The groups of its school to whose meetings the person of `post` is no longer invited without it, though they may
-    still work there: a head teacher who goes back to teaching."""
-    groups = Group.objects.filter(pk__in=Membership.objects.not_ended().filter(school=post.school_id).values("group"))
-    others = _other_jobs(post)
-
-    def keeps_seat(group):
-        schools = group.memberships.not_ended().values("school")
-        return others.filter(reduce(or_, _ways_into([group], schools))).exists()
-
-    return [group for group in groups if post.job in group.seats and not keeps_seat(group)]
+    return _people_with(*ways_into(groups))
 
 
 def parts_of(group):
@@ -308,46 +246,18 @@ def parts_of(group):
     return Group.objects.active().filter(managed_by=group, kind__in=PARTS).order_by("name")
 
 
-def offices_of_school(membership):
-    """The jobs in the group of `membership` that people of its school have."""
-    staff = membership.school.posts.not_ended().values("user")
-    offices = membership.group.posts.not_ended().accepted().filter(user__in=staff)
-    return offices.select_related("user").order_by("user__name", "pk")
-
-
-def taking_its_place(membership):
-    """The memberships to come of the schools that follow that of `membership`, and no other school of its group."""
-    if not membership.ended_with_school:
-        return []
-    of_group, links = Membership.objects.not_ended().filter(group=membership.group_id), Succession.objects.confirmed()
-    merging = of_group.filter(ended_with_school=True).exclude(pk=membership.pk).values("school")
-    following = links.filter(predecessor=membership.school_id).values("successor")
-    to_come = of_group.filter(school__in=following, starts_on__gt=timezone.localdate(), added_at=None)
-    shared = links.filter(predecessor__in=merging).exclude(successor=None).values("successor")
-    return to_come.exclude(school__in=shared).select_related("school")
-
-
-def what_stays_after(membership):
-    """Sentences about what doesn't end with `membership`, and has to be ended by itself; and about what does."""
-    school, group = membership.school, membership.group
-    offices = [
-        f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_of_school(membership)
-    ]
-    following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
-    return [*following, *offices, *(f"{school} stays in {part}" for part in parts_of(group).joined_by([school]))]
-
-
 def people_near(group):
     """The people who may be given a post in `group`: those in it, and everyone who works at one of its schools. A
     working party or network also draws on the schools of the group that it is part of."""
-    return _people_with(*_ways_into([group]), Q(school__in=schools_in(_drawn_on_by(group)).order_by()))
+    return _people_with(*ways_into([group]), Q(school__in=schools_in(drawn_on_by(group)).order_by()))
 
 
-def _drawn_on_by(group):
+def drawn_on_by(group):
+    """The ids of `group` and, for a working party or network, of the group that it is part of."""
     return [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]
 
 
-def _ways_into(groups, schools=None):
+def ways_into(groups, schools=None):
     """Conditions under which a post puts someone in `groups`. `schools`: their members, if they are known already."""
     yield Q(group__in=groups)
     by_seats = defaultdict(list)

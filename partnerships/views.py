@@ -5,6 +5,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 
 from clusters import actions as groups
+from clusters import leaving
 from clusters import members as group_members
 from clusters.forms import PutInForm, TakeOutForm
 from clusters.models import Group, LocalAuthority, Membership
@@ -219,7 +220,7 @@ def end_membership(request, membership):
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             "From that day its people no longer see the partnership’s pages for members",
-            *group_members.what_stays_after(membership),
+            *leaving.what_stays_after(membership),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "Fees and other costs from before stay as they are",
         ],

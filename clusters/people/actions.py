@@ -11,7 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 
 from accounts import actions as accounts
-from clusters import history, members
+from clusters import history, leaving, members
 from clusters.models import Group, LocalAuthority, Post
 from clusters.people import emails
 from clusters.periods import TIME_TO_ACCEPT
@@ -234,7 +234,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
     tomorrow = timezone.localdate() + timedelta(days=1)  # whoever leaves today has worked today
     for each in Post.objects.that_follow(post).filter(starts_on__gt=max(ends_on or tomorrow, tomorrow)):
         end(each, by=by)
-    offices = list(members.offices_that_end_with(post))
+    offices = list(leaving.offices_that_end_with(post))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
     if is_saved:  # only the note or the successors change, or a governor leaves when their term ends
         Post.objects.filter(pk=post.pk, notice_at=None).update(notice_at=timezone.now())
@@ -247,7 +247,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         post.save(update_fields=["note"])
     for office in offices:
         office = Post.objects.locked(office)
-        gone = members.gone_from(office.group, post)
+        gone = leaving.gone_from(office.group, post)
         day = min(gone, office.ends_on or gone)
         if office.ends_on == day and office not in successors:
             continue

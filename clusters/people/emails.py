@@ -7,7 +7,7 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters import members
+from clusters import leaving, members
 from clusters.models import Post
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Job, Permission
@@ -111,7 +111,7 @@ def term_ends(post):
         post=post,
     )
     line = f"{post.user}’s term as {post.job_in_text} ends on {dates.day(post.last_day)}"
-    line += "".join(f". They stay {each.title} until you remove them" for each in members.offices_that_end_with(post))
+    line += "".join(f". They stay {each.title} until you remove them" for each in leaving.offices_that_end_with(post))
     outbox.tell(line, to=members.officers_of(post.school.authority), about=post.school)
 
 

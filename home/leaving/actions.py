@@ -3,7 +3,7 @@
 from django.db import transaction
 from django.utils import timezone
 
-from clusters import members
+from clusters import leaving, members
 from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.people import emails
@@ -19,8 +19,8 @@ def followups_left_by(post):
     """The open actions of the person of `post` in groups that they leave with it, except those that are due while
     another job still keeps them there."""
     open_ = Followup.objects.announced().open().filter(owner=post.user_id)
-    left = open_.filter(meeting__group__in=members.groups_left_with(post)).select_related("meeting__group")
-    return [each for each in left if not _is_due_before(each, members.other_jobs_end_on(each.meeting.group, post))]
+    left = open_.filter(meeting__group__in=leaving.groups_left_with(post)).select_related("meeting__group")
+    return [each for each in left if not _is_due_before(each, leaving.other_jobs_end_on(each.meeting.group, post))]
 
 
 def _is_due_before(followup, day):
@@ -35,14 +35,14 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     Whoever may invite head teachers invites the next one by this; others suggest one to those who may."""
     # What the steps below lock, in the order of tests/locks.py.
     list(SharedPerson.objects.of_person(post.user_id).order_by("pk").select_for_update(no_key=True))
-    list(Group.objects.locked().filter(pk__in=members.groups_left_with(post)))
+    list(Group.objects.locked().filter(pk__in=leaving.groups_left_with(post)))
     for followup, owner in owners.items():
         followups.pass_on(followup, owner=owner, by=by)
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
     post.refresh_from_db(fields=["ends_on"])
-    for group in members.groups_left_with(post):
-        minutes.release(post.user, group, since=members.gone_from(group, post))
-    for group in members.seats_lost_with(post):
+    for group in leaving.groups_left_with(post):
+        minutes.release(post.user, group, since=leaving.gone_from(group, post))
+    for group in leaving.seats_lost_with(post):
         minutes.release(post.user, group, since=post.ends_on)
     staff.stop_with_job(post.user, post.school, ends_on=ends_on, by=by)
     if next_email and by.has_perm(Permission.LEADER_INVITE, post.school):

@@ -6,7 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from clusters import members
+from clusters import leaving, members
 from clusters.models import Post
 from clusters.people.forms import AddressField, NameField, PersonField
 from clusters.permissions.roles import BUDGET_HOLDERS
@@ -74,7 +74,7 @@ class LeavingForm(NoteForm):
             self.fields["next_name"].help_text = asks
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]
-        self.offices = {f"office-{each.pk}": each for each in members.offices_that_end_with(post)}
+        self.offices = {f"office-{each.pk}": each for each in leaving.offices_that_end_with(post)}
         self.followups = {f"action-{each.pk}": each for each in followups_left_by(post)}
         people, in_office = {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])

@@ -9,7 +9,7 @@ from django.utils.html import format_html, format_html_join
 import ledger.home
 import resources.home
 import training.home
-from clusters import members
+from clusters import leaving
 from clusters.models import Group, Post
 from clusters.people import actions as people
 from clusters.permissions.guard import requires
@@ -162,14 +162,14 @@ def _who_follows(post):
 
 def _other_roles(post, *, by):
     """What becomes of the person's other roles at the school of `post` and in its groups, if `by` may see them."""
-    ending = members.offices_that_end_with(post)
-    others = [*Post.objects.at_same_school(post), *members.offices_in_groups_of_school(post)]
+    ending = leaving.offices_that_end_with(post)
+    others = [*Post.objects.at_same_school(post), *leaving.offices_in_groups_of_school(post)]
     for each in dict.fromkeys([*ending, *others]):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue
         if each not in ending:
             yield f"The role as {each.title} continues"
-        elif members.other_jobs_end_on(each.group, post):
+        elif leaving.other_jobs_end_on(each.group, post):
             yield f"The role as {each.title} ends later, with the job at another school in the group"
         else:
             yield f"The role as {each.title} ends too"

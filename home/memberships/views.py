@@ -2,7 +2,7 @@
 
 from django.core.exceptions import PermissionDenied
 
-from clusters import members
+from clusters import leaving, members
 from clusters.forms import LeaveForm, TakeOutForm
 from clusters.models import Membership, OwnMembership
 from clusters.permissions.guard import requires
@@ -29,7 +29,7 @@ def leave_group(request, membership):
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[
             f"From that day {school} isn’t invited to its meetings. Please delete later ones from your calendars",
-            *members.what_stays_after(membership),
+            *leaving.what_stays_after(membership),
             "Places on courses, bookings and cover stay, and are charged as usual",
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
             "Its organisers, and anyone else who has to act on it, see this in their daily summary",
@@ -49,7 +49,7 @@ def take_out(request, membership):
     if not (group.is_part or member.is_partner or request.user.has_perm(Permission.GROUP_SET_SCHOOLS, group)):
         raise PermissionDenied
     posts = members.seated_posts(group, schools=[member])[member]
-    leaving = ", ".join(f"{post.holder} ({post.job_in_text})" for post in posts)
+    people = ", ".join(f"{post.holder} ({post.job_in_text})" for post in posts)
     refusal = f"{member} left the group on {dates.day(membership.ends_on)}." if membership.is_over else ""
     return form_page(
         request,
@@ -58,8 +58,8 @@ def take_out(request, membership):
         title=f"Remove {member} from {group}",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
-            *([f"Once it has left, these people no longer represent it in the group: {leaving}"] if leaving else []),
-            *members.what_stays_after(membership),
+            *([f"Once it has left, these people no longer represent it in the group: {people}"] if people else []),
+            *leaving.what_stays_after(membership),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "The school’s earlier answers and meetings are kept",
             "The group’s organisers see this in their daily summary. Please tell the school yourself",

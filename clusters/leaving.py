@@ -1,0 +1,108 @@
+"""What ends and what stays when someone leaves a job, or a school leaves a group."""
+
+from functools import reduce
+from operator import or_
+
+from django.db.models import Max, Q
+from django.utils import timezone
+
+from clusters import members
+from clusters.models import Group, Membership, Post, Succession
+from clusters.permissions.scope import PARTS
+from clusters.permissions.table import GOVERNORS
+
+SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
+
+
+def groups_left_with(post):
+    """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
+    school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs that
+    they are leaving too don't count, and a governor's or clerk's counts only in groups that governors sit in."""
+    others = _other_jobs(post).staying()
+    schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
+    by_this = _memberships_by(Post.objects.filter(pk=post.pk)).values("group")
+    by_others = _memberships_by(schools).not_ended().values("group")
+    left = Group.objects.filter(Q(pk__in=by_this) | Q(managed_by__in=by_this))
+    left = left.exclude(pk__in=by_others).exclude(managed_by__in=by_others, kind__in=PARTS)
+    return left.exclude(authority__in=councils.values("authority"))
+
+
+def gone_from(group, post):
+    """The first day on which the person of `post`, which ends, is no longer in `group`, one of `groups_left_with`."""
+    return max(post.ends_on, other_jobs_end_on(group, post) or post.ends_on)
+
+
+def other_jobs_end_on(group, post):
+    """The last `ends_on` of the other jobs by which the person of `post` is in `group`; None if there is none."""
+    inside = Membership.objects.not_ended().filter(group__in=members.drawn_on_by(group))
+    counts = ~Q(job__in=GOVERNORS) | Q(school__in=inside.filter(SEATS_GOVERNORS).values("school"))
+    others = _other_jobs(post).filter(Q(counts, school__in=inside.values("school")) | Q(authority=group.authority_id))
+    return others.aggregate(last=Max("ends_on"))["last"]
+
+
+def _memberships_by(posts):
+    """The memberships by which `posts` at schools bring their people into groups."""
+    as_staff = Q(school__in=posts.exclude(job__in=GOVERNORS).values("school"))
+    return Membership.objects.filter(as_staff | SEATS_GOVERNORS, school__in=posts.values("school"))
+
+
+def _other_jobs(post):
+    return Post.objects.not_ended().accepted().filter(user=post.user_id).exclude(pk=post.pk)
+
+
+def offices_that_end_with(post):
+    """The jobs in groups that the person of `post` has only because of that job at a school."""
+    offices = Post.objects.not_ended().accepted().filter(user=post.user_id, group__in=groups_left_with(post))
+    return offices.for_guard().order_by("group__name", "pk")
+
+
+def offices_in_groups_of_school(post):
+    """The jobs that the person of `post` has in the groups of its school, and isn't leaving."""
+    groups = Membership.objects.not_ended().filter(school=post.school_id).values("group")
+    return _other_jobs(post).staying().filter(group__in=groups).for_guard().order_by("group__name", "pk")
+
+
+def seats_lost_with(post):
+    """The groups of its school to whose meetings the person of `post` is no longer invited without it, though they may
+    still work there: a head teacher who goes back to teaching."""
+    groups = Group.objects.filter(pk__in=Membership.objects.not_ended().filter(school=post.school_id).values("group"))
+    others = _other_jobs(post)
+
+    def keeps_seat(group):
+        schools = group.memberships.not_ended().values("school")
+        return others.filter(reduce(or_, members.ways_into([group], schools))).exists()
+
+    return [group for group in groups if post.job in group.seats and not keeps_seat(group)]
+
+
+def offices_of_school(membership):
+    """The jobs in the group of `membership` that people of its school have."""
+    staff = membership.school.posts.not_ended().values("user")
+    offices = membership.group.posts.not_ended().accepted().filter(user__in=staff)
+    return offices.select_related("user").order_by("user__name", "pk")
+
+
+def taking_its_place(membership):
+    """The memberships to come of the schools that follow that of `membership`, and no other school of its group."""
+    if not membership.ended_with_school:
+        return []
+    of_group, links = Membership.objects.not_ended().filter(group=membership.group_id), Succession.objects.confirmed()
+    merging = of_group.filter(ended_with_school=True).exclude(pk=membership.pk).values("school")
+    following = links.filter(predecessor=membership.school_id).values("successor")
+    to_come = of_group.filter(school__in=following, starts_on__gt=timezone.localdate(), added_at=None)
+    shared = links.filter(predecessor__in=merging).exclude(successor=None).values("successor")
+    return to_come.exclude(school__in=shared).select_related("school")
+
+
+def what_stays_after(membership):
+    """Sentences about what doesn't end with `membership`, and has to be ended by itself; and about what does."""
+    school, group = membership.school, membership.group
+    offices = [
+        f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_of_school(membership)
+    ]
+    following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
+    return [
+        *following,
+        *offices,
+        *(f"{school} stays in {part}" for part in members.parts_of(group).joined_by([school])),
+    ]
