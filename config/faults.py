@@ -8,6 +8,7 @@ from django.http import HttpResponse
 from django.template.loader import render_to_string
 from django.views import defaults
 
+from common.separate import StoppedError
 from common.storage import FilesAwayError
 from common.typed import what_was_typed
 from config import monitoring
@@ -23,6 +24,8 @@ def server_error(request):
         reason = "The portal has no room for files at the moment."
     elif isinstance(fault, FilesAwayError):
         reason = "The portal can’t reach its files at the moment."
+    elif isinstance(fault, StoppedError):
+        reason = "We couldn’t make the PDF. If this keeps happening, print the page instead."
     else:
         return defaults.server_error(request)
     return HttpResponse(render_to_string("503.html", {"reason": reason, "typed": what_was_typed(request)}), status=503)

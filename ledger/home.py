@@ -78,7 +78,7 @@ def _to_pay(user):
     for recharge in recharges.select_related("invoice", *PARTIES).only(*OF_RECHARGE)[:AT_MOST]:
         text = f"Pay {recharge.left} to {name_of(recharge.payee)}"
         detail = f"{recharge.invoice}, from {name_of(recharge.payer)}"
-        yield ToDo(text, detail, "Record", recharge.get_absolute_url(), recharge.due_on, recharge.payee)
+        yield ToDo(text, detail, "See how", recharge.get_absolute_url(), recharge.due_on, recharge.payee)
 
 
 def _late(user):

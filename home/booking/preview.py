@@ -23,6 +23,7 @@ from meetings.models import Meeting
 
 MORE_DAYS = timedelta(days=14)
 """So much longer than usual schools may take to answer."""
+NEARBY = timedelta(days=7)
 NO_TERM_DATES = "We don’t have the term dates for then. Check that the schools are open."
 NO_DAY_TO_ANSWER = (
     "The schools are closed on every day on which they can answer. Give them longer, or offer later dates."
@@ -63,12 +64,13 @@ class Day:
 
 class Preview:
     """The meeting that the valid fields of `form` make for `schools`, and the month from which its day is picked.
-    `before`: the meeting as it is, where one is moved. Nothing is looked up before the page shows it."""
+    `before`: the meeting as it is, where one is moved. `booked`: the group's other meetings. Nothing is looked up
+    before the page shows it."""
 
     is_several = False
 
-    def __init__(self, form, schools, *, before=None, by):
-        self.form, self.schools, self.before, self.by = form, schools, before, by
+    def __init__(self, form, schools, *, before=None, booked=(), by):
+        self.form, self.schools, self.before, self.booked, self.by = form, schools, before, booked, by
         self.is_large = len(self.schools) > MOST_MARKS
         self._shown = month.first_of(form.data.get("month"))
 
@@ -178,6 +180,14 @@ class Preview:
             return self._about_term_dates
         said = clashes.warnings(self.meeting, self.invited, by=self.by, closed=self._availability.closed)
         return said + self._about_term_dates
+
+    @property
+    def meetings_nearby(self):
+        """The group's meetings to come within a week of a chosen day: a colleague may have booked this one already."""
+        ahead = sorted((each for each in self.booked if not each.has_begun), key=lambda each: each.starts_at)
+        return [
+            each for each in ahead if any(abs(timezone.localdate(each.starts_at) - day) <= NEARBY for day in self.days)
+        ]
 
     @property
     def _about_term_dates(self):

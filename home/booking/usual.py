@@ -16,7 +16,7 @@ class Usual:
     def __init__(self, group, schools):
         self.group, self.schools = group, schools
         latest = Meeting.objects.of_group(group).not_cancelled().latest_first()
-        latest = latest.only("starts_at", "ends_at", "host_school", "place", "join_link")
+        latest = latest.only("title", "starts_at", "ends_at", "host_school", "place", "join_link")
         self.meetings = list(latest[:LOOKED_BACK_ON])
         self.last = self.meetings[0] if self.meetings else None
         self.hosted = {}

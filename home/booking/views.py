@@ -73,7 +73,7 @@ def book(request, group):
             title="Find a date",
             adds="a poll",
             done="We’re asking the schools. You’ll get an email when they’ve all answered.",
-            preview=PreviewOfSeveral(form, schools, by=request.user),
+            preview=PreviewOfSeveral(form, schools, booked=usual.meetings, by=request.user),
             **page,
         )
     form = usual.form(sent, **guessed)
@@ -84,7 +84,7 @@ def book(request, group):
         title="Book a meeting",
         adds="a meeting",
         done="The meeting is booked, and the invitations are on their way.",
-        preview=Preview(form, schools, by=request.user),
+        preview=Preview(form, schools, booked=usual.meetings, by=request.user),
         **page,
     )
 

@@ -8,12 +8,13 @@ from django.db import connection
 from django.http import HttpResponse
 from django.shortcuts import render
 from django.test import Client, RequestFactory
-from django.urls import path
+from django.urls import path, reverse
 from django.views import defaults
 
 from common.guards import public
 from config.urls import handler500  # noqa: F401 - Django looks for it here
 from config.urls import urlpatterns as portal
+from tests import factories
 
 
 @public
@@ -170,3 +171,14 @@ def test_the_broken_page_needs_neither_database_nor_request():
 
     assert answer.status_code == 500
     assert 'href="/static/portal.css"' in answer.content.decode()
+
+
+def test_a_pdf_that_cant_be_made_is_explained(cast, sign_in, monkeypatch):
+    meeting, client = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank), sign_in(cast.member)
+    client.raise_request_exception = False
+    monkeypatch.setattr("sys.executable", "false")
+
+    answer = client.get(reverse("meetings:pack", args=[meeting.pk]))
+
+    assert answer.status_code == 503
+    assert "We couldn’t make the PDF." in answer.content.decode()

@@ -8,7 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.forms import Choice, DateField, LinkField, TimeField
+from common.forms import Choice, DateField, LinesField, LinkField, TimeField
 
 
 class BookingForm(forms.Form):
@@ -170,3 +170,11 @@ def test_a_link_that_outlook_wrapped_is_unwrapped():
     assert LinkField(max_length=500).clean(wrapped) == link
     with pytest.raises(ValidationError):
         LinkField().clean("https://gbr01.safelinks.protection.outlook.com/?url=javascript:alert(1)")
+
+
+def test_a_list_has_at_most_200_lines():
+    field = LinesField(longest=10)
+
+    assert len(field.clean("Buses\n\n" * 200)) == 200
+    with pytest.raises(ValidationError, match="Enter 200 lines or fewer"):
+        field.clean("Buses\n" * 201)

@@ -41,6 +41,17 @@ def test_a_meeting_is_booked_with_one_press(cast, sign_in, booking):
     assert [str(answer) for answer in meeting.answers.all()] == ["Brook Lane is coming"]
 
 
+def test_the_groups_meeting_in_the_same_week_is_pointed_out(cast, sign_in, booking):
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
+    client = sign_in(cast.organiser)
+
+    far, near = (press(client, client.get(booking), day) for day in ("2027-01-06", "2027-01-07"))
+
+    assert "already meets" not in text(far)
+    assert "This group already meets on Thursday 14 January: Spring meeting" in text(near)
+    assert "The meeting is booked" in text(press(client, near, "save"))
+
+
 def test_the_first_day_after_holidays_is_not_proposed(cast, sign_in, booking):
     factories.membership(cast.cluster, factories.partner())
     for school in (cast.moss_bank, cast.brook_lane):

@@ -1,6 +1,7 @@
 """Answers that people give with the buttons of their own calendar."""
 
 import io
+import os
 import re
 import time
 from datetime import timedelta
@@ -9,7 +10,7 @@ from types import SimpleNamespace
 
 import icalendar
 import pytest
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 from django.utils import timezone
 
 from meetings import actions, tasks
@@ -269,6 +270,16 @@ def test_a_mail_server_can_hand_over_one_email(cast, meeting, pressed, monkeypat
     call_command("take_reply")
 
     assert given() == {"Moss Bank": COMING}
+
+
+def test_a_mail_server_is_asked_to_try_again_while_no_email_can_be_read(monkeypatch):
+    monkeypatch.setattr("sys.stdin", SimpleNamespace(buffer=io.BytesIO(b"Subject: Accepted")))
+    monkeypatch.setattr("sys.executable", "false")
+
+    with pytest.raises(CommandError) as refusal:
+        call_command("take_reply")
+
+    assert refusal.value.returncode == os.EX_TEMPFAIL
 
 
 @pytest.fixture(scope="module")
