@@ -29,10 +29,11 @@ def remarked(request, *, by):
 
 
 def stood_aside(requests):
-    """Those who choose the panel, about each of `requests` that can't wait and that nobody is left to decide."""
+    """Those who choose the panel, once, if any of a budget's `requests` can't wait and nobody is left to decide it."""
     for request in requests:
         if request.is_urgent and not who_awards_reserve(request):
             nobody_decides(request.budget, about=request, is_urgent=True)
+            return
 
 
 def decided(request, *, by):

@@ -5,7 +5,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.conf import settings
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -94,8 +94,10 @@ class FundingRequestQuerySet(ScopedQuerySet):
         return old.exclude(difficulty="", tried="", plan="", worked_if="", case_reference="", years="", answers=[])
 
     def to_review(self):
-        """Those of which the school should say by now what came of them, and hasn't."""
-        return self.awarded().filter(review_on__lte=timezone.localdate(), review=None)
+        """Those of which the school should say by now what came of them, and hasn't. It can't say if the pupil moved
+        before it got any of the money."""
+        got_some = self.model.objects.filter(pk=OuterRef("pk"), instalments__school=OuterRef("school"))
+        return self.awarded().filter(Exists(got_some), review_on__lte=timezone.localdate(), review=None)
 
     def locked(self, request):
         """`request` as it is now, locked until the transaction ends."""

@@ -198,3 +198,15 @@ def test_the_page_of_a_budget_says_what_was_taken_out_of_the_fund(money, cast, s
     assert "Only £6,900 can be awarded" in text(client.get(page))
     clerk = sign_in(cast.of_cluster.clerk).get(page)
     assert (clerk.status_code, "taken out of the fund" in text(clerk)) == (200, False)
+
+
+def test_one_email_says_that_nobody_is_left_to_decide_urgent_requests(money, cast):
+    last = money.sits(cast.third, cast.ferndale, awards_reserve=True)
+    for title in "a quiet room", "speech therapy":
+        money.request(is_urgent=True, title=title)
+    warnings = Email.objects.to(cast.organiser).filter(template="funding/emails/nobody_decides")
+    assert warnings.count() == 0
+
+    actions.decline(last, by=last.person)
+
+    assert warnings.count() == 1

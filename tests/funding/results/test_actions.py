@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from common.money import short_pounds
 from funding.models import Disagreement, FundingRequest
 from funding.panel import actions as panel
+from funding.payments.actions import move
 from funding.requests import actions as requests
 from funding.requests import removing
 from funding.results import actions
@@ -84,3 +85,13 @@ def test_a_request_with_promised_money_cannot_become_one_for_advice(money, cast)
     request.kind = request.Kind.ADVICE
     with pytest.raises(ValidationError, match="Money is already promised"):
         requests.save(request, lines=[], by=cast.member)
+
+
+def test_a_school_whose_pupil_moved_before_any_payment_is_not_asked_what_came_of_it(money, cast):
+    stayed, moved = [
+        money.award(money.request(title=title), by=cast.organiser) for title in ("a quiet room", "speech therapy")
+    ]
+    move(moved, school=cast.ferndale, by=cast.organiser)
+
+    with time_machine.travel(f"{moved.review_on}T10:00Z"):
+        assert list(FundingRequest.objects.to_review()) == [stayed]
