@@ -282,7 +282,7 @@ def close_group(request, group):
             "Courses that have begun, shared staff and unpaid recharges carry on",
             "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",
             "Nobody can book its meetings, add schools or invite people to run it",
-            "It’s removed from the map and the lists of groups",
+            "It’s removed from the map and the lists of groups, and its stories are no longer public",
             "Only those who run it and the governance officers still see its meetings. Advisers still see its people",
             "Nothing is deleted and you can open it again, but what is cancelled stays cancelled",
             "Everyone affected by a cancellation gets an email. The other members see this in their daily summary",

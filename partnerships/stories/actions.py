@@ -45,7 +45,7 @@ def change(story, *, seen, by):
         raise ValidationError("This story is withdrawn, so it can no longer be changed.")
     if hasattr(story, "help"):
         raise ValidationError(AGREED_BY_TWO)
-    is_published = story.is_public and not before.is_public
+    is_published = story.reach == Story.Reach.PUBLIC and before.reach != story.reach
     if is_published and by != story.shared_by:
         raise ValidationError({"reach": f"Only {story.shared_by}, who shared it with members, can make it public"})
     constraints.save(story)

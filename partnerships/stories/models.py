@@ -33,7 +33,7 @@ class StoryQuerySet(ScopedQuerySet):
 
     def public(self):
         """What everyone may read, the newest first."""
-        return self.not_withdrawn().filter(reach=Story.Reach.PUBLIC).order_by("-pk")
+        return self.not_withdrawn().filter(reach=Story.Reach.PUBLIC, group__closed_at=None).order_by("-pk")
 
 
 class Story(models.Model):
@@ -110,7 +110,8 @@ class Story(models.Model):
 
     @property
     def is_public(self):
-        return self.reach == self.Reach.PUBLIC and not self.withdrawn_at
+        """Not while its group is closed: its author could no longer take it down."""
+        return self.reach == self.Reach.PUBLIC and not self.withdrawn_at and not self.group.is_closed
 
     def why_no_picture(self, user):
         """Why `user` can't add a picture; empty if they can."""

@@ -162,7 +162,7 @@ def add_picture(request, story):
         add,
         title=f"Add a picture to “{story}”",
         lead="The portal makes it smaller, and leaves out where and when it was taken.",
-        happens=["Anyone who can read the story will see it", "You can remove it at any time"],
+        happens=["Anyone who can read the story will see it", "You or the group’s organisers can remove it"],
         button="Add it",
         refusal=story.why_no_picture(request.user),
         done="The picture has been added.",

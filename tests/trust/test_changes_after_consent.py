@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from clusters.models import HistoryLine
 from funding.panel import actions as panel
+from home.actions import close_group
 from home.rooms import actions as rooms
 from ledger import actions as ledger
 from ledger.funds.actions import open_fund
@@ -57,6 +58,13 @@ def test_only_its_author_makes_a_story_public(cast, sign_in, client, story):
 
     submit(sign_in(cast.member), "partnerships:change_story", story.pk, reach="public")
     assert client.get(story.get_absolute_url()).status_code == 200
+
+
+def test_nobody_else_makes_a_story_public_while_its_group_is_closed(cast, story):
+    story.group, story.reach = close_group(cast.partnership, reason="A pause", by=cast.lead), "public"
+
+    with pytest.raises(ValidationError, match="can make it public"):
+        stories.change(story, seen=story.version, by=cast.lead)
 
 
 def test_the_author_hears_that_someone_changed_their_story(cast, sign_in, story, news_to):

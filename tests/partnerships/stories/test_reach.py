@@ -3,6 +3,7 @@
 import pytest
 from django.utils import timezone
 
+from home.actions import close_group
 from partnerships.models import Story
 from partnerships.stories import actions
 from tests.pages import press, submit, text, words
@@ -70,3 +71,12 @@ def test_a_picture_that_the_browser_has_dropped_is_asked_for(cast, sign_in):
     shown = submit(sign_in(cast.lead), "partnerships:share_story", cast.partnership.slug, **typed)
 
     assert "Choose the picture, or remove what you wrote about it" in words(shown)
+
+
+def test_the_stories_of_a_closed_group_are_no_longer_public(cast, client, story):
+    assert client.get(story.get_absolute_url()).status_code == 200
+
+    close_group(cast.partnership, reason="Its work is done", by=cast.lead)
+
+    assert client.get(story.get_absolute_url()).status_code == 302
+    assert not Story.objects.public()
