@@ -17,7 +17,15 @@ from ledger import emails
 from ledger.allocation import allocate
 from ledger.funds.actions import move, promise
 from ledger.models import Agreement, Fund, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
-from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for, works_at
+from ledger.parties import (
+    is_deserted,
+    is_member,
+    manages_for_others,
+    manages_money,
+    paid_supplier,
+    speaks_for,
+    works_at,
+)
 from ledger.recharges.actions import issue as issue_recharges
 from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
@@ -297,8 +305,8 @@ def why_not_cancelled(invoice, recharges, *, by):
     """Why `by` can't cancel `invoice` and so end its `recharges`; empty if they can.
 
     The head teacher or business manager of the school that is paid can. Until it is paid, so can whoever manages the
-    group's money, unless they work at the school that would pay. They alone decide about a fund, and where nobody owes
-    anything. Nobody lets only their own school off what it pays a fund.
+    group's money, unless they work at the school that would pay. They alone decide about a fund. Where nobody owes
+    anything, either can. Nobody lets only their own school off what it pays a fund.
     """
     if not invoice.is_issued:
         return "The recharges haven’t been issued yet. Withdraw the shared invoice instead."
@@ -324,7 +332,7 @@ def why_not_cancelled(invoice, recharges, *, by):
             )
         instead = ", or to return the money so that the payments can be undone" if is_paid else ""
         return f"Ask the business manager of {wording.listed(schools)} to cancel it{instead}."
-    if others or not (recharges or manages_money(invoice.group_id, by)):
+    if others or not (recharges or manages_money(invoice.group_id, by) or paid_supplier(invoice, by)):
         return "Ask an organiser or the business manager of the group to cancel it."
     let_off = [recharge.payer for recharge in recharges if isinstance(recharge.payee, Fund)]
     if let_off and all(works_at(school, by) for school in let_off):

@@ -106,14 +106,14 @@ def cancelled(invoice, mirror, shares, recharges, *, by):
 
 def schools_told(shares, recharges=()):
     """The schools that share something, and then those that only pay or are paid."""
-    schools = [share.school for share in shares if share.needs_agreement]
+    schools = [share.school for share in shares if share.needs_agreement or share.gross_pence]
     schools += [school for recharge in recharges for school in (recharge.debtor_school, recharge.creditor_school)]
     return list(dict.fromkeys(filter(None, schools)))
 
 
 def _by_school(shares, recharges):
     """{school: what its email says}."""
-    own = {share.school: share for share in shares if share.needs_agreement}
+    own = {share.school: share for share in shares if share.needs_agreement or share.gross_pence > 0}
     return {
         school: {
             "school": school,

@@ -412,7 +412,7 @@ def with_status(invoices):
     prefetch_related_objects(asked, Prefetch("shares", Share.objects.for_status()))
     with_silence(share for invoice in asked if invoice.is_past_answers for share in invoice.shares.all())
     if issued := [invoice for invoice in invoices if invoice.state == "Issued"]:
-        unpaid = Recharge.objects.with_changes(*issued).unpaid().invoice_ids()
+        unpaid = Recharge.objects.with_changes(*issued).unpaid_invoices()
         for invoice in issued:
             invoice.is_unpaid = invoice.pk in unpaid
     return invoices

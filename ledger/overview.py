@@ -14,7 +14,7 @@ from common.money import pounds
 from common.wording import listed
 from ledger.corrections.actions import shares_now
 from ledger.models import Recharge, Share
-from ledger.parties import manages_money, speaks_for, works_at
+from ledger.parties import manages_money, paid_supplier, speaks_for, works_at
 from ledger.payments.actions import asked_to_confirm
 from ledger.shares.models import with_silence
 from ledger.vat import cost_of, reclaims
@@ -57,7 +57,9 @@ class Overview:
         unpaid = [each for each in related if each.left_pence]
         self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
-        invoice.is_unpaid = bool(unpaid)
+        later = [each.included_in_id for each in related if (each.included_in_id or 0) > each.pk]
+        self.is_carried_forward = bool(not unpaid and Recharge.objects.still_owed(later))
+        invoice.is_unpaid = bool(unpaid) or self.is_carried_forward
 
     @property
     def left_with_vat(self):
@@ -144,10 +146,11 @@ class Overview:
 
     @property
     def may_cancel(self):
-        """Whether the person may be among those who cancel it: they manage the group's money, or their school is paid.
-        `actions.why_not_cancelled` decides."""
+        """Whether the person may be among those who cancel it: they manage the group's money, or their school is paid
+        or paid the supplier. `actions.why_not_cancelled` decides."""
         paid = (each.debtor if each.payable_pence < 0 else each.creditor for each in self.recharges)
-        return manages_money(self.invoice.group_id, self.user) or any(speaks_for(each, self.user) for each in paid)
+        is_own = any(speaks_for(each, self.user) for each in paid) or paid_supplier(self.invoice, self.user)
+        return is_own or manages_money(self.invoice.group_id, self.user)
 
     @property
     def to_confirm(self):
@@ -217,7 +220,9 @@ class Overview:
         if not self.asked and (invoice.is_asked or invoice.is_issued):
             agreed = "Nobody needs to"
         left = len({recharge.debtor if invoice.is_payout else recharge.payer for recharge in self.unpaid})
-        settled = "Cancelled" if invoice.is_issued and invoice.is_cancelled else "All paid"
+        settled = "With later recharges" if self.is_carried_forward else "All paid"
+        if invoice.is_issued and invoice.is_cancelled:
+            settled = "Cancelled"
         if invoice.is_payout:
             paid = f"{left} still to be paid" if left else settled
             day = dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"

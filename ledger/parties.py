@@ -54,3 +54,9 @@ def manages_money(group_id, user):
 def manages_for_others(recharge, user):
     """Whether `user` manages the group's money and doesn't work at the school that pays."""
     return manages_money(recharge.invoice.group_id, user) and not works_at(recharge.payer, user)
+
+
+def paid_supplier(invoice, user):
+    """Whether `user` speaks for all the schools that paid the supplier of `invoice`."""
+    paid = invoice.paid_lines.all()
+    return bool(paid) and all(speaks_for(line.school, user) for line in paid)

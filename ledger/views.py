@@ -13,7 +13,7 @@ from clusters.permissions.table import Permission
 from common import dates, exports
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.pagination import newest_first
 from common.wording import listed
 from documents.views import download
@@ -36,6 +36,7 @@ HEADER += ["CFR code", "Supplier", "Invoice number", "Net", "VAT", "Total", "Spl
 HEADER += ["Added by", "Issued by", "Why it cancels or corrects"]
 
 NOT_AGAIN = "The group is closed, so it can’t be added again"
+HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check it first."
 
 
 @signed_in
@@ -236,7 +237,7 @@ def ask(request, invoice):
     """Ask the schools to agree their shares."""
     shares = invoice.shares.all()
     others = asking.to_ask(shares, by=request.user)
-    told, not_signed_up = _who_is_told(others)
+    told, not_signed_up = _who_is_told([share for share in others if share.needs_agreement])
     own = [share for share in shares if share not in others and share.needs_agreement]
     earliest = asking.earliest_answer_day(invoice)
 
@@ -257,7 +258,7 @@ def ask(request, invoice):
             "Until the recharges are issued you can change or withdraw it",
         ],
         told=told,
-        shows=(str(invoice.version), "Someone has just changed this shared invoice. Go back and check it first."),
+        shows=(str(invoice.version), HAS_CHANGED),
         refusal=invoice.why_closed or asking.who_cannot_agree(shares),
         check=check_day,
         button="Ask the schools",
@@ -316,6 +317,7 @@ def issue(request, invoice):
         rows=[("Total", invoice.total)],
         happens=[owes, "After that you can’t change it, only correct it, or cancel and credit it"],
         told=told,
+        shows=(checksum(invoice.version, lead), HAS_CHANGED),
         refusal=refusal,
         button="Issue the recharges",
         done="The recharges have been issued. We’re telling each school what it owes and who to pay.",

@@ -8,7 +8,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.utils import timezone
 
 from clusters.models import School
-from ledger.models import Fund, Payment, Recharge
+from ledger.models import FinanceSettings, Fund, Payment, Recharge
 from ledger.recharges import emails
 from ledger.recharges.models import PARTIES
 
@@ -31,10 +31,13 @@ def issue(invoice, recharges, terms):
     A credit first lowers what is left of the same shared invoice. Small amounts that waited for a next recharge between
     the two are paid with this one.
     """
+    invoicing = {each.creditor_school_id for each in recharges if each.route == Recharge.Route.INVOICE}
+    vat_numbers = dict(FinanceSettings.objects.filter(school__in=invoicing).values_list("school", "vat_number"))
     numbers = {}
     for recharge in recharges:
         creditor = recharge.creditor
         numbers[creditor] = recharge.number = 1 + (numbers.get(creditor) or Recharge.objects.last_number(creditor))
+        recharge.vat_number = vat_numbers.get(recharge.creditor_school_id, "")
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
     to_credit = _recharges_to_credit(invoice)

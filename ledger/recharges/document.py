@@ -114,11 +114,16 @@ def _how_to_pay(recharge):
         finance = FinanceSettings.of_school(recharge.creditor)
         is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
         pay_to = finance.pay_to or (f"Ask {recharge.creditor} how to pay." if is_to_pay else "")
-        return [pay_to, f"VAT registration number: {finance.vat_number}" if finance.vat_number else ""]
+        return [pay_to, f"VAT registration number: {number}" if (number := _vat_number(recharge)) else ""]
     if recharge.payable_pence < 0 or (recharge.invoice.cancels_id and not recharge.left_pence):
         return []
     group = recharge.invoice.group
     return [PaymentTerms.of_group(group).pay_to or f"Ask the organisers of {group} how to pay."]
+
+
+def _vat_number(recharge):
+    """That of the school that is owed, as it was at issue. One that it has entered only since is printed too."""
+    return recharge.vat_number or FinanceSettings.of_school(recharge.creditor).vat_number
 
 
 def _vat_rate(recharge):
@@ -132,7 +137,7 @@ def _how_to_reclaim(recharge):
     creditor = recharge.creditor
     if recharge.vat_pence <= 0 or title_of(recharge) != "Invoice" or recharge.invoice.is_cancelled:
         return ""
-    if is_member(creditor) and _vat_rate(recharge) and FinanceSettings.of_school(creditor).vat_number:
+    if is_member(creditor) and _vat_rate(recharge) and _vat_number(recharge):
         return ""
     who = creditor if is_member(creditor) else f"the organisers of {recharge.invoice.group}"
     return f"This isn’t a VAT invoice. To reclaim the VAT, ask {who} for one with its rate and a VAT number."

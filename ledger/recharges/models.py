@@ -45,9 +45,21 @@ class RechargeQuerySet(ScopedQuerySet):
         """Those of `invoices`, of their corrections, and of the credits that cancelled these."""
         return self.any_of(*(Q(**{f"{path}__in": invoices}) for path in TO_INVOICE))
 
-    def invoice_ids(self):
-        """The ids of their invoices, and of those that these change."""
-        return {pk for row in self.values_list(*TO_INVOICE) for pk in row}
+    def unpaid_invoices(self):
+        """The ids of the invoices of which any of these is unpaid, by itself or as a small amount in a later recharge,
+        and of the invoices that those change."""
+        rows = self.filter(~Q(left_pence=0) | Q(included_in__gt=F("pk")))
+        rows = rows.values_list("left_pence", "included_in", *TO_INVOICE)
+        owed = Recharge.objects.still_owed({later for _, later, *_ in rows if later})
+        return {pk for left, later, *invoices in rows if left or later in owed for pk in invoices}
+
+    def still_owed(self, ids):
+        """Those of `ids` whose recharge is unpaid, or is included in one that is. No query without any."""
+        if not ids:
+            return set()
+        rows = self.these(ids).values_list("pk", "left_pence", "included_in")
+        owed = self.still_owed({later for pk, _, later in rows if later and later > pk})
+        return {pk for pk, left, later in rows if left or later in owed}
 
     def paid_lately(self):
         """Those that were paid, the latest first, with `paid_pence`."""
@@ -201,6 +213,9 @@ class Recharge(models.Model):
     net_pence = models.BigIntegerField()
     vat_pence = models.BigIntegerField()
     route = models.CharField(max_length=10, choices=Route)
+    vat_number = models.CharField(
+        max_length=20, blank=True, default="", db_default="", help_text="The creditor’s, when this was issued"
+    )
     due_on = models.DateField(
         "to be paid by", null=True, blank=True, help_text="Empty: it is paid with the next recharge between the two"
     )

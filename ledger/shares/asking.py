@@ -16,6 +16,7 @@ from ledger.models import Agreement
 from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.models import ASKING, QuestionedInvoice, with_silence
+from ledger.vat import cost_of
 from meetings.terms import closures
 from outbox.models import Email
 
@@ -68,13 +69,15 @@ def send_question(invoice, only, recharges, **how):
 def to_ask_again(shares, recharges, before, recharges_before, *, by):
     """Those of the new `shares` and `recharges` that cost their school more than those before, or make it pay more to
     someone. All of them if a fund would pay anyone more, or get less from a school of `by`: that is their money too."""
-    cost = {share.school: share.gross_pence for share in before}
+    gross = {share.school: share.gross_pence for share in before}
+    cost = {share.school: cost_of(share) for share in before}
     was, now = _by_parties(recharges_before), _by_parties(recharges)
     more = {payer for (payer, payee), pence in now.items() if pence > was.get((payer, payee), -1)}
     less = [(payer, payee) for (payer, payee), pence in was.items() if now.get((payer, payee), 0) < pence]
     is_let_off = any(isinstance(payee, Fund) and works_at(payer, by) for payer, payee in less)
     is_for_all = is_let_off or any(isinstance(payer, Fund) for payer in more)
-    more |= {share.school for share in shares if share.gross_pence > cost.get(share.school, 0)}
+    more |= {share.school for share in shares if share.gross_pence > gross.get(share.school, 0)}
+    more |= {share.school for share in shares if cost_of(share) > cost.get(share.school, 0)}  # less VAT to reclaim
     return [share for share in shares if share.needs_agreement and (is_for_all or share.school in more)]
 
 

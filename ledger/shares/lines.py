@@ -6,6 +6,7 @@ from ledger.allocation import check_sum, place_of, split
 from ledger.models import PaidLine, Share
 from ledger.parties import is_member
 from ledger.recharges.calculation import new_recharges
+from ledger.vat import reclaims
 
 
 def new_shares(invoice, parts):
@@ -49,7 +50,12 @@ def with_payers(invoice, shares, paid):
     """The new `shares` of `invoice` as a list, each with `needs_agreement`: whether the school would pay.
 
     One that would pay without sharing anything, such as the one that got a supplier's credit, is asked about £0.00."""
-    payers = {recharge.payer for recharge in new_recharges(invoice, shares, paid) if is_member(recharge.payer)}
+    recharges = new_recharges(invoice, shares, paid)
+    payers = {each.payer for each in recharges if is_member(each.payer)}
+    # A correction may give back more VAT than it adds without VAT. That still costs a school that reclaims the VAT.
+    payers |= {
+        each.debtor for each in recharges if each.net_pence > 0 and is_member(each.debtor) and reclaims(each.debtor)
+    }
     missing = sorted(payers - {share.school for share in shares}, key=place_of)
     shares = [*shares, *(Share(school=school, weight=0, net_pence=0, vat_pence=0) for school in missing)]
     for share in shares:

@@ -137,7 +137,8 @@ class ShareQuerySet(LineQuerySet):
         """Shares issued in the last 12 months about which the school was asked and didn't answer. Credits are left out:
         they would make room for more. So is what was cancelled."""
         lately = self.filter(invoice__issued_at__gt=timezone.now() - A_YEAR, invoice__asked_at__isnull=False)
-        return lately.filter(agreement=None, invoice__credit_note=None, net_pence__gte=0, vat_pence__gte=0)
+        silent = lately.needing_agreement().unanswered()
+        return silent.filter(invoice__credit_note=None, net_pence__gte=0, vat_pence__gte=0)
 
     def needing_agreement(self):
         """Those of schools that would pay."""

@@ -367,9 +367,9 @@ def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_
     fee = seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
     own = seven.issued(parts={seven.schools[0]: 1})
 
-    for invoice in (fee, own):
+    for invoice, head in (fee, seven.heads[0]), (own, seven.heads[1]):
         with pytest.raises(ValidationError, match="Ask an organiser or the business manager of the group"):
-            actions.cancel(invoice, reason="Wrong amount", by=seven.heads[0])
+            actions.cancel(invoice, reason="Wrong amount", by=head)
         assert actions.cancel(invoice, reason="Wrong amount", by=seven.organiser).is_credit_note
 
 

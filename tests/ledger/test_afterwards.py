@@ -11,7 +11,7 @@ from clusters.models import School
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
-from ledger.models import Payment, Recharge, SharedInvoice, with_status
+from ledger.models import FinanceSettings, Payment, Recharge, SharedInvoice, with_status
 from ledger.payments.actions import confirm_several, record, undo
 from tests import factories
 from tests.ledger.pages import of, row_of
@@ -185,3 +185,55 @@ def test_an_invoice_that_waits_for_a_closed_school_says_how_to_go_on(seven, stew
 
     with pytest.raises(ValidationError, match="School 107 has closed, so nobody there can agree"):
         actions.issue(invoice, by=steward)
+
+
+def test_a_small_amount_is_paid_only_once_the_recharge_that_carries_it_is(seven, sign_in):
+    small_amounts_wait(seven)
+    small, _, large = [for_one_school(seven, pence) for pence in (100, 100, 10_000)]
+    client = sign_in(seven.organiser)
+
+    def said():
+        (listed,) = with_status(SharedInvoice.objects.filter(pk=small.pk))
+        return listed.status, "All paid" in words(client.get(small.get_absolute_url()))
+
+    assert said() == ("Issued", False)
+    confirm_several([record(large.recharges.get(), reference="J1", by=seven.heads[1])], by=seven.heads[0])
+    assert said() == ("Paid", True)
+
+
+@pytest.fixture
+def of_academy(seven):
+    """An agreed invoice of £1,000 plus VAT, all of which an academy owes."""
+    academy = seven.schools[1]
+    academy.type = "Academy converter"
+    academy.save()
+    return seven.agreed(net_pence=1000_00, vat_pence=200_00, parts={academy: 1})
+
+
+def test_a_school_is_asked_again_if_vat_that_it_reclaims_becomes_cost(seven, of_academy, emails_to):
+    of_academy.net_pence, of_academy.vat_pence = 1200_00, 0
+
+    actions.redraft(
+        of_academy, parts={seven.schools[1]: 1}, payers={seven.schools[0]: (1200_00, 0)}, by=seven.organiser
+    )
+
+    assert "It was £1,000.00 plus £200.00 VAT before" in emails_to(seven.heads[1])[-1].text
+    with pytest.raises(ValidationError, match="Wait until"):
+        actions.issue(of_academy, by=seven.organiser)
+
+
+def test_a_school_is_asked_about_a_correction_that_refunds_a_penny_but_costs_it_more(seven, of_academy):
+    invoice = actions.issue(of_academy, by=seven.organiser)
+
+    correction = correct(invoice, totals=(1199_99, 0), parts={seven.schools[1]: 1}, reason="VAT", by=seven.organiser)
+
+    assert correction.shares.get(school=seven.schools[1]).needs_agreement
+
+
+def test_an_invoice_keeps_the_vat_number_with_which_it_was_issued(seven, of_academy):
+    FinanceSettings.objects.create(school=seven.schools[0], vat_number="GB111")
+    invoice = actions.issue(of_academy, by=seven.organiser)
+
+    FinanceSettings.objects.update(vat_number="GB222")
+
+    assert "VAT registration number: GB111" in on_paper(invoice.recharges.get())

@@ -15,11 +15,12 @@ from ledger import actions as ledger
 from ledger.corrections import actions as corrections
 from ledger.finance.actions import save_settings
 from ledger.funds.actions import enter, open_fund
-from ledger.models import FinanceSettings, Fund, SharedInvoice
+from ledger.models import FinanceSettings, Fund, Share, SharedInvoice
 from ledger.shares import actions as shares
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.pages import submit, words
+from tests.pages import press, submit, words
+from tests.trust.costs import Costs
 
 
 def agreed(cast, *, paid_by, net_pence, by):
@@ -44,6 +45,35 @@ def test_schools_are_asked_again_before_a_fund_pays_more(cast, emails_to):
     assert "Fund pays £9,000.00 of it" in emails_to(cast.sbm)[-1].text
     with pytest.raises(ValidationError, match="Wait until Moss Bank"):
         ledger.issue(invoice, by=cast.organiser)
+
+
+def test_a_school_hears_of_a_cost_that_it_is_said_to_bear_alone_and_can_cancel_it(cast, sign_in, emails_to):
+    organiser, sbm = Costs(sign_in(cast.organiser)), sign_in(cast.sbm)
+    invoice = organiser.record(cast.cluster, {cast.moss_bank: 9000}, cast.moss_bank)
+
+    organiser.post(invoice)
+
+    assert "’s share: £9,000.00" in emails_to(cast.sbm)[-1].text
+    assert "Cancel and credit" in words(sbm.get(invoice.get_absolute_url()))
+    submit(sbm, "ledger:cancel", invoice.pk, reason="We bought nothing")
+    assert SharedInvoice.objects.get(pk=invoice.pk).is_cancelled
+
+
+def test_the_school_that_paid_is_told_its_own_share_which_uses_none_of_its_silence_limit(cast, emails_to):
+    ledger.issue(agreed(cast, paid_by=cast.moss_bank, net_pence=100_00, by=cast.sbm), by=cast.organiser)
+
+    assert "’s share: £50.00" in emails_to(cast.sbm)[-1].text
+    assert not Share.objects.agreed_by_silence()
+
+
+def test_shares_that_changed_after_the_page_was_opened_are_not_issued(cast, sign_in):
+    invoice, client = agreed(cast, paid_by=cast.brook_lane, net_pence=100_00, by=cast.sbm), sign_in(cast.organiser)
+    opened = client.get(reverse("ledger:issue", args=[invoice.pk]))
+    invoice.split, parts = "places", {cast.moss_bank: 1, cast.brook_lane: 99}
+    ledger.redraft(invoice, parts=parts, payers={cast.brook_lane: (100_00, 0)}, by=cast.sbm)
+
+    assert "Someone has just changed this shared invoice" in words(press(client, opened))
+    assert not SharedInvoice.objects.issued()
 
 
 def test_the_school_that_paid_hears_that_its_own_share_has_risen(cast, news_to):
