@@ -18,7 +18,6 @@ from clusters.reorganisations import views as reorganisations
 from clusters.requests import views as requests
 from clusters.schools import views as schools
 from clusters.successions import views as successions
-from clusters.transfers import views as transfers
 
 app_name = "clusters"
 urlpatterns = [
@@ -46,7 +45,6 @@ urlpatterns = [
     path("area/register/<int:pk>/", register.register_run, name="register_run"),
     path("area/successions/<int:pk>/", successions.succession, name="succession"),
     path("reorganised/<slug:code>/", reorganisations.reorganised, name="reorganised"),
-    path("transfers/<int:pk>/", transfers.transfer, name="transfer"),
     path("groups/<slug:slug>/edit/", views.edit_group, name="edit_group"),
     path("groups/<slug:slug>/features/", views.features, name="features"),
     path("groups/<slug:slug>/history/", views.group_history, name="group_history"),

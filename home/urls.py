@@ -43,6 +43,7 @@ urlpatterns = [
     path("meetings/<int:pk>/move/", booking.move, name="move_meeting"),
     path("meetings/<int:pk>/room/", rooms.hold_room, name="hold_room"),
     path("meetings/<int:pk>/cancel/", rooms.cancel_meeting, name="cancel_meeting"),
+    path("transfers/<int:pk>/", reorganising.transfer, name="transfer"),
     path("area/<slug:code>/reorganisation/", reorganising.reorganise, name="reorganise"),
     path("reorganisations/<int:pk>/", reorganising.reorganisation, name="reorganisation"),
     path("reorganisations/<int:pk>/day/", reorganising.move_reorganisation, name="move_reorganisation"),

@@ -300,7 +300,7 @@ def _keep_record(division):
 
 
 def _end(authority, *, followed_by):
-    """Nothing is left at `authority`: its officers have their posts at others, and its register files are with
+    """Nothing is left at `authority`: the posts of its officers and advisers end, and its register files are with
     `followed_by`."""
     today = timezone.localdate()
     Transfer.objects.undecided().filter(to_authority=authority).delete()

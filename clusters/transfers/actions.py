@@ -29,16 +29,19 @@ def ask(schools, *, to, by):
 
 @transaction.atomic
 def agree(transfer, *, by):
-    """Move the school, which stays in its groups, and tell whoever asked. Agreed twice, it moves once. Raises
-    ValidationError once it was declined or has expired."""
+    """Move the school, which stays in its groups, and tell it and whoever asked. Return False if that was done
+    before. Raises ValidationError once it was declined or has expired."""
     transfer = _locked(transfer)
     if transfer.agreed_at:
-        return
+        return False
     _decide(transfer, "agreed_at", by=by)
     # Each council numbers its own schools, so in the new one the old number may be another school's.
     School.objects.filter(pk=transfer.school_id).update(authority=transfer.to_authority, establishment_number="")
     text = f"agreed that {transfer.school} moves from {transfer.from_authority} to {transfer.to_authority}"
     history.record(text, by=by, school=transfer.school, authority=transfer.to_authority, about=transfer)
+    line = f"Its council is now {transfer.to_authority}. It stays in its groups"
+    outbox.tell(line, to=members.leaders_of(transfer.school), about=transfer.school, by=by)
+    return True
 
 
 @transaction.atomic

@@ -69,7 +69,7 @@ class Transfer(models.Model):
         return f"{self.school} to {self.to_authority}"
 
     def get_absolute_url(self):
-        return reverse("clusters:transfer", kwargs={"pk": self.pk})
+        return reverse("transfer", kwargs={"pk": self.pk})
 
     @property
     def last_day(self):

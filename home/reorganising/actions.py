@@ -5,6 +5,7 @@ from django.db import transaction
 from clusters import members
 from clusters.reorganisations import actions as reorganisations
 from clusters.reorganisations import emails
+from clusters.transfers import actions as transfers
 from funding.questions import actions as questions
 from meetings.terms import actions as terms
 from partnerships.notices import actions as notices
@@ -35,3 +36,10 @@ def take_effect(plan):
         emails.done(part, officers=there)
         officers -= there
     emails.ended(division, officers=officers)
+
+
+@transaction.atomic
+def agree_transfer(transfer, *, by):
+    """Move one school to another authority, and to its term dates."""
+    if transfers.agree(transfer, by=by) and not transfer.school.is_closed:
+        terms.change_calendar([transfer.school], old=transfer.from_authority, new=transfer.to_authority)

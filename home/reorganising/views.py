@@ -1,4 +1,4 @@
-"""Plan how an authority splits or merges, agree to it, and see what moves or has moved."""
+"""Plan how an authority splits or merges, agree to it, and see what moves or has moved; let one school move."""
 
 from django.shortcuts import redirect
 
@@ -10,14 +10,17 @@ from clusters.models import (
     Reorganisation,
     ReorganisationPart,
     SchoolInvitation,
+    Transfer,
 )
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
+from clusters.transfers import actions as transfers
 from common import dates
 from common.pages import checksum, form_page
 from common.wording import count, listed
+from home.reorganising.actions import agree_transfer
 from home.reorganising.forms import CouncilForm, DayForm, GroupsForm
 from partnerships.models import Notice
 
@@ -246,5 +249,33 @@ def reorganisation_part(request, part):
         refusal=refusal,
         button="Agree",
         done=f"You agreed for {authority}.",
+        back="home",
+    )
+
+
+@requires(Permission.SCHOOL_TRANSFER, on=Transfer)
+def transfer(request, transfer):
+    """Agree that a school moves to another authority, or keep it."""
+    school, to = transfer.school, transfer.to_authority
+    return form_page(
+        request,
+        None,
+        lambda _: agree_transfer(transfer, by=request.user),
+        title=f"Should {school} move to {to}?",
+        lead=f"{transfer.asked_by} uploaded a register file on {dates.day(transfer.asked_at)} that shows this move.",
+        happens=[
+            f"If you agree, the governance officers of {to} look after the school, and you no longer do",
+            "The school stays in its groups, and takes the new council’s term dates",
+            "Its head teacher and business manager see this in their daily summary",
+            f"You can decide until {dates.day(transfer.last_day)}",
+        ],
+        refusal=transfer.problem,
+        button="Agree",
+        instead=(
+            "Keep the school",
+            lambda _: transfers.decline(transfer, by=request.user),
+            f"{school} stays with {transfer.from_authority}.",
+        ),
+        done=f"{school} belongs to {to} now.",
         back="home",
     )

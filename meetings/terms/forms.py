@@ -102,4 +102,8 @@ class ClosedDaysForm(forms.Form):
             return cleaned
         if over := [day for day in cleaned["closed"] if day < today and day not in cleaned["before"]]:
             self.add_error("closed", f"{dates.day(over[0])} has passed. Check the year")
+            return cleaned
+        # Past days decide what shared staff cost, so they stay as they are, whatever the hidden field says.
+        for name in ("before", "closed"):
+            cleaned[name] = {day: why for day, why in cleaned[name].items() if day >= today}
         return cleaned

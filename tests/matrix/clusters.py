@@ -41,7 +41,7 @@ clusters:start_network            in   -   -    -   no  no  no   no   yes yes   
 clusters:succession               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:successions              in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 take_out                          in   -   -    -   no  no  no   no   no  no    no   no   no    no   no    no  yes
-clusters:transfer                 in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
+transfer                          in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:without_cluster          in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:without_head             in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 """
@@ -80,5 +80,5 @@ def stage(cast):
         "clusters:invite_again@group": in_group.pk,
         "clusters:school_invitation": invitation.pk,
         "clusters:succession": succession.pk,
-        "clusters:transfer": transfer.pk,
+        "transfer": transfer.pk,
     }

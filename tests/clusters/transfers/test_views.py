@@ -83,7 +83,7 @@ def test_an_officer_who_has_left_is_not_told_about_a_transfer(cast, sign_in, new
     colleague = factories.person()
     factories.post(colleague, cast.elsewhere)
     cast.outsider.posts.update(ends_on=timezone.localdate())
-    submit(sign_in(cast.officer), "clusters:transfer", Transfer.objects.get().pk)
+    submit(sign_in(cast.officer), "transfer", Transfer.objects.get().pk)
     assert (bool(news_to(cast.outsider)), bool(news_to(colleague))) == (False, True)
 
 

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from clusters.models import School
 from clusters.permissions.table import Permission
+from clusters.transfers import actions as transfers
 from common.school_days import weekdays
 from home.actions import set_closed_days
 from home.leaving import actions as leaving
@@ -22,7 +23,7 @@ from resources.staff import actions
 from resources.tasks import charge_for_shared_staff
 from tests import factories
 from tests.leaving import person_leaves
-from tests.pages import text
+from tests.pages import press, submit, text
 from tests.resources.helpers import refusal_of
 
 
@@ -436,3 +437,31 @@ def test_the_employer_hears_of_closed_days_for_which_it_is_not_paid(cast, therap
     opened, closed_again = emails_to(cast.lender)
     assert "is open after all" in opened.subject
     assert "pay for a visit:\n\n- Thursday 7 January\n- Thursday 14 January\n" in closed_again.text
+
+
+def test_a_school_that_changes_council_is_not_charged_for_its_old_holidays(cast, add, agree, now, sign_in, news_to):
+    Term.objects.all().delete()
+    for authority, back in (cast.ashworth, "2027-01-11"), (cast.elsewhere, "2027-01-04"):
+        Term.objects.create(authority=authority, first_day="2026-09-01", last_day="2026-12-18")
+        Term.objects.create(authority=authority, first_day=back, last_day="2027-03-25")
+    add(cast.moss_bank)
+    agree()
+    now.move_to(datetime(2027, 2, 2, 9, tzinfo=UTC))
+    transfers.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
+
+    submit(sign_in(cast.officer), "transfer", cast.moss_bank.transfers.get().pk)
+
+    assert f"Its council is now {cast.elsewhere}" in news_to(cast.sbm)[-1]
+    assert charged_in(now, 2) == {str(cast.moss_bank): 342_00}
+
+
+def test_a_forged_form_changes_no_closed_day_of_the_past(cast, now, sign_in):
+    snow = ClosedDay.objects.create(school=cast.moss_bank, day="2027-01-21", reason="Snow")
+    now.move_to(datetime(2027, 2, 2, 9, tzinfo=UTC))
+    client = sign_in(cast.sbm)
+    forged = {"before": "14 January 2027, Ice\n21 January 2027, Snow", "closed": "14 January 2027, Flood"}
+
+    saved = press(client, client.get(reverse("closed_days", args=[cast.moss_bank.pk])), "save", **forged)
+
+    assert saved.redirect_chain
+    assert list(cast.moss_bank.closed_days.all()) == [snow]
