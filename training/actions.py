@@ -115,18 +115,28 @@ def change(course, *, seen, by):
     if free_until and not invoice_of(course):  # a place that is on an invoice is free only once that is changed too
         news += f". You can cancel your places for free until {dates.day(free_until)}, if they haven’t started"
     if course.opened_at and news:
-        costs_more = course.net_pence > before.net_pence or (free_until and course.minimum < before.minimum)
+        costs_more = _is_dearer(course, before) or (free_until and course.minimum < before.minimum)
         emails.changed(course, news, is_urgent=bool(costs_more) and _can_still_cancel(course), by=by)
         places.fill_from_waiting_list(course, by=by)
+    if _is_dearer(course, before) and not invoice_of(course):
+        emails.dearer_after_cancelling(course, by=by)
     return changed
+
+
+def _is_dearer(course, before):
+    """With or without VAT: not every member can reclaim it."""
+    more = course.net_pence - before.net_pence
+    return more > 0 or more + course.vat_pence - before.vat_pence > 0
 
 
 def _free_if_worse(course, before):
     """Let schools keep the last free day of `before`, and cancel free for some days if a place may cost more.
     Returns the last of those days; None if nothing is worse, or if it's too late to cancel."""
     today, free_until = timezone.localdate(), max(course.free_until, before.free_until)
-    needs_fewer = course.minimum < before.minimum and not course.confirmed_at and _is_short(before)
-    if (course.net_pence > before.net_pence or needs_fewer) and _can_still_cancel(course):
+    may_become_short = course.net_pence and today <= before.free_until
+    is_short = not course.confirmed_at and places.is_short(before)
+    needs_fewer = course.minimum < before.minimum and (is_short or may_become_short)
+    if (_is_dearer(course, before) or needs_fewer) and _can_still_cancel(course):
         free_until = max(free_until, last_day_to_cancel(course))
     if free_until == course.free_until or free_until < today or not places.takes_people(course):
         return None
@@ -138,17 +148,6 @@ def _can_still_cancel(course):
     """Whether a session lies ahead, and no school has been asked to agree a share yet."""
     invoice = invoice_of(course)
     return places.takes_people(course) and not (invoice and (invoice.is_asked or invoice.is_issued))
-
-
-def gives_time_to_cancel(course):
-    """Whether confirming `course` now lets schools cancel free for some days. A place that is on an invoice is free
-    only once that is changed too."""
-    return _is_short(course) and places.takes_people(course) and not invoice_of(course)
-
-
-def _is_short(course):
-    """Whether a place costs more than schools were told it would at most."""
-    return bool(course.net_pence) and course.places.paid().count() < course.minimum
 
 
 @transaction.atomic
@@ -171,11 +170,11 @@ def confirm(course, *, by):
     course.save()
     places.put_into_only_session(course)
     _record(f"confirmed “{course}”", course, by=by)
-    is_short, free_until = _is_short(course), None
+    is_short, free_until = places.is_short(course), None
     if is_short and _can_still_cancel(course):
         last_day = last_day_to_cancel(course)
         course.places.held().keep_free_until(last_day)
-        free_until = max(course.free_until, last_day) if gives_time_to_cancel(course) else None
+        free_until = max(course.free_until, last_day) if places.gives_time_to_cancel(course) else None
     emails.confirmed(course, is_short=is_short, free_until=free_until, by=by)
     return course
 

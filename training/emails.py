@@ -50,6 +50,12 @@ def changed(course, news, *, is_urgent, by):
         outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
+def dearer_after_cancelling(course, *, by):
+    """Schools that still pay for a place, in their summary."""
+    line = f"The whole course now costs {course.expected_price}. Your school still pays for a place it cancelled late"
+    outbox.tell(line, to=_who_books_for(course.places.filter(still_pays=True)), about=course, must_act=True, by=by)
+
+
 def confirmed(course, *, is_short=False, free_until=None, by):
     """Each school is told its places and names who comes. The people named are told when and where. If it `is_short`
     of people, schools may be able to cancel `free_until` a day."""

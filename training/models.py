@@ -16,6 +16,7 @@ from clusters.permissions.scope import BELONGING, Scope, ScopedQuerySet
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission, Role
 from common import dates
 from common.money import LARGEST, pounds
+from common.pages import checksum
 from common.search import searched
 from common.wording import count, listed
 from training.events.models import Event, ProgrammeItem
@@ -239,6 +240,8 @@ class Course(models.Model):
     version = models.PositiveIntegerField(default=1, editable=False)
     words = searched("description", "provider", "award", title="title")
 
+    session_times = ()  # until `take_numbers_from`
+
     objects = CourseQuerySet.as_manager()
 
     class Meta:
@@ -320,7 +323,8 @@ class Course(models.Model):
         """The same as `with_numbers()` where all its `sessions` and `places` are at hand; the places get theirs too."""
         self.held, self.waiting = (sum(getattr(place, name) for place in places) for name in ("is_held", "is_waiting"))
         self.has_places_without_session = any(place.is_held and not place.session_id for place in places)
-        self.begins_at = min((session.starts_at for session in sessions), default=None)
+        self.session_times = sorted(session.starts_at for session in sessions)
+        self.begins_at = min(self.session_times, default=None)
         self.ends_at = max((session.ends_at for session in sessions), default=None)
         self.have_all_begun = bool(sessions) and all(session.has_begun for session in sessions)
         by_id = {session.pk: session for session in sessions}
@@ -342,7 +346,8 @@ class Course(models.Model):
     @property
     def price_and_terms(self):
         """What mustn't change while someone has a page open on which they take places."""
-        return f"{self.expected_price} {self.minimum} {self.maximum} {self.free_until} {self.begins_at}"
+        numbers = self.expected_price, self.minimum, self.maximum
+        return checksum(*numbers, self.terms_of_cancelling, self.begins_at, *self.session_times)
 
     @property
     def terms_of_cancelling(self):

@@ -34,6 +34,7 @@ from training.forms import (
     SessionForm,
 )
 from training.models import Course, Feedback, Session, Swap
+from training.places.actions import gives_time_to_cancel
 from training.places.forms import NamesForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of, schools_that_send
@@ -238,7 +239,7 @@ def confirm(request, course):
     if course.missing:
         price = course.pence_per_place and f" A place costs {pounds(course.pence_per_place)} if nobody else comes."
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
-        free = actions.gives_time_to_cancel(course) and " Schools get three school days to cancel for free."
+        free = gives_time_to_cancel(course) and " Schools get three school days to cancel for free."
         warnings = [f"{short}{price or ''}{free or ''}"]
     return form_page(
         request,

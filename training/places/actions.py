@@ -17,6 +17,7 @@ from clusters import history
 from clusters.models import Post, School
 from common import constraints, dates, editing
 from common.wording import count
+from training.costs.actions import invoice_of
 from training.models import Course, Session
 from training.places import emails
 from training.places.models import Place, last_day_to_cancel
@@ -194,7 +195,17 @@ def cancel(place, *, by):
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)
     if before.is_held and not place.still_pays:
         emails.changed_since_shared(course, f"{place.school} {what}", by=by)
+        if course.confirmed_at and not is_taken and not pays_again and gives_time_to_cancel(course):
+            _let_others_cancel(course, place.school)
     return place
+
+
+def _let_others_cancel(course, school):
+    """`school` has left a confirmed `course` short of its minimum, so the others can cancel free for some days."""
+    others = course.places.held().exclude(school=school).exclude(session__starts_at__lte=timezone.now())
+    last_day = last_day_to_cancel(course)
+    others.keep_free_until(last_day)
+    emails.fell_short(course, {place.school for place in others.by_school()}, max(last_day, course.free_until))
 
 
 def cancel_with_school(place):
@@ -334,3 +345,14 @@ def _stop_charging(course, taken):
 
 def _record(text, course, school=None, *, by):
     history.record(text, by=by, group=course.group, school=school, about=course)
+
+
+def gives_time_to_cancel(course):
+    """Whether `course`, once confirmed, has so few people that schools can cancel free for some days. A place that is
+    on an invoice is free only once that is changed too."""
+    return is_short(course) and takes_people(course) and not invoice_of(course)
+
+
+def is_short(course):
+    """Whether a place costs more than schools were told it would at most."""
+    return bool(course.net_pence) and course.places.paid().count() < course.minimum

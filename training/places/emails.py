@@ -17,6 +17,13 @@ def reserved(course, school, what, *, by):
     outbox.tell(f"{by} {what} for {school}", to=members.budget_holders([school]), about=course, by=by)
 
 
+def fell_short(course, schools, free_until):
+    """`schools`, whose places now cost more than planned, in their summary."""
+    line = "It now has fewer people than its minimum, so each place costs more than planned. "
+    line += f"You can cancel for free until {dates.day(free_until)}"
+    outbox.tell(line, to=who_books(schools), about=course, must_act=True)
+
+
 def moved_up(course, places):
     """Schools that waited and have a place now, and people who waited for their own. Answers go to an organiser, not to
     the school that made room."""

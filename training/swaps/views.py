@@ -123,5 +123,6 @@ def _who_pays(place, before, after):
     if not course.held:
         return ""  # the place was cancelled, which the page says
     if invoice_of(course):
-        return f"The cost has already been shared, so {before} still pays for it"
-    return f"{after} pay{'' if after == 'They' else 's'} for it: {pounds(course.pence_per_place)} as things stand today"
+        return f"The cost has already been shared, so {before} still pays for it unless the shared invoice is changed"
+    pays = f"{after} pay{'' if after == 'They' else 's'} for it: {pounds(course.pence_per_place)} as things stand today"
+    return f"{pays}. The whole course costs {course.expected_price}"

@@ -1,0 +1,96 @@
+"""No school is held to a course that has become dearer without hearing of it."""
+
+import pytest
+from django.urls import reverse
+
+from tests.pages import press, words
+from tests.training.changing import change, change_session, fresh
+from tests.training.conftest import course, draft, now, on, opened, reserve
+from training import actions as courses
+from training.places import actions as places
+from training.swaps import actions as swaps
+
+__all__ = ["course", "draft", "now", "on", "opened", "reserve"]
+
+LAST_FREE_DAY, TOO_LATE = "2026-12-11T16:00Z", "2026-12-14T09:00Z"
+
+
+def test_added_vat_gives_time_to_cancel(cast, opened, on, now):
+    course = opened(on(), vat_pence=0)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    now.move_to(TOO_LATE)
+
+    change(course, by=cast.organiser, vat_pence=250_00)
+
+    assert not places.cancel(place, by=cast.sbm).still_pays
+
+
+def test_a_school_that_cancelled_late_hears_of_a_higher_price(cast, course, reserve, now, news_to):
+    (place,) = reserve(cast.moss_bank)
+    now.move_to(TOO_LATE)
+    places.cancel(place, by=cast.sbm)
+
+    change(course, by=cast.organiser, net_pence=5000_00)
+
+    assert "The whole course now costs £5,000.00" in news_to(cast.sbm)[-1]
+
+
+@pytest.fixture
+def just_enough(cast, opened, on, now):
+    """(course, Moss Bank's place, Brook Lane's two) on the last free day, with a minimum of three."""
+    course = opened(on(), minimum=3)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    others = places.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    now.move_to(LAST_FREE_DAY)
+    return course, place, others
+
+
+def test_a_confirmed_course_that_falls_short_gives_the_other_schools_time_to_cancel(cast, just_enough, now, news_to):
+    course, place, (first, second) = just_enough
+    courses.confirm(course, by=cast.organiser)
+
+    places.cancel(first, by=cast.organiser)
+
+    assert "You can cancel for free until Wednesday 16 December" in news_to(cast.sbm)[-1]
+    now.move_to(TOO_LATE)
+    assert (fresh(place).is_free_to_cancel, fresh(second).is_free_to_cancel) == (True, False)
+
+
+def test_a_lower_minimum_gives_time_to_cancel_while_others_can_still_leave(cast, just_enough, now):
+    course, place, _ = just_enough
+
+    change(course, by=cast.organiser, minimum=1)
+
+    now.move_to(TOO_LATE)
+    assert fresh(place).is_free_to_cancel
+
+
+def test_an_old_page_reserves_no_place_in_a_session_that_has_moved(cast, sign_in, opened, on):
+    course, client = opened(on(14), on(21), on(28)), sign_in(cast.sbm)
+    session, old = course.sessions.order_by("starts_at")[1], client.get(reverse("training:reserve", args=[course.pk]))
+
+    change_session(session, by=cast.organiser, starts_at=on(22).starts_at, ends_at=on(22).ends_at)
+
+    assert "have just changed" in words(press(client, old, number=1, session=session.pk))
+    assert not course.places.exists()
+
+
+def test_an_old_page_reserves_no_place_once_cancelling_is_no_longer_free(cast, sign_in, course, now):
+    now.move_to("2026-12-11T23:55Z")
+    client = sign_in(cast.sbm)
+    old = client.get(reverse("training:reserve", args=[course.pk]))
+
+    now.move_to("2026-12-12T00:05Z")
+
+    assert "It’s too late to cancel for free" in words(press(client, old, number=1))
+    assert not course.places.exists()
+
+
+def test_an_old_page_takes_over_no_place_whose_vat_has_become_cost(cast, sign_in, course, reserve):
+    (place,), client = reserve(cast.brook_lane), sign_in(cast.sbm)
+    old = client.get(swaps.offer(place, cast.moss_bank, by=cast.organiser).get_absolute_url())
+
+    change(course, by=cast.organiser, net_pence=1500_00, vat_pence=0)
+    press(client, old)
+
+    assert fresh(place).school == cast.brook_lane
