@@ -26,7 +26,7 @@ NOT_CHARGED_YET = timedelta(days=40)
 @transaction.atomic
 def set_terms(authority, terms, *, by):
     """Let `terms` take the place of what is saved for their school years. Other years stay. If that changes days to
-    come, those who plan for the schools are told."""
+    come, or days that aren't charged yet, those who plan for the schools are told."""
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
     new, gone = changes(authority, terms)
     for term in gone:
@@ -41,12 +41,12 @@ def set_terms(authority, terms, *, by):
         history.record(f"changed the term dates: {told}", by=by, authority=authority)
 
 
-def changed_days(new, gone):
-    """(days to come that were in term and no longer are, those that now are) if the terms `new` replace those `gone`.
-    A school year that had no terms is left out: nobody has relied on it."""
-    years, today = {term.school_year for term in gone}, timezone.localdate()
+def changed_days(new, gone, *, back=NOT_CHARGED_YET):
+    """(days that were in term and no longer are, those that now are) if the terms `new` replace those `gone`, from as
+    far `back` as that. A school year that had no terms is left out: nobody has relied on it."""
+    years, first = {term.school_year for term in gone}, timezone.localdate() - back
     was, now = (
-        {day for term in terms if term.school_year in years for day in weekdays(*term.days) if day >= today}
+        {day for term in terms if term.school_year in years for day in weekdays(*term.days) if day >= first}
         for terms in (gone, new)
     )
     return was - now, now - was
@@ -98,7 +98,7 @@ def change_calendar(schools, *, old, new):
     past = {day: why for day, why in holidays[old.pk].items() if day < today and day not in holidays[new.pk]}
     days = [ClosedDay(school=school, day=day, reason=why) for school in schools for day, why in past.items()]
     ClosedDay.objects.bulk_create(days, ignore_conflicts=True)
-    if line := _line_about(changed_days(new.terms.all(), old.terms.all()), new):
+    if line := _line_about(changed_days(new.terms.all(), old.terms.all(), back=timedelta()), new):
         outbox.tell(line, to=members.budget_holders(schools), about=new, url=reverse("dates"))
 
 

@@ -2,6 +2,7 @@
 
 import copy
 
+from django.core.exceptions import ValidationError
 from django.shortcuts import render
 from django.utils import timezone
 
@@ -12,7 +13,7 @@ from common import dates, school_days
 from common.facts import facts
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import HAS_CHANGED, checksum, form_page
+from common.pages import HAS_CHANGED, checksum, form_page, typed
 from common.pagination import page_of
 from meetings.models import Decision
 from meetings.terms import closures
@@ -54,12 +55,20 @@ def booking_page(request, resource):
     def check(form):
         actions.check(booking)
         weeks = weekly.weeks(booking, form.cleaned_data["until"])
-        return weeks and _weekly(booking, weeks)
+        return weeks and _weekly(booking, weeks) | {"typed": [*typed(form), ("free_days", " ".join(_free_days(weeks)))]}
+
+    def book(form):
+        until, checked = form.cleaned_data["until"], request.POST.get("free_days")
+        if checked is not None and not set(_free_days(weekly.weeks(booking, until))) <= set(checked.split()):
+            raise ValidationError(
+                "More weeks have just become free, so nothing is booked yet. Please check them again."
+            )
+        return actions.book(booking, until=until, by=request.user)
 
     return form_page(
         request,
         form,
-        lambda form: actions.book(booking, until=form.cleaned_data["until"], by=request.user),
+        book,
         title=str(resource),
         adds="a booking",
         button=f"Ask {resource.owner.short_name}" if booking.needs_approval else "Book it",
@@ -86,6 +95,10 @@ def _first_day(resource, schools, asked, known):
     first = asked or max(timezone.localdate() + times.DAY, dates.in_london(times.earliest(resource)).date())
     closed = closures.by_school(schools, first - 6 * times.DAY, first + closures.LONGEST_HOLIDAYS, known=known)
     return asked or school_days.after(first - times.DAY, 1, closed=closed[schools[0].pk]), closed
+
+
+def _free_days(weeks):
+    return [f"{each.starts_at:%Y-%m-%d}" for each, why_not in weeks if not why_not]
 
 
 def _weekly(booking, weeks):

@@ -43,9 +43,9 @@ def change(contract, *, seen, lowers_prices=False, by):
     one. They are told of that, and of an earlier last day.
 
     Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError for a later last day
-    once schools are in it: they would owe its price for longer than they agreed."""
+    once schools have joined: they would owe its price for longer than they agreed."""
     before = editing.claim(contract, seen=seen)
-    if contract.ends_on > before.ends_on and contract.members.not_ended().exists():
+    if contract.ends_on > before.ends_on and contract.members.exists():
         until = dates.day(before.last_day)
         raise ValidationError(
             f"The schools in it have agreed to pay until {until}. Record a new contract for the time after that."

@@ -175,8 +175,7 @@ def join_contract(request, contract):
                 ("Alone", f"{pounds(member.alone_pence)} a year"),
                 ("Together", f"{pounds(member.together_pence)} a year"),
                 ("Saves", f"{pounds(member.saving_pence)} a year"),
-                *([("VAT", f"{contract.vat_percent}% is added")] if contract.vat_percent else []),
-                *((fact.label, fact.value) for fact in facts(contract) if fact.name in BINDING),
+                *_binding(contract),
             ],
             "warnings": [JOINS_LATE] if member.starts_on > contract.starts_on else [],
             "happens": [LEAVING_EARLY.format(dates.day(contract.last_day))],
@@ -194,6 +193,12 @@ def join_contract(request, contract):
         done=lambda _: f"{member.school} is in the contract.",
         back=contract,
     )
+
+
+def _binding(contract):
+    """Rows with what a school agrees to besides its price."""
+    vat = [("VAT", f"{contract.vat_percent}% is added")] if contract.vat_percent else []
+    return [*vat, *((fact.label, fact.value) for fact in facts(contract) if fact.name in BINDING)]
 
 
 @requires(Permission.CONTRACT_LEAVE, on=ContractMember)
@@ -239,6 +244,7 @@ def stay_in_contract(request, member):
         None,
         lambda _: actions.stay(member, by=request.user),
         title=f"Stay in “{contract}”?",
+        rows=_binding(contract),
         happens=[
             f"{member.school} stays until {dates.day(contract.last_day)}, at {pounds(member.together_pence)} a year",
             "The group’s organisers will see this in their daily summary",

@@ -161,12 +161,6 @@ class LastDayForm(forms.Form):
     last_day = DateField(label="Last day", initial=timezone.localdate, help_text="For example, 31 3 2027")
 
 
-class AgreeForm(forms.Form):
-    """Carries when the school was asked, so that nobody agrees to a timetable that they haven't read."""
-
-    asked_at = forms.CharField(required=False, widget=forms.HiddenInput)
-
-
 class AwayForm(PeriodForm):
     """Days on which someone doesn't come, as one of `schools` says. Only the employer says who covers."""
 

@@ -21,7 +21,7 @@ from resources.models import Absence, SharedPerson, SharingSchool, WeeklyTime
 from resources.prices import amount
 from resources.schools import own_schools, schools_that_share
 from resources.staff import actions
-from resources.staff.forms import AgreeForm, AwayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
+from resources.staff.forms import AwayForm, LastDayForm, PriceForm, ShareForm, WeeklyTimeForm
 from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
 COMING_UP = 8
@@ -184,8 +184,8 @@ def agree_to_share(request, sharing):
     months = [(f"{month:%B %Y}", str(total)) for month, total in coming_months(shared, sharing).items()]
     return form_page(
         request,
-        AgreeForm(request.POST or None, initial={"asked_at": asked_at}),
-        lambda form: actions.agree(sharing, **form.cleaned_data, by=request.user),
+        None,
+        lambda _: actions.agree(sharing, asked_at=asked_at, by=request.user),
         title=f"Will {sharing.school.short_name} share {shared.name}?",
         lead=f"{shared.job_title}, employed by {shared.employer}, until {dates.day(shared.last_day)}.",
         rows=[*_why(shared, sharing), *([] if shared.is_free else months)],

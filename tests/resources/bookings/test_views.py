@@ -14,7 +14,7 @@ from resources import actions as resources
 from resources.bookings import actions
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import confirm, hidden, queries, send, text
+from tests.pages import confirm, day_in, hidden, queries, send, text, words
 from tests.resources.helpers import at, boxes, page
 
 TIME = boxes("date", "14 1 2027") | {"start": "10am", "end": "midday"}
@@ -222,3 +222,16 @@ def test_a_warning_about_papers_does_not_remove_that_the_school_is_open_after_al
     r = Resource.objects.get(pk=minibus.pk)
     resources.change(r, groups=[cast.cluster], gates={"insurance": date(2026, 12, 31)}, seen=r.version, by=cast.lender)
     assert [line for line in news_to(cast.sbm) if "open that day after all" in line]
+
+
+def test_no_more_weeks_are_booked_than_were_checked(cast, sign_in, share, third):
+    bus, client, until = share(needs_approval=False), sign_in(cast.sbm), date(2027, 2, 11)
+    other = Booking(resource=bus, school=cast.ferndale, purpose="Choir", starts_at=at(21, 10), ends_at=at(21, 12))
+    actions.book(other, until=until, by=third)
+    typed = {"date": "2027-01-07", "start": "10am", "end": "midday", "purpose": "Swimming", **day_in("until", until)}
+    checked = send(client, bus.get_absolute_url(), **typed)
+
+    actions.cancel(other, reason="No choir", later_too=True, by=third)
+
+    assert "More weeks have just become free" in words(confirm(client, checked))
+    assert not Booking.objects.filter(school=cast.moss_bank)

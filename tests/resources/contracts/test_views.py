@@ -5,6 +5,7 @@ from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from clusters.models import HistoryLine
 from ledger.models import SharedInvoice
@@ -12,7 +13,7 @@ from resources import tasks
 from resources.contracts import actions
 from resources.models import Contract
 from tests import factories
-from tests.pages import confirm, day_in, hidden, queries, send, submit, text, words
+from tests.pages import confirm, day_in, hidden, press, queries, send, submit, text, words
 from tests.resources.helpers import boxes, page
 
 TYPED = {
@@ -211,3 +212,32 @@ def test_a_contract_that_ends_early_doesnt_count_a_school_that_was_to_join_later
 
     assert (shown["members"], shown["saving"]) == ([member], 30_000)
     assert Contract.objects.with_totals().get().member_count == 1
+
+
+def test_a_contract_is_not_made_longer_after_its_schools_have_left(cast, sign_in, contract, member, now):
+    actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
+    now.move_to("2026-12-01T09:00Z")
+    longer = day_in("last_day", date(2030, 8, 31))
+
+    refused = submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, **longer)
+
+    assert "Record a new contract" in words(refused)
+
+
+def test_schools_hear_of_a_changed_note(cast, sign_in, contract, member, told):
+    told()
+
+    submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, note="Plus £400 to set up")
+
+    assert cast.sbm.email in told()
+
+
+def test_an_old_page_keeps_no_school_in_a_contract_that_now_has_vat(cast, sign_in, contract, member):
+    actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
+    client = sign_in(cast.sbm)
+    old = client.get(reverse("resources:stay_in_contract", args=[member.pk]))
+
+    submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, vat_percent=20)
+
+    assert "20% is added" in words(press(client, old))
+    assert contract.members.get().ends_on

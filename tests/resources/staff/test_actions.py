@@ -14,6 +14,7 @@ from common.school_days import weekdays
 from home.actions import set_closed_days
 from home.leaving import actions as leaving
 from ledger.models import Recharge, SharedInvoice
+from meetings.terms.actions import set_terms
 from meetings.terms.models import ClosedDay, Term
 from outbox.models import Email
 from resources import tasks
@@ -465,3 +466,25 @@ def test_a_forged_form_changes_no_closed_day_of_the_past(cast, now, sign_in):
 
     assert saved.redirect_chain
     assert list(cast.moss_bank.closed_days.all()) == [snow]
+
+
+def test_schools_hear_of_other_term_dates_for_a_month_that_is_not_charged_yet(cast, now, news_to):
+    now.move_to(datetime(2027, 2, 1, 9, tzinfo=UTC))
+
+    for day in 11, 4:
+        set_terms(cast.ashworth, [Term(first_day=date(2027, 1, day), last_day=date(2027, 3, 25))], by=cast.officer)
+
+    assert "4 to 8 January, now in term" in news_to(cast.sbm)[-1]
+
+
+def test_a_school_that_is_shown_a_new_price_agrees_with_its_next_press(cast, sign_in, therapist, add):
+    add(cast.moss_bank)
+    sharing, client = actions.ask(therapist, by=cast.lender).schools.get(), sign_in(cast.sbm)
+    old = client.get(reverse("resources:agree_to_share", args=[sharing.pk]))
+    actions.change_price(therapist, rate_pence=50_00, vat_percent=None, by=cast.lender)
+    actions.ask(therapist, by=cast.lender)
+
+    new = press(client, old)
+    assert not therapist.schools.get().agreed_at
+    press(client, new)
+    assert therapist.schools.get().agreed_at
