@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from clusters.permissions.roles import roles_of
+from clusters.permissions.roles import MAY_ANSWER, roles_of
 from clusters.permissions.table import Permission
 from meetings.answers.questions import answers_to, questions_for
 from meetings.models import Decision, Meeting
@@ -33,11 +33,12 @@ def members_page_of(partnership, user):
     memberships, year = list(partnership.memberships.current().with_members()), years.year_of()
     roles = roles_of(user)
     own = roles.seats.get(partnership.pk, set()) | roles.budgets.get(partnership.pk, set())
+    answers_for = [school for school in own if roles.jobs[school] & MAY_ANSWER]
     page = {
         "group": partnership,
         "memberships": memberships,
         "own": [each.school for each in memberships if each.school_id in own],
-        "audit": partnership.audits.open().not_answered_by(own).first() if own else None,
+        "audit": partnership.audits.open().not_answered_by(answers_for).first() if answers_for else None,
         "school_year": years.label(year),
         "priorities": partnership.priorities.of_year(year).in_order(),
         "managed": partnership.manages.active(),

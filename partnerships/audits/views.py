@@ -36,7 +36,7 @@ def audit(request, audit):
     themes = [] if audit.is_open or is_hidden else list(audit.themes.ranked())
     context = {
         "audit": audit,
-        "mine": [(school, answers.get(school)) for school in members.schools_spoken_for(request.user, audit.group)],
+        "mine": [(school, answers.get(school)) for school in members.schools_answered_for(request.user, audit.group)],
         "answers": answers.values(),
         "answered": f"{len(asked & answers.keys())} of {in_number(asked)}",
         "is_hidden": is_hidden,
@@ -96,7 +96,7 @@ def _closed_schools(form, group):
 @requires(Permission.AUDIT_ANSWER, on=NeedsAudit)
 def answer_audit(request, audit):
     """Answer for one's school; for one of several, ?school= says which."""
-    schools, pk = members.schools_spoken_for(request.user, audit.group), request.GET.get("school")
+    schools, pk = members.schools_answered_for(request.user, audit.group), request.GET.get("school")
     chosen = [school for school in schools if str(school.pk) == pk or (len(schools) == 1 and not pk)]
     if not chosen:
         raise Http404

@@ -146,3 +146,11 @@ def test_an_audit_in_summer_or_early_autumn_is_for_the_year_from_that_september(
     with time_machine.travel(f"{day}T09:00Z"):
         lead.force_login(user)
         assert lead.get(page("open_audit")).context["form"]["year"].value() == 2027
+
+
+def test_a_governor_neither_reads_nor_changes_what_the_head_teacher_answered(cast, open_audit, sign_in):
+    audit, governor = open_audit(group=cast.governors), sign_in(cast.governor)
+    form = reverse("partnerships:answer_audit", args=[audit.pk])
+
+    assert (sign_in(cast.member).get(form).status_code, governor.get(form).status_code) == (200, 404)
+    assert form not in text(governor.get(audit.get_absolute_url()))
