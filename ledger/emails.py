@@ -93,9 +93,15 @@ def _no_longer_shares(school, invoice):
 
 
 def issued(invoice, shares, recharges, *, by):
-    """Each school that shares the invoice, or is paid for it, learns what it does next."""
+    """Each school that shares the invoice, or is paid for it, learns what it does next. Of the month's automatic
+    recharges (`by` is None), the lender reads in its summary: it may have lent to many schools."""
+    told = _by_school(shares, recharges)
+    lenders = [] if by else [school for school, own in told.items() if not own["share"]]
+    for school, leaders in members.budget_holders_by_school(lenders):
+        for step in told.pop(school)["steps"]:
+            outbox.tell(step, to=leaders, about=invoice, must_act=True)
     is_backdated = invoice.posting_on != timezone.localdate()
-    _send("issued", invoice, _by_school(shares, recharges), by=by, is_backdated=is_backdated)
+    _send("issued", invoice, told, by=by, is_backdated=is_backdated)
 
 
 def cancelled(invoice, mirror, shares, recharges, *, by):

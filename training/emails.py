@@ -1,6 +1,8 @@
 """Who is told what about courses and sessions: the head teachers and business managers of the schools, those who run
 the course, and the people who come."""
 
+from collections import defaultdict
+
 from clusters import members
 from clusters.models import School
 from clusters.permissions.people import people_with
@@ -65,23 +67,27 @@ def confirmed(course, *, is_short=False, free_until=None, by):
         line += ". Fewer places were booked than the minimum, so each costs more than planned" if is_short else ""
         outbox.tell(line, to=_who_books_for(course.places.held()), about=course, must_act=is_short, by=by)
         return
+    schools_of = defaultdict(list)
     for school in dict.fromkeys(place.school for place in places):
-        theirs = [place for place in places if place.school == school]
-        _send(
-            "confirmed",
-            course,
-            who_books([school]),
-            by=by,
-            include_by=True,
-            attachments=_notes(course, theirs),
-            school=school,
-            is_short=is_short,
-            free_until=free_until,
-            places=[place for place in theirs if place.is_held],
-            waits=sum(place.is_waiting for place in theirs),
-        )
+        for person in who_books([school]):
+            schools_of[person].append(school)
+
+    def own(person):
+        theirs = [place for place in places if place.school in schools_of[person]]
+        return {
+            "schools": [_places_of(each, theirs) for each in schools_of[person]],
+            "attachments": _notes(course, theirs),
+        }
+
+    _send("confirmed", course, schools_of, by=by, include_by=True, each=own, is_short=is_short, free_until=free_until)
     for place in places:
         invite(place, by=by)
+
+
+def _places_of(school, places):
+    """(`school`, those of `places` that it holds, for how many it waits)."""
+    own = [place for place in places if place.school == school]
+    return school, [place for place in own if place.is_held], sum(place.is_waiting for place in own)
 
 
 def cancelled(course, *, by):

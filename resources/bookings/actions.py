@@ -133,9 +133,11 @@ def warn_of_closure(resource):
 
 def warn_of_closed_days(school, closed, *, by):
     """Tell the schools that have booked something of `school` for a day on which it's closed now: {day: why}."""
-    for booking in Booking.objects.of_others_on(closed, school):
-        why = closed[dates.in_london(booking.starts_at).date()]
-        emails.closed_that_day(booking, why, by=by)
+    together = defaultdict(list)
+    for booking in Booking.objects.of_others_on(closed, school).order_by("starts_at"):
+        together[booking.resource_id, booking.school_id, booking.booked_by_id].append(booking)
+    for bookings in together.values():
+        emails.closed_those_days(bookings, closed[dates.in_london(bookings[0].starts_at).date()], by=by)
 
 
 def tell_of_open_days(school, days, *, by):

@@ -75,10 +75,12 @@ def send(booking, news, *, weeks=(), before="", by):
     outbox.tell(f"{news} for {booking.school}, {booking.when}{more}", to=others, about=booking.resource, by=by)
 
 
-def closed_that_day(booking, why, *, by):
-    """The owner is closed on the day of `booking`."""
-    _in_doubt(booking, f"{booking.resource.owner} is closed that day: {why}.", by=by)
-    outbox.take_back(OPEN_AFTER_ALL.format(booking.resource.owner), about=booking)
+def closed_those_days(bookings, why, *, by):
+    """The owner is closed on the days of `bookings`, which one person made of one thing: one email for them all."""
+    first, *later = bookings
+    _in_doubt(first, f"{first.resource.owner} is closed that day: {why}.", later=later, by=by)
+    for booking in bookings:
+        outbox.take_back(OPEN_AFTER_ALL.format(first.resource.owner), about=booking)
 
 
 def owner_closes(bookings):

@@ -1,7 +1,10 @@
 """A school that is closed tells those who have booked something of it."""
 
+from datetime import date
+
 from django.urls import reverse
 
+from home.actions import set_closed_days
 from meetings import actions as meetings
 from meetings.models import Meeting
 from resources.bookings import actions as bookings
@@ -47,3 +50,16 @@ def test_meetings_on_a_day_that_is_closed_now_are_named(cast, sign_in):
 
     assert "Still booked: Moderation (Thursday 14 January)." in first
     assert "Still booked" not in second
+
+
+def test_one_email_names_all_the_closed_days_of_a_weekly_booking(cast, emails_to):
+    hall = Resource.objects.create(owner=cast.brook_lane, kind="room", name="Hall", offered_by=cast.organiser)
+    hall.shared_with.add(cast.cluster)
+    first = Booking(resource=hall, school=cast.moss_bank, purpose="Choir", starts_at=at(14, 9), ends_at=at(14, 11))
+    bookings.book(first, until=date(2027, 1, 28), by=cast.sbm)
+    before = len(emails_to(cast.sbm))
+
+    set_closed_days(cast.brook_lane, {date(2027, 1, day): "INSET" for day in (14, 28)}, by=cast.lender)
+
+    (email,) = emails_to(cast.sbm)[before:]
+    assert "This also affects your later booking: Thursday 28 January" in email.text

@@ -368,3 +368,15 @@ def test_twenty_one_schools_fill_three_sessions_with_two_places_each(cast, opene
     for place in late:
         name(place, session=third, typed_name="Caretaker", by=cast.officer)
     assert [session.places.count() for session in (first, second, third)] == [20, 20, 2]
+
+
+def test_whoever_books_for_two_schools_gets_one_confirmation(cast, course, reserve, emails_to):
+    factories.post(cast.sbm, cast.brook_lane, "sbm")
+    for school in cast.moss_bank, cast.brook_lane:
+        reserve(school)
+
+    actions.confirm(course, by=cast.organiser)
+
+    (email,) = [each for each in emails_to(cast.sbm) if each.subject.startswith("Confirmed")]
+    assert email.text.count("has 1 place") == 2
+    assert emails_to(cast.member)[-1].text.count("has 1 place") == 1

@@ -51,17 +51,20 @@ def _tell(line, course, *, to, by):
 
 
 def renewal(qualification):
-    """The holder may work at several schools."""
+    """The holder by email, and each of their schools in its summary: a whole staff may be due on one day."""
     holder, schools = qualification.user, [qualification.school]
     if holder:
         if not holder.posts.not_ended().exists():
             return  # they have left
         schools = School.objects.filter(pk__in=qualification.counts_at(holder.posts.current().exclude(school=None)))
+    line = f"{qualification.holder} must renew {qualification} by {dates.day(qualification.renew_by)}"
+    for school in schools:
+        url = reverse("training:qualifications", args=[school.pk])
+        outbox.tell(line, to=set(who_books([school])) - {holder}, about=school, url=url, must_act=True)
     outbox.send(
         "training/qualifications/emails/renewal",
-        to=[*filter(None, [holder]), *who_books(schools)],
+        to=[holder] if holder else [],
         about=qualification,
-        each=lambda person: {"is_own": person == holder},
         expires_at=datetime.combine(qualification.renew_by, time(), dates.LONDON),
         qualification=qualification,
         days=(qualification.renew_by - timezone.localdate()).days,

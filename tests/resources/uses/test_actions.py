@@ -176,3 +176,15 @@ def test_cover_that_runs_into_the_new_year_counts_there(cast, need, site_manager
     (invoice,) = actions.charge(cast.moss_bank)
 
     assert (invoice.title, invoice.delivered_on) == ("Cover and bookings, May 2027, for Moss Bank", None)
+
+
+def test_the_lender_reads_of_the_months_recharges_in_its_summary(cast, used, now, emails_to, news_to):
+    agree(used, 2, cast.lender, cast.sbm)
+    now.move_to(FEBRUARY)
+    before = emails_to(cast.lender)
+
+    tasks.charge_for_the_month()
+
+    assert emails_to(cast.sbm)[-1].subject.startswith("Recharges issued")
+    assert emails_to(cast.lender) == before
+    assert "pays you £24.00" in news_to(cast.lender)[-1]

@@ -9,12 +9,11 @@ from django.utils import timezone
 from clusters.models import HistoryLine, Qualification
 from home.personal_data.actions import erase
 from home.personal_data.export import data_of
-from outbox.models import Email
 from tests import factories
 from tests.pages import pages_in, press, send, text
 from tests.resources.helpers import boxes
 from training import tasks
-from training.models import Certificate
+from training.models import Certificate, RenewalReminder
 
 AWARDED = {"title": "First aid at work", **boxes("awarded_on", "5 3 2024"), **boxes("renew_by", "7 12 2026")}
 
@@ -35,15 +34,14 @@ def entered(cast, add, sign_in, django_capture_on_commit_callbacks):
 at = pages_in("training")
 
 
-def test_a_school_enters_what_its_staff_have_and_everyone_is_reminded(cast, entered, sign_in):
+def test_a_school_enters_what_its_staff_have_and_everyone_is_reminded(cast, entered, sign_in, told):
     shown = text(sign_in(cast.member).get(reverse("training:qualifications", args=[cast.moss_bank.pk])))
     tasks.remind()
 
     assert "Number 4711" in shown
     assert "Certificate (TXT)" in shown
     assert HistoryLine.objects.get().text == f"recorded a qualification of {cast.site_manager}"
-    reminded = Email.objects.filter(template="training/qualifications/emails/renewal")
-    assert {email.recipient for email in reminded} == {cast.site_manager, cast.sbm, cast.member}
+    assert set(told()) == {cast.site_manager.email, cast.sbm.email, cast.member.email}
 
 
 def test_someone_without_an_account_is_known_by_name(cast, add, sign_in):
@@ -112,7 +110,7 @@ def test_a_renewed_one_replaces_the_old(cast, entered, add, sign_in):
     shown = text(client.get(reverse("training:qualifications", args=[cast.moss_bank.pk])))
     assert "7 December 2029" in shown
     assert "7 December 2026" not in shown
-    assert not Email.objects.filter(template="training/qualifications/emails/renewal").exists()
+    assert not RenewalReminder.objects.exists()
 
 
 def test_people_download_the_address_of_their_certificate_and_it_goes_when_they_are_erased(

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Qualification
-from outbox.models import Email
+from outbox.models import Email, News
 from tests import factories
 from tests.pages import text
 from tests.together import at_once
@@ -34,12 +34,13 @@ def qualified(cast):
 
 @pytest.fixture
 def reminded(cast):
-    """Who was reminded to renew something, in order."""
+    """Who was reminded to renew something, by email or in their summary."""
     names = {cast.member.email: "head", cast.sbm.email: "sbm", cast.organiser.email: "organiser"}
 
     def found():
         emails = Email.objects.filter(template="training/qualifications/emails/renewal").order_by("pk")
-        return sorted(names.get(email.address, "holder") for email in emails)
+        addresses = [email.address for email in emails] + [news.reader.email for news in News.objects.all()]
+        return sorted(names.get(address, "holder") for address in addresses)
 
     return found
 
@@ -54,14 +55,15 @@ def test_holder_and_school_are_reminded_60_and_14_days_ahead(qualified, reminded
         assert reminded() == sorted(["head", "holder", "sbm"] * rounds)
 
 
-def test_a_reminder_says_when_it_runs_out(cast, qualified, emails_to):
+def test_a_reminder_says_when_it_runs_out(cast, qualified, emails_to, news_to):
     qualified(14)
 
     tasks.remind()
 
-    mine, (theirs,) = emails_to(cast.site_manager)[0], emails_to(cast.sbm)
+    mine, (theirs,) = emails_to(cast.site_manager)[0], news_to(cast.sbm)
     assert "Your qualification runs out in 14 days, on Monday 7 December 2026." in mine.text
-    assert theirs.subject == f"Renew by 7 December 2026: First aid, {cast.site_manager}"
+    assert theirs.endswith(f"{cast.site_manager} must renew First aid by Monday 7 December 2026")
+    assert emails_to(cast.sbm) == []
 
 
 def test_what_was_renewed_or_has_run_out_needs_no_reminder(cast, qualified, reminded):
