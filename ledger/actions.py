@@ -291,6 +291,7 @@ def cancel(invoice, *, reason, posting_on=None, by):
     _make_final(mirror, credits, by=by, posting_on=posting_on)
     posted = f", posted on {dates.day(mirror.posting_on)}" if mirror.posting_on != timezone.localdate() else ""
     _record(f"cancelled “{invoice}”{posted}: {mirror.reason}", invoice, by=by)
+    outbox.take_back_all(about=invoice)
     emails.cancelled(invoice, mirror, shares, credits, by=by)
     return mirror
 

@@ -8,6 +8,7 @@ from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common.money import pounds
 from ledger.recharges.calculation import next_steps
+from ledger.vat import cost_of
 from outbox import actions as outbox
 
 
@@ -53,9 +54,13 @@ def lowered(invoice, shares, before, *, by):
     changed = [school for school, old in before.items() if old.needs_agreement and now.get(school) != old.gross_pence]
     for school in changed:
         outbox.take_back(_was_lowered(school, before[school].gross_pence), about=invoice)
-    less = [school for school in changed if school in now and now[school] < before[school].gross_pence]
+    less = [share.school for share in shares if share.school in changed and _is_less(share, before[share.school])]
     for school, leaders in members.budget_holders_by_school(less):
         outbox.tell(_was_lowered(school, now[school]), to=leaders, about=invoice, by=by)
+
+
+def _is_less(share, before):
+    return share.gross_pence < before.gross_pence and cost_of(share) <= cost_of(before)
 
 
 def _was_lowered(school, pence):
@@ -93,8 +98,8 @@ def _no_longer_shares(school, invoice):
 
 
 def issued(invoice, shares, recharges, *, by):
-    """Each school that shares the invoice, or is paid for it, learns what it does next. Of the month's automatic
-    recharges (`by` is None), the lender reads in its summary: it may have lent to many schools."""
+    """Each school that shares the invoice, or is paid for it, learns what it does next. For the month's automatic
+    recharges (`by` is None), the lender gets a line in its summary: it may have lent to many schools."""
     told = _by_school(shares, recharges)
     lenders = [] if by else [school for school, own in told.items() if not own["share"]]
     for school, leaders in members.budget_holders_by_school(lenders):
@@ -119,7 +124,7 @@ def schools_told(shares, recharges=()):
 
 def _by_school(shares, recharges):
     """{school: what its email says}."""
-    own = {share.school: share for share in shares if share.needs_agreement or share.gross_pence > 0}
+    own = {share.school: share for share in shares if share.needs_agreement or _has_cost(share)}
     return {
         school: {
             "school": school,
@@ -129,6 +134,11 @@ def _by_school(shares, recharges):
         }
         for school in schools_told(shares, recharges)
     }
+
+
+def _has_cost(share):
+    """Whether `share` is a cost, or a change to one. What a fund pays out is neither."""
+    return share.gross_pence > 0 or bool(share.gross_pence and share.invoice.corrects_id)
 
 
 def _part(share, shares):

@@ -149,8 +149,9 @@ class Overview:
         """Whether the person may be among those who cancel it: they manage the group's money, or their school is paid
         or paid the supplier. `actions.why_not_cancelled` decides."""
         paid = (each.debtor if each.payable_pence < 0 else each.creditor for each in self.recharges)
-        is_own = any(speaks_for(each, self.user) for each in paid) or paid_supplier(self.invoice, self.user)
-        return is_own or manages_money(self.invoice.group_id, self.user)
+        if manages_money(self.invoice.group_id, self.user) or any(speaks_for(each, self.user) for each in paid):
+            return True
+        return not self.recharges and paid_supplier(self.invoice, self.user)
 
     @property
     def to_confirm(self):

@@ -118,8 +118,8 @@ def change(course, *, seen, by):
         costs_more = _is_dearer(course, before) or (free_until and course.minimum < before.minimum)
         emails.changed(course, news, is_urgent=bool(costs_more) and _can_still_cancel(course), by=by)
         places.fill_from_waiting_list(course, by=by)
-    if _is_dearer(course, before) and not invoice_of(course):
-        emails.dearer_after_cancelling(course, by=by)
+    if "expected_price" in changed and not invoice_of(course):
+        emails.price_changed(course, before, by=by)
     return changed
 
 

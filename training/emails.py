@@ -52,10 +52,12 @@ def changed(course, news, *, is_urgent, by):
         outbox.tell(f"{by} changed the course: {news}", to=to, about=course, by=by)
 
 
-def dearer_after_cancelling(course, *, by):
-    """Schools that still pay for a place, in their summary."""
-    line = f"The whole course now costs {course.expected_price}. Your school still pays for a place it cancelled late"
-    outbox.tell(line, to=_who_books_for(course.places.filter(still_pays=True)), about=course, must_act=True, by=by)
+def price_changed(course, before, *, by):
+    """Schools that still pay for a place, in their summary. An unsent line about the price `before` is taken back."""
+    line = "The price of the whole course is now: {}. Your school still pays for a place it cancelled late"
+    outbox.take_back(line.format(before.expected_price), about=course)
+    to = _who_books_for(course.places.filter(still_pays=True))
+    outbox.tell(line.format(course.expected_price), to=to, about=course, must_act=True, by=by)
 
 
 def confirmed(course, *, is_short=False, free_until=None, by):

@@ -214,7 +214,9 @@ class Preview:
             return "No school is free"
         if self.lacks_term_dates:
             return "Check it’s term time"
-        return "Read the warning" if self.warnings else ""
+        if self.warnings:
+            return "Read the warning"
+        return "Close to another meeting" if self.meetings_nearby else ""
 
     @property
     def time_and_place(self):

@@ -122,7 +122,7 @@ def _how_to_pay(recharge):
 
 
 def _vat_number(recharge):
-    """That of the school that is owed, as it was at issue. One that it has entered only since is printed too."""
+    """The creditor's VAT number at issue or, if it had none then, today's."""
     return recharge.vat_number or FinanceSettings.of_school(recharge.creditor).vat_number
 
 

@@ -53,9 +53,8 @@ def with_payers(invoice, shares, paid):
     recharges = new_recharges(invoice, shares, paid)
     payers = {each.payer for each in recharges if is_member(each.payer)}
     # A correction may give back more VAT than it adds without VAT. That still costs a school that reclaims the VAT.
-    payers |= {
-        each.debtor for each in recharges if each.net_pence > 0 and is_member(each.debtor) and reclaims(each.debtor)
-    }
+    charged = [each.debtor for each in recharges if each.net_pence > 0 and is_member(each.debtor)]
+    payers.update(filter(reclaims, charged))
     missing = sorted(payers - {share.school for share in shares}, key=place_of)
     shares = [*shares, *(Share(school=school, weight=0, net_pence=0, vat_pence=0) for school in missing)]
     for share in shares:

@@ -66,13 +66,16 @@ def change(contract, *, seen, lowers_prices=False, by):
 
 
 def _changed_terms(before, contract):
-    """The terms that differ between `before` and `contract`, as {name: Change}."""
-    changed = {name: change for name, change in changes(before, contract).items() if name in Contract.TERMS}
+    """The terms that differ between `before` and `contract`, as {name: Change}. A line in the summary is cut when it's
+    long, so money comes first and the note isn't quoted."""
+    changed = {}
     if contract.payer != before.payer:
         changed["payer"] = Change("Payer", "", str(contract.payer or "each school itself"))
     if (contract.vat_percent or 0) != (before.vat_percent or 0):
         changed["vat"] = Change("Tax", "", f"{contract.vat_percent}% VAT" if contract.vat_percent else "no VAT")
-    return changed
+    if contract.note != before.note:
+        changed["note"] = Change("The note", "", "different")
+    return changed | {name: change for name, change in changes(before, contract).items() if name in Contract.TERMS}
 
 
 def _lower_prices(contract, *, by):

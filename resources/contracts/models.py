@@ -106,7 +106,7 @@ class Contract(Dated, models.Model):
 
     FACTS = ["title", "supplier", "starts_on", "last_day", "notice_on", "renews_on", "usual_price", "reference"]
     FACTS += ["signed_by", "who_pays", "note"]
-    TERMS = {"title", "supplier", "starts_on", "notice_on", "renews_on", "note"}
+    TERMS = {"title", "supplier", "starts_on", "notice_on", "renews_on"}
     """Its schools are told when one of these facts changes."""
 
     SCOPE = Scope(group="group_id", shared_by=("members",))

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School
+from common.money import pounds
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
@@ -210,14 +211,15 @@ def of_academy(seven):
     return seven.agreed(net_pence=1000_00, vat_pence=200_00, parts={academy: 1})
 
 
-def test_a_school_is_asked_again_if_vat_that_it_reclaims_becomes_cost(seven, of_academy, emails_to):
-    of_academy.net_pence, of_academy.vat_pence = 1200_00, 0
+def test_a_school_is_asked_again_if_vat_that_it_reclaims_becomes_cost(seven, of_academy, emails_to, news_to):
+    of_academy.net_pence, of_academy.vat_pence = 1150_00, 0
 
     actions.redraft(
-        of_academy, parts={seven.schools[1]: 1}, payers={seven.schools[0]: (1200_00, 0)}, by=seven.organiser
+        of_academy, parts={seven.schools[1]: 1}, payers={seven.schools[0]: (1150_00, 0)}, by=seven.organiser
     )
 
     assert "It was £1,000.00 plus £200.00 VAT before" in emails_to(seven.heads[1])[-1].text
+    assert "lowered" not in str(news_to(seven.heads[1]))
     with pytest.raises(ValidationError, match="Wait until"):
         actions.issue(of_academy, by=seven.organiser)
 
@@ -237,3 +239,12 @@ def test_an_invoice_keeps_the_vat_number_with_which_it_was_issued(seven, of_acad
     FinanceSettings.objects.update(vat_number="GB222")
 
     assert "VAT registration number: GB111" in on_paper(invoice.recharges.get())
+
+
+def test_the_school_that_paid_hears_of_a_correction_of_only_its_own_share(seven, emails_to):
+    own = {seven.schools[0]: 1}
+    invoice = seven.issued(net_pence=500_00, vat_pence=0, parts=own)
+
+    seven.issued(correct(invoice, totals=(400_00, 0), parts=own, reason="Discount", by=seven.organiser))
+
+    assert f"share changes by {pounds(-100_00)}" in emails_to(seven.heads[0])[-1].text

@@ -30,9 +30,11 @@ def test_a_school_that_cancelled_late_hears_of_a_higher_price(cast, course, rese
     now.move_to(TOO_LATE)
     places.cancel(place, by=cast.sbm)
 
-    change(course, by=cast.organiser, net_pence=5000_00)
+    for pence in 50_000_00, 5000_00:
+        change(course, by=cast.organiser, net_pence=pence)
 
-    assert "The whole course now costs £5,000.00" in news_to(cast.sbm)[-1]
+    (line,) = [each for each in news_to(cast.sbm) if "price" in each]
+    assert "is now: £5,000.00" in line
 
 
 @pytest.fixture
@@ -54,6 +56,26 @@ def test_a_confirmed_course_that_falls_short_gives_the_other_schools_time_to_can
     assert "You can cancel for free until Wednesday 16 December" in news_to(cast.sbm)[-1]
     now.move_to(TOO_LATE)
     assert (fresh(place).is_free_to_cancel, fresh(second).is_free_to_cancel) == (True, False)
+
+
+def test_schools_read_only_once_that_it_fell_short(cast, just_enough, news_to):
+    course, _, others = just_enough
+    courses.confirm(course, by=cast.organiser)
+
+    for place in others:
+        places.cancel(place, by=cast.organiser)
+
+    assert sum("below its minimum" in line for line in news_to(cast.sbm)) == 1
+
+
+def test_two_schools_cant_keep_giving_each_other_more_days(cast, just_enough, now):
+    course, place, (first, second) = just_enough
+    courses.confirm(course, by=cast.organiser)
+    places.cancel(first, by=cast.organiser)
+    now.move_to(TOO_LATE)
+
+    assert not places.cancel(place, by=cast.sbm).still_pays
+    assert places.cancel(second, by=cast.organiser).still_pays
 
 
 def test_a_lower_minimum_gives_time_to_cancel_while_others_can_still_leave(cast, just_enough, now):

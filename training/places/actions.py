@@ -195,7 +195,8 @@ def cancel(place, *, by):
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)
     if before.is_held and not place.still_pays:
         emails.changed_since_shared(course, f"{place.school} {what}", by=by)
-        if course.confirmed_at and not is_taken and not pays_again and gives_time_to_cancel(course):
+        is_in_time = timezone.localdate() <= course.free_until  # or two schools could keep giving each other more days
+        if course.confirmed_at and is_in_time and not is_taken and gives_time_to_cancel(course):
             _let_others_cancel(course, place.school)
     return place
 

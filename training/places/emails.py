@@ -19,8 +19,9 @@ def reserved(course, school, what, *, by):
 
 def fell_short(course, schools, free_until):
     """`schools`, whose places now cost more than planned, in their summary."""
-    line = "It now has fewer people than its minimum, so each place costs more than planned. "
+    line = "Cancellations took it below its minimum, so each place may cost more than planned. "
     line += f"You can cancel for free until {dates.day(free_until)}"
+    outbox.take_back(line, about=course)  # once, however many places are cancelled today
     outbox.tell(line, to=who_books(schools), about=course, must_act=True)
 
 

@@ -43,12 +43,14 @@ def test_a_meeting_is_booked_with_one_press(cast, sign_in, booking):
 
 def test_the_groups_meeting_in_the_same_week_is_pointed_out(cast, sign_in, booking):
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
+    cast.ashworth.terms.create(first_day="2027-01-04", last_day="2027-02-12")
     client = sign_in(cast.organiser)
 
     far, near = (press(client, client.get(booking), day) for day in ("2027-01-06", "2027-01-07"))
 
     assert "already meets" not in text(far)
     assert "This group already meets on Thursday 14 January: Spring meeting" in text(near)
+    assert "Close to another meeting" in text(near).partition('id="sum-more"')[2]
     assert "The meeting is booked" in text(press(client, near, "save"))
 
 

@@ -303,5 +303,5 @@ def test_its_schools_hear_of_other_terms(cast, contract, member, news_to):
 
     actions.change(contract, seen=contract.version, by=cast.organiser)
 
-    assert news_to(cast.sbm)[-1].endswith(f"supplier is now Other Ltd; payer is now {cast.ferndale}; tax is now 5% VAT")
-    assert HistoryLine.objects.latest("pk").text.endswith(": supplier, payer, tax")
+    assert news_to(cast.sbm)[-1].endswith(f"payer is now {cast.ferndale}; tax is now 5% VAT; supplier is now Other Ltd")
+    assert HistoryLine.objects.latest("pk").text.endswith(": payer, tax, supplier")

@@ -7,6 +7,7 @@ import pytest
 from django.db import IntegrityError, transaction
 
 from clusters import actions as clusters
+from ledger.actions import cancel
 from ledger.models import Recharge, SharedInvoice
 from ledger.statements.statement import Statement, Year
 from ledger.trail import trail
@@ -188,3 +189,5 @@ def test_the_lender_reads_of_the_months_recharges_in_its_summary(cast, used, now
     assert emails_to(cast.sbm)[-1].subject.startswith("Recharges issued")
     assert emails_to(cast.lender) == before
     assert "pays you £24.00" in news_to(cast.lender)[-1]
+    cancel(SharedInvoice.objects.get(), reason="It was a favour", by=cast.organiser)
+    assert "pays you" not in str(news_to(cast.lender))
