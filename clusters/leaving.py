@@ -16,7 +16,7 @@ SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 
 def groups_left_with(post):
     """The groups in which the person of `post`, a job at a school, is by that job alone, and not also by one at another
-    school or at the groups' council. What they do in groups of other schools is no matter of this one. Jobs that
+    school or at the groups' council. What they do in groups of other schools doesn't concern this one. Jobs that
     they are leaving too don't count, and a governor's or clerk's counts only in groups that governors sit in."""
     others = _other_jobs(post).staying()
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)

@@ -58,7 +58,7 @@ class Overview:
         self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         later = [each.included_in_id for each in related if (each.included_in_id or 0) > each.pk]
-        self.is_carried_forward = bool(not unpaid and Recharge.objects.still_owed(later))
+        self.is_carried_forward = not unpaid and bool(Recharge.objects.still_owed(later))
         invoice.is_unpaid = bool(unpaid) or self.is_carried_forward
 
     @property

@@ -124,7 +124,7 @@ def change(course, *, seen, by):
 
 
 def _is_dearer(course, before):
-    """With or without VAT: not every member can reclaim it."""
+    """Whether the price has risen, with or without VAT: not every member can reclaim VAT."""
     more = course.net_pence - before.net_pence
     return more > 0 or more + course.vat_pence - before.vat_pence > 0
 

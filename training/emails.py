@@ -74,14 +74,15 @@ def confirmed(course, *, is_short=False, free_until=None, by):
         for person in who_books([school]):
             schools_of[person].append(school)
 
-    def own(person):
+    def for_reader(person):
         theirs = [place for place in places if place.school in schools_of[person]]
         return {
             "schools": [_places_of(each, theirs) for each in schools_of[person]],
             "attachments": _notes(course, theirs),
         }
 
-    _send("confirmed", course, schools_of, by=by, include_by=True, each=own, is_short=is_short, free_until=free_until)
+    said = {"is_short": is_short, "free_until": free_until}
+    _send("confirmed", course, schools_of, by=by, include_by=True, each=for_reader, **said)
     for place in places:
         invite(place, by=by)
 

@@ -1,4 +1,4 @@
-"""Move a school to another authority once the authority that holds it agrees."""
+"""Move a school to another authority once the authority that holds it agrees. The page is in home/reorganising/."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction

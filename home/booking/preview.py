@@ -181,7 +181,7 @@ class Preview:
         said = clashes.warnings(self.meeting, self.invited, by=self.by, closed=self._availability.closed)
         return said + self._about_term_dates
 
-    @property
+    @cached_property
     def meetings_nearby(self):
         """The group's meetings to come within a week of a chosen day: a colleague may have booked this one already."""
         ahead = sorted((each for each in self.booked if not each.has_begun), key=lambda each: each.starts_at)

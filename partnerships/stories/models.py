@@ -110,7 +110,7 @@ class Story(models.Model):
 
     @property
     def is_public(self):
-        """Not while its group is closed: its author could no longer take it down."""
+        """False while its group is closed, because its author then can't take it down."""
         return self.reach == self.Reach.PUBLIC and not self.withdrawn_at and not self.group.is_closed
 
     def why_no_picture(self, user):

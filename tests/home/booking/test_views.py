@@ -41,7 +41,7 @@ def test_a_meeting_is_booked_with_one_press(cast, sign_in, booking):
     assert [str(answer) for answer in meeting.answers.all()] == ["Brook Lane is coming"]
 
 
-def test_the_groups_meeting_in_the_same_week_is_pointed_out(cast, sign_in, booking):
+def test_the_groups_meeting_within_a_week_is_pointed_out(cast, sign_in, booking):
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
     cast.ashworth.terms.create(first_day="2027-01-04", last_day="2027-02-12")
     client = sign_in(cast.organiser)
