@@ -96,7 +96,7 @@ def _check(partnership, form):
         happens.append(f"Left out, because they haven’t joined yet: {listed(joining)}. Wait, or correct the fee later")
     return {
         "title": f"Check the {form.instance.school_year} fee",
-        "lead": "",
+        "lead": f"Members pay {bill.scheme}.",
         "about": "partnerships/fees/_bill.html",
         "bill": bill,
         "amounts": [(*row, told.get(row[0], [])) for row in bill.rows],

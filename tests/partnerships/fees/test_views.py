@@ -54,6 +54,17 @@ def test_there_is_no_form_once_this_year_and_the_next_are_collected(lead, page, 
     assert "The fees for this school year and the next have been collected." in text(lead.get(page("collect_fee")))
 
 
+def test_other_rates_with_the_same_total_must_be_checked_again(partnership, lead, page, scheme):
+    checked = send(lead, page("collect_fee"), year=YEAR)
+    FeeScheme.objects.update(school_pence=227_50, pupil_pence=0)
+
+    again = text(confirm(lead, checked))
+
+    assert "This has changed since you opened the page" in again
+    assert "£455.00" in again
+    assert not partnership.fees.exists()
+
+
 def test_a_fee_needs_rates(lead, page):
     assert "Set what members pay first." in text(send(lead, page("collect_fee"), year=YEAR))
 
