@@ -6,13 +6,17 @@ from clusters.permissions.table import MONEY_MANAGERS, Role
 from common import dates
 from common.facts import facts
 from common.money import pounds
+from common.wording import listed
 from outbox import actions as outbox
 
 
 def recorded(contract, schools, *, by):
-    """Ask the leaders of each of `schools` whether it joins."""
+    """Ask the leaders of each of `schools` whether it joins. Whoever leads several gets one email."""
+    own = {}
     for school, leaders in members.budget_holders_by_school(schools):
-        _send("join", contract, to=leaders, by=by, school=school)
+        for person in leaders:
+            own.setdefault(person, []).append(str(school))
+    _send("join", contract, to=own, by=by, each=lambda person: {"schools": listed(own[person])})
 
 
 def who_is_told(member):

@@ -28,20 +28,21 @@ def fell_short(course, schools, free_until):
 def moved_up(course, places):
     """Schools that waited and have a place now, and people who waited for their own. Answers go to an organiser, not to
     the school that made room."""
+    news = {}
     for school in dict.fromkeys(place.school for place in places):
         theirs, books = [place for place in places if place.school == school], who_books([school])
-        own = [person for person in who_asked(theirs) if person not in books]
+        has = {"school": school, "places": theirs, "in_all": course.places.held().of_school(school).count()}
+        for person in dict.fromkeys([*books, *who_asked(theirs)]):
+            news.setdefault(person, []).append(has | {"is_own": person not in books})
+    if news:
         outbox.send(
             "training/places/emails/moved_up",
-            to=[*books, *own],
+            to=news,
             about=course,
-            each=lambda person, own=own: {"is_own": person in own},
+            each=lambda person: {"schools": news[person]},
             may_repeat=True,  # the words are the same for another place
             reply_to=next((person.email for person in course.organisers()), ""),
             course=course,
-            school=school,
-            places=theirs,
-            in_all=course.places.held().of_school(school).count(),
         )
 
 

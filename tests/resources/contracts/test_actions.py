@@ -30,6 +30,16 @@ def test_recording_asks_schools_to_join_and_puts_none_in(cast, draft, third, ema
     assert emails_to(third) == emails_to(cast.outsider) == []
 
 
+def test_whoever_leads_two_schools_is_asked_to_join_once(cast, draft, emails_to):
+    factories.post(cast.sbm, cast.brook_lane, "sbm")
+
+    actions.record(draft(), schools=[cast.moss_bank, cast.brook_lane], by=cast.organiser)
+
+    (email,) = emails_to(cast.sbm)
+    assert f"Will {cast.moss_bank} and {cast.brook_lane} join" in email.text
+    assert f"Will {cast.moss_bank} join" in emails_to(cast.member)[0].text
+
+
 def test_only_schools_of_the_group_are_in_its_contracts(cast, draft, contract, join):
     record = {"schools": [cast.far_away], "by": cast.organiser}
 

@@ -239,6 +239,18 @@ def full(cast, course, reserve):
     return reserve(cast.moss_bank, 2), reserve(cast.brook_lane, 2)
 
 
+def test_whoever_leads_two_schools_that_move_up_gets_one_email(cast, course, full, more_schools, emails_to):
+    (third,) = more_schools(1)
+    factories.post(cast.lender, third)
+    places.reserve(course, third, by=cast.lender)
+
+    change(course, maximum=5, by=cast.organiser)
+
+    (email,) = [each for each in emails_to(cast.lender) if each.subject.startswith("You have a place now")]
+    assert f"{cast.brook_lane} has 2 places" in email.text
+    assert f"{third} has 1 place" in email.text
+
+
 def test_a_cancelled_place_goes_to_the_first_school_waiting(cast, course, full, more_schools, now, told):
     (mine, other), (_, waits) = full
     third, fourth = more_schools(2)
