@@ -107,15 +107,13 @@ def tell(line, *, to, about, url="", title="", must_act=False, by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
     For news on which nobody must act today. `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
-    It stands under the name of `about`, or under `title`. If people `must_act` on it and it's on no list of things to
-    do, those who have stopped the summary get it as an email.
+    It stands under the name of `about`, or under `title`. If people `must_act` on it, it also reaches those who have
+    stopped the summary.
     """
     readers = {user for user in to if user.is_active and user != by}
-    without_summary = who_want_no_summary(readers)
-    readers -= set(without_summary)
+    if not must_act:
+        readers -= _who_want_no_summary(readers)
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
-    if must_act and without_summary:  # not on behalf of `by`, who may not be allowed to read its title
-        send("outbox/emails/line", to=without_summary, about=about, line=line, title=title, url=url)
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=title, url=url, line=line[:500], must_act=must_act)
         for user in sorted(readers, key=lambda user: user.pk)
@@ -124,7 +122,7 @@ def tell(line, *, to, about, url="", title="", must_act=False, by=None):
 
 def tell_each(line, readers):
     """`tell` hundreds of people the same `line` about different rows. `readers` is [(user, what it's about)]."""
-    without_summary = set(who_want_no_summary([user for user, _ in readers]))
+    without_summary = _who_want_no_summary([user for user, _ in readers])
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=str(about)[:250], url=about.get_absolute_url(), line=line[:500])
         for user, about in readers
@@ -205,32 +203,30 @@ def summarise(user, *, until):
     news = list(News.objects.filter(reader=user, created_at__lt=until).select_for_update().order_by("about", "pk"))
     if news:
         topics = [list(lines) for _, lines in groupby(news, key=lambda item: item.about)]
-        send(SUMMARY, to=[user], about=user, topics=topics, others=len(topics) - 1)
+        template = SUMMARY if wants_summary(user) else "outbox/emails/to_check"
+        send(template, to=[user], about=user, topics=topics, others=len(topics) - 1)
         News.objects.filter(pk__in=[item.pk for item in news]).delete()
 
 
 def wants_summary(user):
     """Whether `user` gets the daily summary, as everyone does who has not stopped it."""
-    return not who_want_no_summary([user])
+    return not _who_want_no_summary([user])
 
 
-def who_want_no_summary(users):
+def _who_want_no_summary(users):
     """Those of `users` who have stopped the daily summary."""
     stopped = set(Unsubscribed.objects.filter(user__in=users).values_list("user", flat=True))
-    return [user for user in users if user.pk in stopped]
+    return {user for user in users if user.pk in stopped}
 
 
 @transaction.atomic
 def choose_summary(user_id, *, is_wanted):
-    """Send the user a daily summary, or none. If they stop it, waiting news that they must act on is emailed now."""
+    """Send the user a daily summary, or none. News that they must act on comes either way."""
     if is_wanted:
         Unsubscribed.objects.filter(user=user_id).delete()
     else:
         Unsubscribed.objects.get_or_create(user_id=user_id)
-        waiting = News.objects.filter(reader=user_id)
-        for news in waiting.filter(must_act=True).select_related("reader").select_for_update(of=["self"]):
-            send("outbox/emails/line", to=[news.reader], line=news.line, title=news.title, url=news.url)
-        waiting.delete()
+        News.objects.filter(reader=user_id, must_act=False).delete()
 
 
 def record_bounce(bounce):

@@ -3,32 +3,18 @@
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
-from common.money import pounds
 from ledger.parties import is_member, manages_for_others
 from outbox import actions as outbox
 
 
 def recorded(payments, sides, *, by):
-    """Ask for the `payments` to be confirmed: in the daily summary, because 20 schools may pay on one day, and by email
-    where someone wants no summary. `sides` says for each payment whose people are asked; if nobody is left, those who
-    manage the group's money are."""
-    leaders, asked = dict(members.budget_holders_by_school({side for side in sides if is_member(side)})), {}
+    """Ask for the `payments` to be confirmed: in the daily summary, because 20 schools may pay on one day. `sides` says
+    for each payment whose people are asked; if nobody is left, those who manage the group's money are."""
+    leaders = dict(members.budget_holders_by_school({side for side in sides if is_member(side)}))
     for payment, side in zip(payments, sides, strict=True):
         people = [person for person in leaders.get(side, ()) if person != by]
         people = people or _managers_to_ask(payment)
-        outbox.tell(_question(payment), to=people, about=payment.recharge.invoice, by=by)
-        for person in people:
-            asked.setdefault(person, []).append(payment)
-    outbox.send(
-        "ledger/payments/emails/recorded",
-        to=outbox.who_want_no_summary(asked),
-        about=payments[0].recharge.invoice,
-        by=by,
-        each=lambda person: {
-            "payments": asked[person],
-            "amount": pounds(sum(abs(payment.amount_pence) for payment in asked[person])),
-        },
-    )
+        outbox.tell(_question(payment), to=people, about=payment.recharge.invoice, must_act=True, by=by)
 
 
 def _managers_to_ask(payment):

@@ -24,14 +24,15 @@ def agreed(share, *, is_last, by):
 
 
 def queried(share, *, by):
-    """Those who manage the shared invoice answer the school's question. They read it in their daily summary; they get
-    an email if they have stopped that, and from the last day to answer."""
+    """Those who manage the shared invoice answer the school's question. They read it in their daily summary or, from
+    the last day to answer, in an email."""
     invoice, to = share.invoice, managers_of(share.invoice)
     if invoice.has_time_to_answer:
-        outbox.tell(f"{share.school} asked about its share: {share.answer.reason}", to=to, about=invoice, by=by)
-        to = outbox.who_want_no_summary(to)
-    context = {"share": share, "invoice": invoice, "facts": facts(invoice)}
-    outbox.send("ledger/shares/emails/queried", to=to, about=invoice, by=by, **context)
+        line = f"{share.school} asked about its share: {share.answer.reason}"
+        outbox.tell(line, to=to, about=invoice, must_act=True, by=by)
+    else:
+        context = {"share": share, "invoice": invoice, "facts": facts(invoice)}
+        outbox.send("ledger/shares/emails/queried", to=to, about=invoice, by=by, **context)
 
 
 def answered(share, *, by):

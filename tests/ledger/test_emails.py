@@ -112,14 +112,14 @@ def test_questions_wait_for_the_summary_while_there_is_time_to_answer(seven, ema
     ]
 
 
-def test_a_question_is_emailed_to_whoever_has_stopped_the_summary(seven, emails_to):
+def test_a_question_reaches_whoever_has_stopped_the_summary(seven, news_to):
     invoice = seven.asked()
     choose_summary(seven.organiser.pk, is_wanted=False)
 
     query(invoice.shares.get(school=seven.schools[1]), reason="We booked one place", by=seven.heads[1])
 
-    (email,) = emails_to(seven.organiser)
-    assert "We booked one place" in email.text
+    (line,) = news_to(seven.organiser)
+    assert "We booked one place" in line
 
 
 def test_a_question_on_the_last_day_to_answer_is_emailed_with_its_reason(seven, emails_to, news_to):

@@ -136,6 +136,22 @@ def test_what_many_did_in_a_day_arrives_as_one_summary(reader, cast):
     assert not News.objects.exists()
 
 
+def test_whoever_stopped_the_summary_gets_one_email_with_what_they_must_act_on(reader, cast):
+    outbox.choose_summary(reader.pk, is_wanted=False)
+    outbox.tell("A story was shared", to=[reader], about=cast.cluster)
+    for number in range(30):
+        outbox.tell(f"Teacher {number} must renew", to=[reader], about=cast.moss_bank, must_act=True, by=cast.sbm)
+
+    with time_machine.travel(timezone.now() + timedelta(days=1)):
+        summaries()
+
+    email = Email.objects.get()
+    assert (email.subject, email.sender) == (f"Please check: {cast.moss_bank}", None)
+    assert email.text.count("must renew") == 30
+    assert "A story" not in email.text
+    assert not email.can_be_refused
+
+
 def test_whoever_wants_no_summary_gets_none(reader, cast):
     outbox.tell("Before", to=[reader], about=cast.cluster)
     outbox.choose_summary(reader.pk, is_wanted=False)

@@ -14,7 +14,6 @@ from funding.models import Round
 from funding.rounds import actions as rounds
 from meetings import actions as meeting_actions
 from meetings.minutes import actions as minutes
-from outbox import actions as outbox
 from outbox.models import Email
 from resources.cover import actions as cover
 from tests import factories
@@ -80,19 +79,6 @@ def test_a_newcomer_who_was_asked_to_take_the_notes_is_invited_too(cast, now, em
     meeting_actions.invite_newcomers(meeting)
 
     assert emails_to(clerk)[-1].attachments
-
-
-def test_whoever_stopped_the_summary_is_emailed_what_they_must_act_on(cast, emails_to, news_to):
-    outbox.choose_summary(cast.member.pk, is_wanted=False)
-    people = [cast.member, cast.sbm]
-
-    outbox.tell("A story was shared", to=people, about=cast.cluster)
-    outbox.tell("Your school pays again", to=people, about=cast.cluster, must_act=True, by=cast.organiser)
-
-    assert [("Your school pays again" in email.text, email.sender) for email in emails_to(cast.member)] == [
-        (True, None)
-    ]
-    assert (len(emails_to(cast.sbm)), len(news_to(cast.sbm))) == (0, 2)
 
 
 def test_the_officer_hears_on_its_first_day_that_an_invitation_expired_in_the_summer(cast, now, news_to):

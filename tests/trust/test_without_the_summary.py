@@ -17,16 +17,16 @@ from tests.trust.test_insiders import agreed
 __all__ = ["add", "agree", "draft", "minibus", "share", "therapist", "third"]
 
 
-def test_the_school_that_paid_the_supplier_hears_that_its_share_rose_or_that_nobody_pays(cast, emails_to):
+def test_the_school_that_paid_the_supplier_hears_that_its_share_rose_or_that_nobody_pays(cast, news_to):
     invoice = agreed(cast, paid_by=cast.moss_bank, net_pence=100_00, by=cast.sbm)
     outbox.choose_summary(cast.member.pk, is_wanted=False)
 
     invoice.split, parts = "places", {cast.moss_bank: 9, cast.brook_lane: 1}
     ledger.redraft(invoice, parts=parts, payers={cast.moss_bank: (100_00, 0)}, by=cast.organiser)
-    assert "from £50.00 to £90.00" in emails_to(cast.member)[-1].text
+    assert "from £50.00 to £90.00" in news_to(cast.member)[-1]
 
     ledger.withdraw(invoice, by=cast.organiser)
-    assert "won’t pay you" in emails_to(cast.member)[-1].text
+    assert "won’t pay you" in news_to(cast.member)[-1]
 
 
 def test_the_employer_and_the_person_hear_that_a_school_calls_visits_off(cast, therapist, add, agree, told):
@@ -41,13 +41,13 @@ def test_the_employer_and_the_person_hear_that_a_school_calls_visits_off(cast, t
     assert {cast.lender.email, therapist.person.email} <= told().keys()
 
 
-def test_stopping_the_summary_does_not_lose_what_needs_doing(cast, emails_to):
+def test_stopping_the_summary_does_not_lose_what_needs_doing(cast, news_to):
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-01-14")
     home.set_closed_days(cast.moss_bank, {date(2027, 1, 14): "INSET"}, by=cast.sbm)
 
     outbox.choose_summary(cast.organiser.pk, is_wanted=False)
 
-    assert "closed that day" in emails_to(cast.organiser)[-1].text
+    assert "closed that day" in news_to(cast.organiser)[-1]
 
 
 def test_one_email_says_that_the_insurance_runs_out_before_a_term_of_bookings(cast, minibus, draft, emails_to):

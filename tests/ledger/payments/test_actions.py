@@ -185,13 +185,13 @@ def test_the_school_that_is_paid_is_asked_to_confirm_and_for_a_fund_those_who_ma
     assert {news.reader for news in asked} == {steward, seven.organiser}
 
 
-def test_who_wants_no_summary_gets_an_email(seven, recharge, emails_to, news_to):
+def test_who_wants_no_summary_is_still_asked_to_confirm(seven, recharge, news_to):
     choose_summary(seven.heads[0].pk, is_wanted=False)
 
     record(recharge, reference="J1", by=seven.heads[1])
 
-    assert emails_to(seven.heads[0])[-1].subject == "Confirm a payment: £178.58 from School 102"
-    assert news_to(seven.heads[0]) == []
+    (line,) = news_to(seven.heads[0])
+    assert "Please confirm £178.58 from School 102" in line
 
 
 def test_a_journal_of_nothing_is_no_payment(seven):
