@@ -297,7 +297,7 @@ def _add(group, school, *, starts_on, by):
 
 
 def _invite(group, schools, *, starts_on, by):
-    """Invite each of `schools`, and email its head teacher or, where none has joined, its authority's officers, who
+    """Invite each of `schools`, and tell its head teacher or, where none has joined, its authority's officers, who
     don't answer for partners. Whoever joins later finds the invitation on their home page. Those that expired make room
     for new ones."""
     SchoolInvitation.objects.unanswered().filter(group=group, school__in=schools).update(withdrawn_at=timezone.now())
@@ -306,8 +306,10 @@ def _invite(group, schools, *, starts_on, by):
         invitation = SchoolInvitation(group=group, school=school, starts_on=starts_on, expires_on=until, invited_by=by)
         constraints.save(invitation)
         history.record(f"invited {school} to {group}", by=by, group=group, about=invitation)
-        officers = [] if school.is_partner else members.officers_of(school.authority)
-        emails.school_invited(invitation, heads[school.pk] or officers, by=by)
+        if heads[school.pk]:
+            emails.school_invited(invitation, heads[school.pk], by=by)
+        elif not school.is_partner:
+            emails.school_without_head_invited(invitation, by=by)
 
 
 def _answer(invitation, moment, *, by):

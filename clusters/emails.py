@@ -36,6 +36,13 @@ def school_invited(invitation, to, *, by):
     )
 
 
+def school_without_head_invited(invitation, *, by):
+    """The officers answer for it. They read it in their summary, because many schools may be invited at once."""
+    line = f"{by} invited this school, whose head teacher hasn’t signed up yet. "
+    line += f"Please accept or decline by {dates.day(invitation.last_day)}"
+    outbox.tell(line, to=members.officers_of(invitation.school.authority), about=invitation, must_act=True, by=by)
+
+
 def school_accepted(invitation, *, by):
     """Whoever invited the school hears that it joins."""
     outbox.tell(f"{invitation.school} is joining", to=_who_invited(invitation), about=invitation.group, by=by)

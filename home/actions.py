@@ -5,7 +5,6 @@ from django.db import transaction
 from clusters import actions as groups
 from home.rooms import actions as rooms
 from meetings import emails as meeting_emails
-from meetings.invited import who_runs
 from meetings.models import Meeting
 from meetings.polls import actions as polls
 from meetings.terms import actions as terms
@@ -56,7 +55,5 @@ def set_closed_days(school, closed, *, before=(), by):
     bookings.warn_of_closed_days(school, new, by=by)
     staff_emails.closed_days_changed(school, expected, expected_at(school, days), by=by)
     bookings.tell_of_open_days(school, opened, by=by)
-    for meeting in Meeting.objects.open().filter(host_school=school, starts_at__date__in=list(new)):
-        line = f"{school} is to host this, and is now closed that day. Check that it can still host"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
+    meeting_emails.host_closed(school, new, opened, by=by)
     return new

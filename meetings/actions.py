@@ -21,6 +21,7 @@ from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
 from meetings.invited import invited_to, seated_since
 from meetings.models import Meeting, Minutes, Reminder
+from meetings.series import emails as series_emails
 from outbox import actions as outbox
 from outbox.models import Email
 
@@ -54,8 +55,20 @@ def repeat_for(groups, meeting, *, by):
         is_host_in_it = meeting.host_school in members.member_schools(group)
         where = {"host_school": meeting.host_school, "place": meeting.place} if is_host_in_it else {"place": elsewhere}
         title = _title_for(group, meeting)
-        booked.append(schedule(Meeting(group=group, title=title, **same, **where), agenda=agenda, by=by))
+        repeat = Meeting(group=group, title=title, **same, **where)
+        put_in_diary(repeat, agenda=agenda, by=by)
+        emails.invitation(repeat, to=_without_booker_of_repeat(repeat, invited_to(repeat).people), by=by)
+        booked.append(repeat)
     return booked
+
+
+def _without_booker_of_repeat(meeting, people):
+    """`people`, without whoever booked `meeting` if they have booked another group for the same time before. They get
+    that meeting's invitation and reminder, and need this one's only to answer for a school."""
+    booker = meeting.booked_by
+    if booker not in people or not Meeting.objects.repeated_by(meeting).exists():
+        return people
+    return [person for person in people if person != booker or roles_of(booker).seats.get(meeting.group_id)]
 
 
 def _title_for(group, meeting):
@@ -201,7 +214,7 @@ def remind(meeting):
     if due[-1].kind == Reminder.Kind.WEEK:
         emails.please_answer(meeting, to=_by_answer(meeting)[0], once="a week before")
     else:
-        emails.reminder(meeting, to=_by_answer(meeting)[1])
+        emails.reminder(meeting, to=_without_booker_of_repeat(meeting, _by_answer(meeting)[1]))
 
 
 @transaction.atomic
@@ -241,7 +254,7 @@ def _by_answer(meeting):
 def invite_newcomers(meeting):
     """Invite those who came into the group of `meeting`, or joined the portal, after the others were invited. Those
     who have come back since, missed a change, now answer for another school, or have another email address, are
-    invited again."""
+    invited again. The unchanged dates of a series come in one email."""
     meeting = Meeting.objects.locked(meeting)
     if not meeting.is_open:
         return
@@ -257,9 +270,13 @@ def invite_newcomers(meeting):
         for user in invited.people
         if user.pk not in told_on or told_on[user.pk] < max(changed_on, since.get(user.pk, date.min))
     ]
-    if newcomers:
-        is_still_there = meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting)
-        emails.invitation(meeting, invited, to=newcomers, by=meeting.booked_by if is_still_there else None)
+    if newcomers := _without_booker_of_repeat(meeting, newcomers):
+        by = meeting.booked_by if meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting) else None
+        together = list(meeting.series.meetings.open().unchanged()) if meeting.is_as_in_series else []
+        if len(together) > 1:
+            series_emails.invitation(meeting.series, together, to=newcomers, by=by)
+        else:
+            emails.invitation(meeting, invited, to=newcomers, by=by)
         names = ", ".join(map(str, newcomers)) if len(newcomers) <= 7 else f"{len(newcomers)} people"
         text = f"invited {names} to “{meeting}”, who came in, came back or changed their address after it was booked"
         _record(text, meeting, by=None)

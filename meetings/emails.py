@@ -6,12 +6,13 @@ from django.utils.text import capfirst
 
 from common import calendars, dates
 from common.facts import facts
+from common.tasks import A_LONG_WEEKEND
 from common.wording import listed
 from meetings.answers.links import answer_link, reply_address
 from meetings.answers.questions import choices
 from meetings.calendars.events import event_of
 from meetings.invited import invited_to, who_runs
-from meetings.models import Followup
+from meetings.models import Followup, Meeting
 from meetings.schools import by_answer, rows_of
 from outbox import actions as outbox
 
@@ -62,6 +63,21 @@ def host_leaves(membership, *, by):
     line = f"{school} was to host this, but won’t be in the group then. Check that it can still host"
     for meeting in membership.group.meetings.open().filter(host_school=school, starts_at__date__gte=membership.ends_on):
         outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
+
+
+def host_closed(school, closed, opened, *, by):
+    """Those who run a meeting at `school` on one of the days `closed`: in their daily summary, or by email if that
+    could come too late. Unsent lines about the days `opened` again are taken back."""
+    for meeting in Meeting.objects.open().filter(host_school=school, starts_at__date__in=[*closed, *opened]):
+        day = timezone.localdate(meeting.starts_at)
+        line = f"{school} is now closed on {dates.day(day)}. Check that it can still host"
+        if day in opened:
+            outbox.take_back(line, about=meeting)
+        elif day > timezone.localdate() + A_LONG_WEEKEND:
+            outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
+        else:
+            template, to = "meetings/emails/host_closed", who_runs(meeting)
+            outbox.send(template, to=to, about=meeting, by=by, expires_at=meeting.ends_at, meeting=meeting)
 
 
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):

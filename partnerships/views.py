@@ -21,8 +21,8 @@ from partnerships.forms import ClustersForm, ConstitutionForm, DescribeForm, Set
 from partnerships.models import Partnership
 
 INVITED = (
-    "The head teacher of each invited school gets an email, or its council’s governance officers if nobody there has "
-    "joined the portal. The school joins once one of them accepts"
+    "The head teacher of each invited school gets an email. If they haven’t signed up, we ask its council’s governance "
+    "officers. The school joins once one of them accepts"
 )
 
 

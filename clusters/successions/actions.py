@@ -181,10 +181,10 @@ def _invite(held, days, *, by):
                 person = {"email": post.user.email, "name": post.user.name}
                 posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
         if post.job not in BUDGET_HOLDERS:
-            post.ends_on = first
+            post.ends_on = post.term_told_on = first  # a term of office goes on at the new school
         elif not post.school.closes_on:  # the register may say so later
             post.ends_on = min(post.ends_on or date.max, max(first, timezone.localdate()) + TIME_TO_FINISH)
-        post.save(update_fields=["ends_on"])
+        post.save(update_fields=["ends_on", "term_told_on"])
 
 
 def _leave_time_to_finish(school, first):

@@ -15,6 +15,7 @@ from ledger.funds.models import Fund
 from ledger.models import Agreement
 from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
+from ledger.shares.emails import no_longer_agreed
 from ledger.shares.models import ASKING, QuestionedInvoice, with_silence
 from ledger.vat import cost_of
 from meetings.terms import closures
@@ -110,6 +111,7 @@ def keep_answers(invoice, before, recharges_before, *, by):
         invoice.asked_at, invoice.reminded_at = timezone.now(), None
         invoice.answer_by = max(invoice.answer_by, earliest_answer_day(invoice))
         invoice.save(update_fields=["asked_at", "answer_by", "reminded_at"])
+        no_longer_agreed(invoice)
         _withdraw_question(invoice, [share.school for share in again])
         send_question(invoice, again, recharges, before=before, why="Changed", by=by)
     emails.lowered(invoice, shares, before, by=by)

@@ -6,6 +6,7 @@ from clusters.permissions.table import MONEY_MANAGERS, Role
 from common.facts import facts
 from outbox import actions as outbox
 
+ALL_AGREED = "Every school has agreed: the recharges can be issued"
 MANAGERS = MONEY_MANAGERS | {Role.SELF}
 """The group's organisers and business managers, and who added the shared invoice."""
 
@@ -17,16 +18,22 @@ def managers_of(invoice):
 
 def agreed(share, *, is_last, by):
     """Those who manage the shared invoice read of it in their daily summary. `is_last`: every school has agreed."""
-    line = f"{share.school} agreed its share"
+    to = managers_of(share.invoice)
+    outbox.tell(f"{share.school} agreed its share", to=to, about=share.invoice, by=by)
     if is_last:
-        line += ". Every school has agreed: the recharges can be issued"
-    outbox.tell(line, to=managers_of(share.invoice), about=share.invoice, by=by)
+        outbox.tell(ALL_AGREED, to=to, about=share.invoice, by=by)
+
+
+def no_longer_agreed(invoice):
+    """Take back that every school has agreed `invoice`."""
+    outbox.take_back(ALL_AGREED, about=invoice)
 
 
 def queried(share, *, by):
     """Those who manage the shared invoice answer the school's question. They read it in their daily summary or, from
     the last day to answer, in an email."""
     invoice, to = share.invoice, managers_of(share.invoice)
+    no_longer_agreed(invoice)
     if invoice.has_time_to_answer:
         line = f"{share.school} asked about its share: {share.answer.reason}"
         outbox.tell(line, to=to, about=invoice, must_act=True, by=by)

@@ -9,9 +9,10 @@ from meetings.models import Answer
 from outbox import actions as outbox
 
 
-def invitation(series, meetings, *, by):
-    """Invite everyone to all `meetings` at once. Mail programs take only one meeting from an invitation, so the
-    calendar entries come as a file that adds them all; if one is moved later, its own email moves the entry."""
+def invitation(series, meetings, *, to=None, by):
+    """Invite the people `to`, by default everyone, to all `meetings` at once. Mail programs take only one meeting from
+    an invitation, so the calendar entries come as a file that adds them all; if one is moved later, its own email moves
+    the entry."""
     invited, events = invited_to(meetings[0]), [(meeting, event_of(meeting)) for meeting in meetings]
     # The school of whoever booked them is coming already.
     answered = set(Answer.objects.to(meetings).values_list("meeting", "school"))
@@ -22,7 +23,7 @@ def invitation(series, meetings, *, by):
 
     outbox.send(
         "meetings/series/emails/invitation",
-        to=invited.people,
+        to=invited.people if to is None else to,
         about=series,
         by=by,
         include_by=True,

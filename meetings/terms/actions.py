@@ -19,6 +19,8 @@ from meetings.terms.closures import by_school, holidays_of, in_a_row, unknown_da
 from meetings.terms.models import ClosedDay, Term
 from outbox import actions as outbox
 
+IN_HOLIDAYS = "The term dates have changed, so this is now in the holidays"
+MAYBE_IN_HOLIDAYS = "The term dates have changed, so this may now be in the holidays"
 NOT_CHARGED_YET = timedelta(days=40)
 """A month of shared staff is charged a week after it ends."""
 
@@ -66,15 +68,18 @@ def _line_about(changed, authority):
 
 
 def _tell_of_changes(authority, changed, *, by):
-    closed, line = changed[0], _line_about(changed, authority)
+    (closed, opened), line = changed, _line_about(changed, authority)
     if not line:
         return
     outbox.tell(line, to=members.budget_holders(authority.schools.open()), about=authority, url=reverse("dates"), by=by)
-    meetings, unknown = Meeting.objects.open().filter(starts_at__date__in=closed), _unknown(closed, authority)
+    meetings, unknown = Meeting.objects.open().filter(starts_at__date__in=closed | opened), _unknown(closed, authority)
     for meeting in {*meetings.filter(group__authority=authority), *meetings.filter(host_school__authority=authority)}:
-        is_certain = timezone.localdate(meeting.starts_at) not in unknown
-        line = f"The term dates have changed, so this {'is now' if is_certain else 'may now be'} in the holidays"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
+        day = timezone.localdate(meeting.starts_at)
+        for earlier in (IN_HOLIDAYS, MAYBE_IN_HOLIDAYS):
+            outbox.take_back(earlier, about=meeting)
+        if day in closed:
+            line = MAYBE_IN_HOLIDAYS if day in unknown else IN_HOLIDAYS
+            outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
 
 
 def copy_terms(authority, *, to):

@@ -51,6 +51,7 @@ def decline(offer, *, by):
     if not offer.declined_at:
         offer.declined_at = timezone.now()
         offer.save()
+        outbox.withdraw(about=offer)
         emails.declined(offer, by=by)
 
 

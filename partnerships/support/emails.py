@@ -16,9 +16,14 @@ def asked(offer, *, by):
 
 
 def offered(offer, *, by):
-    """The school that asked."""
-    outbox.take_back(_cannot_help(offer), about=offer.request)
-    _send("offered", offer, offer.request.school, by=by)
+    """The school that asked: by email or, while another offer waits for it, in the summary."""
+    request = offer.request
+    outbox.take_back(_cannot_help(offer), about=request)
+    if request.offers.to_accept().exclude(pk=offer.pk).exists():
+        line, to = f"{offer.school} offers help: {offer.text}", heads_by_school([request.school])[request.school_id]
+        outbox.tell(line, to=to, about=offer, url=request.get_absolute_url(), title=str(request), must_act=True, by=by)
+    else:
+        _send("offered", offer, request.school, by=by)
 
 
 def declined(offer, *, by):

@@ -125,7 +125,7 @@ def help_offer(request, offer):
         title=f"Can {offer.school.short_name} help {asked.school.short_name} with {asked.topic}?",
         lead=f"“{asked.text}”",
         happens=[
-            f"The head teacher of {asked.school.short_name} gets an email with your offer",
+            f"We send your offer to the head teacher of {asked.school.short_name}",
             f"Nothing is agreed until {asked.school.short_name} accepts",
             *([f"You can answer until {dates.day(asked.last_day)}"] if asked.is_open else []),
         ],

@@ -238,12 +238,12 @@ def test_a_school_of_another_authority_is_invited_and_its_head_is_told(cast, inv
     assert (email.recipient, email.subject) == (cast.outsider, "Will Far Away Primary School join North cluster?")
 
 
-def test_a_school_with_no_head_teacher_is_asked_through_its_officers(cast):
+def test_a_school_with_no_head_teacher_is_asked_through_its_officers(cast, told):
     orphan = factories.school("Orphan Primary School", area=cast.elsewhere)
 
     actions.put_in(cast.cluster, [orphan], starts_on=SOON, by=cast.officer)
 
-    assert [email.recipient for email in Email.objects.all()] == [cast.outsider]
+    assert list(told()) == [cast.outsider.email]
 
 
 def test_an_officer_who_adds_the_school_ends_its_invitation(cast, invitation):

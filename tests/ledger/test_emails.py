@@ -2,6 +2,7 @@
 
 from datetime import date
 
+import pytest
 from django.utils import timezone
 
 from clusters.permissions.table import Job
@@ -87,7 +88,22 @@ def test_the_last_agreement_says_that_the_recharges_can_be_issued(seven, news_to
         agree(share, by=head)
 
     lines = news_to(seven.organiser)
-    assert [line.endswith("the recharges can be issued") for line in lines] == [False] * 5 + [True]
+    assert [line.endswith("the recharges can be issued") for line in lines] == [False] * 6 + [True]
+
+
+@pytest.mark.parametrize("then", ["raised", "questioned"])
+def test_the_summary_no_longer_says_that_every_school_has_agreed(seven, news_to, then):
+    invoice = seven.asked()
+    for school, head in zip(seven.schools[1:], seven.heads[1:], strict=True):
+        agree(invoice.shares.get(school=school), by=head)
+
+    if then == "raised":
+        invoice.net_pence, invoice.vat_pence = 200_000, 40_000
+        actions.redraft(invoice, parts=seven.parts, payers={seven.schools[0]: (200_000, 40_000)}, by=seven.organiser)
+    else:
+        query(invoice.shares.get(school=seven.schools[1]), reason="Why?", by=seven.heads[1])
+
+    assert "can be issued" not in str(news_to(seven.organiser))
 
 
 def test_a_decision_of_the_group_does_not_make_the_first_agreement_the_last(seven, news_to):

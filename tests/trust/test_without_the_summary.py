@@ -47,7 +47,7 @@ def test_stopping_the_summary_does_not_lose_what_needs_doing(cast, news_to):
 
     outbox.choose_summary(cast.organiser.pk, is_wanted=False)
 
-    assert "closed that day" in news_to(cast.organiser)[-1]
+    assert "closed on Thursday 14 January" in news_to(cast.organiser)[-1]
 
 
 def test_one_email_says_that_the_insurance_runs_out_before_a_term_of_bookings(cast, minibus, draft, emails_to):

@@ -66,7 +66,7 @@ def test_two_people_change_closed_days_and_nothing_is_lost(cast):
     ]
 
 
-def test_schools_and_organisers_hear_that_a_half_term_has_moved(cast, told):
+def test_schools_and_organisers_hear_that_a_half_term_has_moved(cast, told, news_to):
     def spring(last, first):
         days = (date(2027, 1, 4), date(2027, 2, last)), (date(2027, 2, first), date(2027, 3, 25))
         return [Term(first_day=first_day, last_day=last_day) for first_day, last_day in days]
@@ -82,13 +82,27 @@ def test_schools_and_organisers_hear_that_a_half_term_has_moved(cast, told):
     assert "8 to 12 February, now holidays; 15 to 19 February, now in term" in heard[cast.sbm.email][0]
     assert "The term dates have changed, so this is now in the holidays" in heard[cast.organiser.email]
 
+    actions.set_terms(cast.ashworth, spring(12, 22), by=cast.officer)
+    assert "this is now in the holidays" not in str(news_to(cast.organiser))
+
 
 def test_whoever_runs_a_meeting_hears_that_its_host_is_closed(cast, news_to):
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
 
     home.set_closed_days(cast.moss_bank, {date(2027, 1, 14): "INSET"}, by=cast.sbm)
 
-    assert "is now closed that day" in news_to(cast.organiser)[-1]
+    assert "is now closed on Thursday 14 January" in news_to(cast.organiser)[-1]
+
+    home.set_closed_days(cast.moss_bank, {}, before={date(2027, 1, 14): "INSET"}, by=cast.sbm)
+    assert news_to(cast.organiser) == []
+
+
+def test_they_get_an_email_if_the_meeting_is_soon(cast, told):
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-11-24", title="Heads")
+
+    home.set_closed_days(cast.moss_bank, {date(2026, 11, 24): "Boiler"}, by=cast.sbm)
+
+    assert told() == {cast.organiser.email: ["Moss Bank is closed on Tuesday 24 November: Heads"]}
 
 
 def test_a_term_that_is_left_out_is_not_called_holidays(cast, told):

@@ -280,3 +280,16 @@ def test_the_page_names_the_head_teacher_of_today(cast, offer, sign_in):
 
     assert successor.email in shown
     assert cast.member.email not in shown
+
+
+def test_further_offers_come_in_the_summary(cast, offer, ferndale, emails_to, news_to):
+    other = HelpOffer.objects.create(request=offer.request, school=cast.ferndale)
+
+    actions.offer(offer, text="Come and see.", by=cast.organiser)
+    actions.offer(other, text="Ring us.", by=ferndale)
+
+    assert len(emails_to(cast.member)) == 1
+    assert news_to(cast.member) == [f"{offer.request}: {cast.ferndale} offers help: Ring us."]
+
+    actions.decline(other, by=ferndale)
+    assert "offers help" not in str(news_to(cast.member))
