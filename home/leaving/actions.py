@@ -9,8 +9,10 @@ from clusters.people import actions as people
 from clusters.people import emails
 from clusters.permissions.table import Job, Permission
 from meetings.followups import actions as followups
+from meetings.invited import who_runs
 from meetings.minutes import actions as minutes
 from meetings.models import Followup
+from outbox import actions as outbox
 from resources.models import SharedPerson
 from resources.staff import actions as staff
 
@@ -30,7 +32,7 @@ def _is_due_before(followup, day):
 @transaction.atomic
 def leave(post, *, ends_on, successors, owners, next_name="", next_email="", note=None, by):
     """End `post` at a school. `successors` is {post in a group: who is asked to take it over}, `owners` {action: who
-    does it instead}.
+    does it instead}. Whoever runs the meeting hears of the other actions, which `by` may not be allowed to read.
 
     Whoever may invite head teachers invites the next one by this; others suggest one to those who may."""
     # What the steps below lock, in the order of tests/locks.py.
@@ -38,6 +40,9 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     list(Group.objects.locked().filter(pk__in=leaving.groups_left_with(post)))
     for followup, owner in owners.items():
         followups.pass_on(followup, owner=owner, by=by)
+    for followup in followups_left_by(post):
+        line = f"{post.user} is leaving {post.school}. Choose who does this instead"
+        outbox.tell(line, to=set(who_runs(followup.meeting)) - {post.user}, about=followup, must_act=True, by=by)
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
     post.refresh_from_db(fields=["ends_on"])
     for group in leaving.groups_left_with(post):

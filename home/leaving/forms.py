@@ -38,6 +38,7 @@ class NoteForm(forms.Form):
         label="What should the next person know?",
         required=False,
         max_length=4000,
+        show_hidden_initial=True,
         widget=forms.Textarea({"rows": 5}),
         help_text="What’s been promised, what’s outstanding and who to ask. They’ll see it on their home page, with "
         "dates, decisions and contacts",
@@ -75,7 +76,9 @@ class LeavingForm(NoteForm):
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]
         self.offices = {f"office-{each.pk}": each for each in leaving.offices_that_end_with(post)}
-        self.followups = {f"action-{each.pk}": each for each in followups_left_by(post)}
+        left = followups_left_by(post)
+        readable = [each for each in left if post.user == by or by.has_perm(Permission.MEETING_VIEW, each.meeting)]
+        self.followups = {f"action-{each.pk}": each for each in readable}
         people, in_office = {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
         for group, job, user in offices.values_list("group", "job", "user"):
@@ -149,7 +152,7 @@ class LeavingForm(NoteForm):
             "owners": {followup: said[name] for name, followup in self.followups.items()},
             "next_name": said.get("next_name", ""),
             "next_email": said.get("next_email", ""),
-            "note": said.get("note"),
+            "note": said["note"] if "note" in self.changed_data else None,
         }
 
 

@@ -5,13 +5,14 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from clusters.permissions.table import Job
 from ledger import actions
 from ledger.models import SharedInvoice
 from ledger.shares.actions import agree
 from meetings.actions import schedule
 from meetings.models import Meeting
 from tests import factories
-from tests.pages import day_in, press, queries, send, text, today_in
+from tests.pages import day_in, press, queries, send, submit, text, today_in
 from tests.present import NOW, in_days
 
 
@@ -127,3 +128,28 @@ def test_organisers_read_whether_a_removed_school_had_joined(cast, sign_in, news
     press(client, client.get(reverse("take_out", args=[memberships.get().pk])))
 
     assert f"{cast.moss_bank} {news}" in news_to(cast.organiser)[-1]
+
+
+def test_a_head_teacher_neither_reads_nor_passes_on_actions_of_a_group_they_are_not_in(cast, sign_in, news_to):
+    post = factories.post(factories.person(), cast.moss_bank, Job.GOVERNORS_CLERK)
+    meeting = factories.decision(cast.governors, cast.officer).meeting
+    action = meeting.followups.create(text="Grievance", owner=post.user, due_on="2027-01-14", recorded_by=cast.officer)
+    client = sign_in(cast.member)
+
+    opened = client.get(reverse("end_post", args=[post.pk]))
+    press(client, opened, **{f"action-{action.pk}": cast.governor.pk})
+
+    assert "Grievance" not in text(opened)
+    assert meeting.followups.get().owner == post.user
+    assert f"{action}: {post.user} is leaving {cast.moss_bank}. Choose who does this instead" in news_to(cast.officer)
+
+
+def test_leaving_keeps_a_note_that_was_saved_in_another_tab(cast, sign_in):
+    post, client = cast.member.posts.get(), sign_in(cast.member)
+    opened = client.get(reverse("end_post", args=[post.pk]))
+    submit(client, "write_note", post.pk, note="Ask the caretaker")
+
+    press(client, opened)
+
+    post.refresh_from_db()
+    assert (post.is_over, post.note) == (True, "Ask the caretaker")
