@@ -54,7 +54,7 @@ def changed(course, news, *, is_urgent, by):
 
 def price_changed(course, before, *, by):
     """Schools that still pay for a place, in their summary. An unsent line about the price `before` is taken back."""
-    line = "The price of the whole course is now: {}. Your school still pays for a place it cancelled late"
+    line = "The price of the whole course is now: {}. The place your school cancelled late still counts"
     outbox.take_back(line.format(before.expected_price), about=course)
     to = _who_books_for(course.places.filter(still_pays=True))
     outbox.tell(line.format(course.expected_price), to=to, about=course, must_act=True, by=by)

@@ -1,5 +1,7 @@
 """No school is held to a course that has become dearer without hearing of it."""
 
+from datetime import date
+
 import pytest
 from django.urls import reverse
 
@@ -116,3 +118,24 @@ def test_an_old_page_takes_over_no_place_whose_vat_has_become_cost(cast, sign_in
     press(client, old)
 
     assert fresh(place).school == cast.brook_lane
+
+
+def test_an_earlier_last_free_day_does_not_take_away_the_time_to_cancel(cast, just_enough, now):
+    course, place, (first, _) = just_enough
+    change(course, by=cast.organiser, free_until=date(2026, 12, 10))
+    courses.confirm(course, by=cast.organiser)
+
+    assert not places.cancel(first, by=cast.organiser).still_pays
+
+    now.move_to(TOO_LATE)
+    assert not places.cancel(place, by=cast.sbm).still_pays
+
+
+def test_a_school_that_cancels_one_place_still_reads_that_it_can_cancel_the_other(cast, just_enough, news_to):
+    course, place, (first, _) = just_enough
+    courses.confirm(course, by=cast.organiser)
+
+    places.cancel(place, by=cast.sbm)
+    places.cancel(first, by=cast.organiser)
+
+    assert str(news_to(cast.organiser)).count("You can cancel for free until") == 1

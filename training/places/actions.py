@@ -195,18 +195,24 @@ def cancel(place, *, by):
     emails.cancelled(before, what, still_pays=place.still_pays, is_taken=is_taken, by=by)
     if before.is_held and not place.still_pays:
         emails.changed_since_shared(course, f"{place.school} {what}", by=by)
-        is_in_time = timezone.localdate() <= course.free_until  # or two schools could keep giving each other more days
-        if course.confirmed_at and is_in_time and not is_taken and gives_time_to_cancel(course):
+        if course.confirmed_at and not is_taken and gives_time_to_cancel(course) and _can_add_days(course):
             _let_others_cancel(course, place.school)
     return place
 
 
+def _can_add_days(course):
+    """After the last free day, only the cancellation that takes `course` below its minimum gives others more days to
+    cancel. Otherwise two schools could keep giving them to each other."""
+    return timezone.localdate() <= course.free_until or course.places.paid().count() == course.minimum - 1
+
+
 def _let_others_cancel(course, school):
-    """`school` has left a confirmed `course` short of its minimum, so the others can cancel free for some days."""
-    others = course.places.held().exclude(school=school).exclude(session__starts_at__lte=timezone.now())
-    last_day = last_day_to_cancel(course)
-    others.keep_free_until(last_day)
-    emails.fell_short(course, {place.school for place in others.by_school()}, max(last_day, course.free_until))
+    """`school` has left a confirmed `course` short of its minimum, so the others can cancel free for some days. It's
+    told too if another school has given it the same days."""
+    held, last_day = course.places.held().exclude(session__starts_at__lte=timezone.now()), last_day_to_cancel(course)
+    held.exclude(school=school).keep_free_until(last_day)
+    free = held.filter(also_free_until__gte=last_day)
+    emails.fell_short(course, {place.school for place in free.by_school()}, max(last_day, course.free_until))
 
 
 def cancel_with_school(place):
