@@ -53,7 +53,10 @@ class AccountAdapter(DefaultAccountAdapter):
     }
 
     def is_safe_url(self, url):
-        return len(url) <= LONGEST_LINK and super().is_safe_url(url)
+        try:
+            return len(url) <= LONGEST_LINK and super().is_safe_url(url)
+        except ValueError:  # such as for "//["
+            return False
 
     def is_open_for_signup(self, request):
         """No: people come by invitation only."""

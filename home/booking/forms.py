@@ -35,7 +35,10 @@ class PickField(forms.TypedChoiceField):
 
     def label_for(self, text):
         """ "Thursday 21 January" for "2027-01-21"."""
-        return "Another" if text == OTHER else self.say(self.coerce(text))
+        try:
+            return "Another" if text == OTHER else self.say(self.coerce(text))
+        except ValueError:
+            return text
 
 
 class DaysField(forms.TypedMultipleChoiceField):

@@ -43,9 +43,8 @@ class ChangeItemForm(SharedForm, ItemForm):
             del self.fields["place"]
 
 
-class ViewsForm(forms.Form):
-    """What `school` thinks of each of `items`. What a colleague wrote while the page was open stays, unless someone
-    changed the same text here."""
+class ViewsForm(SharedForm, forms.Form):
+    """What `school` thinks of each of `items`."""
 
     marks_optional = False
 
@@ -58,7 +57,6 @@ class ViewsForm(forms.Form):
                 required=False,
                 max_length=View._meta.get_field("text").max_length,
                 initial=given,
-                show_hidden_initial=True,
                 widget=forms.Textarea({"rows": 3}),
             )
 
@@ -66,10 +64,10 @@ class ViewsForm(forms.Form):
         gone = [text for name, text in self.data.items() if name.isdecimal() and name not in self.fields]
         if lost := " ".join(f"“{text}”" for text in gone if text.strip()):
             raise forms.ValidationError(f"An item has left the agenda, so nothing was sent. You wrote about it: {lost}")
-        if not self.changed_data:
+        if not (self.errors or self.texts or any(field.initial for field in self.visible_fields())):
             raise forms.ValidationError("Enter your view on at least one item")
 
     @property
     def texts(self):
         """{item's id: text}, of those that were changed."""
-        return {int(name): self.cleaned_data[name] for name in self.changed_data}
+        return {int(name): self.cleaned_data[name] for name in self.changed_data if name.isdecimal()}

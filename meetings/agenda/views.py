@@ -9,6 +9,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.guards import public
 from common.pages import form_page, press
+from common.pagination import id_in
 from documents.views import download
 from meetings.agenda import actions
 from meetings.agenda.forms import ChangeItemForm, ItemForm, ViewsForm
@@ -44,8 +45,7 @@ def add_item(request, meeting):
 @requires(Permission.MEETING_MOVE, on=Meeting)
 def arrange(request, meeting):
     """Accept the item whose button was pressed, or move it to the next meeting."""
-    pressed = request.POST.get("accept") or request.POST.get("put_off")
-    if pressed and pressed.isdecimal():
+    if pressed := id_in(request.POST.get("accept") or request.POST.get("put_off", "")):
         item = get_object_or_404(meeting.agenda, pk=pressed)
         if "accept" not in request.POST:
             press(request, lambda: actions.put_off(item, by=request.user), lambda following: _put_off(item, following))
@@ -94,6 +94,7 @@ def remove_item(request, item):
         act,
         title=f"Take “{item}” off the agenda?",
         lead=why_kept,
+        rows=[("Meeting", item.meeting.when), *(("Paper", paper) for paper in item.papers.all())],
         happens=["If you move it, its papers and views go with it", "If you remove it, its papers are deleted"],
         refusal=item.meeting.why_closed,
         button=button,

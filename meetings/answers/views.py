@@ -2,8 +2,10 @@
 
 import copy
 
+from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.cache import never_cache
 from django_htmx.http import HttpResponseClientRefresh
@@ -105,7 +107,7 @@ def answer_by_email(request, token):
         "refusal": refusal,
         "chosen": chosen,
         "options": [option for option in question.options if option != chosen],
-        "url": f"{request.path}?asked={question.meeting.schedule_version}",
+        "url": _answer_url(question, token),
     }
     return render(request, "meetings/answers/answer.html", context)
 
@@ -127,6 +129,7 @@ def answered(request, token):
         back=request.path,
         template="meetings/answers/answered.html",
         token=token,
+        answer_url=_answer_url(question, token),
         also_waiting=also_waiting,
         polls=list(polls_waiting_for(question.person)),
         # Their names only to who has signed in: the link is for one meeting, and may have been forwarded.
@@ -154,6 +157,11 @@ def _asked(request, meeting):
     return question, f"{page}#{question.id}" if question else page
 
 
+def _answer_url(question, token):
+    """Where a page from the email sends an answer, with the version of the time and place that it shows."""
+    return reverse("meetings:answer_by_email", args=[token], query={"asked": question.meeting.schedule_version})
+
+
 def _save(request, question):
     """Save the answer whose button was pressed. Raises ValidationError if it can't be (any more)."""
     version = str(question.meeting.schedule_version)
@@ -164,6 +172,9 @@ def _save(request, question):
 
 
 def _details(request, question, **page):
+    if request.method == "POST" and question.answer.choice != Answer.Choice.SENDING:
+        messages.warning(request, "Your school’s answer has changed, so the name wasn’t saved.")
+        return redirect(page["back"])
     return form_page(
         request,
         SubstituteForm(request.POST or None, instance=copy.copy(question.answer)),

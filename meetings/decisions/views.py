@@ -8,7 +8,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.guards import public
-from common.pages import form_page
+from common.pages import checksum, form_page
 from meetings.attendance.register import schools_away
 from meetings.decisions import actions
 from meetings.decisions.forms import ReplyForm
@@ -71,13 +71,19 @@ def _reply(request, decision, school, person, *, back, after=None):
             "Everyone who can see the meeting sees your reply",
             "The people who run the meetings are told if you object",
         ],
-        shows=(decision.text, "The decision has just been corrected. Please read it again."),
+        shows=(checksum(decision.text, given.reason), _has_changed(given)),
         refusal=decision.why_closed
         or ("" if school else "Schools that were at the meeting have already had their say."),
         button="Send",
         done="Thank you. Your reply is saved.",
         back=back,
     )
+
+
+def _has_changed(given):
+    """The warning for when the decision, or the school's objection, has changed since the page was opened."""
+    warning = "The decision or your school’s reply has just changed. Please read it again."
+    return f"{warning} {given}: “{given.reason}”" if given.is_objection else warning
 
 
 def _chosen(request):

@@ -47,11 +47,13 @@ def write(request, meeting):
     line, refusal, notes = None, "", {}
     if request.method == "POST":
         notes, do = writing.notes_in(request.POST), request.POST.get("do")
+        line = do and writing.line_of(meeting, request.POST.get("line", ""), request.POST)
         try:
             if actions.write(meeting, notes, unanswered=writing.unanswered_in(request.POST), by=request.user):
                 writing.note_down(meeting, request.user)
             notes = {}  # they are saved, whatever else is refused
-            line = do and writing.line_of(meeting, request.POST.get("line", ""), request.POST)
+            if do and do != "remove" and not line and (lost := request.POST.get("line-text")):
+                raise ValidationError(actions.HELD_OVER.format(lost))
             if do == "remove" and line:
                 line.remove(by=request.user)
                 writing.add_typed(meeting, request.POST, by=request.user)

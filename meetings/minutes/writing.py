@@ -160,7 +160,7 @@ def unanswered_in(sent):
 def add_typed(meeting, sent, *, by):
     """Add the name of someone else and something else to talk about, whatever was pressed: the Enter key, for example,
     presses "Save". Return where on the page that shows: "#here", or nothing."""
-    item, guest = (" ".join(sent.get(name, "").split()) for name in ("item", "guest"))
+    item, guest = (" ".join(sent.get(name, "").replace("\0", "").split()) for name in ("item", "guest"))
     fragment = ""
     if guest or sent["do"] == "guest":
         _add_guest(meeting, guest, sent.get("guest_of", ""), by=by)

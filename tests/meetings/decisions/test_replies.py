@@ -171,7 +171,7 @@ def test_nobody_agrees_to_words_that_they_have_not_seen(cast, decision, sign_in)
     opened = client.get(reverse("meetings:reply", args=[decision.pk]))
     actions.change(decision, text="We share two therapists.", by=cast.organiser)
 
-    assert "The decision has just been corrected" in text(press(client, opened, choice="agree"))
+    assert "The decision or your school’s reply has just changed" in text(press(client, opened, choice="agree"))
     assert not decision.replies.exists()
 
 
