@@ -213,7 +213,7 @@ class Share(Line):
         return self.needs_agreement and not self.is_agreed and not (self.answer and self.answer.is_question)
 
 
-def with_silence(shares):
+def with_silence(shares, *, for_reminder=False):
     """`shares` as a list, each with `silence_counts`: whether no answer counts as agreement once the last day to answer
     is over.
 
@@ -221,6 +221,8 @@ def with_silence(shares):
     can answer, and an email reached them; and if the share and all that the school left unanswered in the last 12
     months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`
     or that a QuestionedInvoice applies to.
+
+    Until the last day is over the email is assumed to arrive, except `for_reminder`.
     """
     shares = list(shares)
     for share in shares:
@@ -253,25 +255,27 @@ def with_silence(shares):
         could_answer = all(at and at <= share.invoice.asked_at for at in since)
         pence = share.gross_pence + unanswered.get(share.school_id, 0)
         share.silence_counts = could_answer and 0 < share.school.silence_limit_pence >= pence
-    over = [share for share in silent if share.silence_counts and share.invoice.is_past_answers]
-    reached = _who_was_reached({share.invoice for share in over}) if over else {}
-    for share in over:
+    to_check = [share for share in silent if share.silence_counts and (for_reminder or share.invoice.is_past_answers)]
+    reached = _who_was_reached({share.invoice for share in to_check}) if to_check else {}
+    for share in to_check:
         share.silence_counts = bool(people[share.school_id] & reached[share.invoice])
         share.email_is_lost = not share.silence_counts
     return shares
 
 
 def _who_was_reached(invoices):
-    """{invoice: ids of the people whose latest email asking them to agree arrived by the last day}. A reminder doesn't
-    count, nor does an email that was held up for over a week: they leave too little time."""
+    """{invoice: ids of the people whose latest email asking them to agree arrived by the last day, or still can}. A
+    reminder doesn't count, nor does an email that was held up for over a week: they leave too little time."""
     asking = Email.objects.about(*invoices).filter(template=ASKING, once="").order_by("pk")
     rows = asking.values_list("about", "recipient", "state", "created_at", "sent_at", named=True)
     latest = {(row.about, row.recipient): row for row in rows}
     by_label, reached = {label_of(invoice): invoice for invoice in invoices}, defaultdict(set)
     for row in latest.values():
         invoice = by_label[row.about]
-        is_prompt = row.state == Email.State.SENT and row.sent_at - row.created_at <= timedelta(weeks=1)
-        if is_prompt and timezone.localdate(row.sent_at) <= invoice.answer_by:
+        may_still_go = not row.sent_at and row.state in (Email.State.QUEUED, Email.State.FAILED)
+        sent_at = row.sent_at or timezone.now()
+        is_prompt = (row.state == Email.State.SENT or may_still_go) and sent_at - row.created_at <= timedelta(weeks=1)
+        if is_prompt and timezone.localdate(sent_at) <= invoice.answer_by:
             reached[invoice].add(row.recipient)
     return reached
 

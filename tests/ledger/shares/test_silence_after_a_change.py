@@ -10,7 +10,7 @@ from clusters.models import Membership, Post
 from clusters.permissions.table import Job
 from ledger import actions
 from ledger.models import SharedInvoice
-from ledger.shares.actions import agree, query
+from ledger.shares.actions import agree, ask_newcomers, query, remind_in_time
 from outbox.delivery import deliver
 from outbox.models import Email
 from tests import factories
@@ -219,3 +219,29 @@ def test_a_questioned_share_that_is_lowered_agreed_and_raised_again_needs_an_ans
 
     with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
         actions.issue(invoice, by=seven.organiser)
+
+
+@pytest.mark.parametrize("ask_again", [remind_in_time, ask_newcomers])
+@pytest.mark.parametrize(
+    ("state", "has_left", "days", "counts"),
+    [
+        pytest.param("sent", True, 8, True, id="arrived"),
+        pytest.param("failed", True, 1, False, id="bounced"),
+        pytest.param("failed", False, 1, True, id="can be sent again"),
+        pytest.param("queued", False, 1, True, id="still waits"),
+        pytest.param("queued", False, 8, False, id="held up for over a week"),
+    ],
+)
+def test_a_later_email_says_that_silence_counts_only_if_it_still_can(
+    seven, time_machine, emails_to, ask_again, state, has_left, days, counts
+):
+    invoice = ask(seven, {1: 100})
+    asks(seven.heads[1]).update(state=state, sent_at=timezone.now() if has_left else None)
+    time_machine.move_to(timezone.now() + timedelta(days=days))
+    newcomer = factories.person()
+    factories.post(newcomer, seven.schools[1], Job.SBM)
+
+    ask_again(invoice)
+
+    (email,) = emails_to(newcomer)
+    assert ("counts as agreement" in email.text, "It can’t go ahead until" in email.text) == (counts, not counts)
