@@ -69,9 +69,10 @@ def ends_early(cover, *, by):
 
 
 def cancelled(cover, *, by):
-    """Say that nobody is needed any more."""
+    """Say that nobody is needed any more. Schools that were only asked get no link: they can't open the request if it
+    ends because the group closes."""
     told = who_is_told(cover)
-    _send("cancelled", cover, to=told, by=by)
+    _send("cancelled", cover, to=told, by=by, without_link=not cover.lender)
     _text(f"{cover.school.short_name} no longer needs cover: {cover}.", cover, to=[each for each in told if each != by])
 
 

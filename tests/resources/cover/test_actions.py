@@ -298,3 +298,18 @@ def test_other_schools_still_hear_that_nobody_is_needed_if_accepted_cover_is_can
 
     last = emails_to(third)[-1]
     assert ("Nobody else is needed" in last.text, last.state) == (True, Email.State.QUEUED)
+
+
+@pytest.mark.parametrize("then", [None, actions.withdraw, actions.cancel])
+def test_emails_in_a_closed_group_link_to_the_request_only_for_those_who_can_open_it(
+    cast, request_, site_manager, emails_to, sign_in, then
+):
+    lender, page = cast.lender, request_.get_absolute_url()
+    if then:
+        actions.accept(request_, school=cast.brook_lane, person=site_manager, by=lender)
+
+    close_group(cast.cluster, reason="It merges", by=cast.officer)
+    if then:
+        then(request_, reason="Plans have changed", by=cast.sbm if then == actions.cancel else cast.organiser)
+
+    assert (page in emails_to(lender)[-1].text) == (sign_in(lender).get(page).status_code == 200)
