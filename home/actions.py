@@ -11,6 +11,7 @@ from meetings.terms import actions as terms
 from outbox import actions as outbox
 from resources.bookings import actions as bookings
 from resources.cover import actions as cover
+from resources.staff import actions as staff
 from resources.staff import emails as staff_emails
 from resources.staff.timetable import expected_at
 from training import actions as training
@@ -48,12 +49,16 @@ def leave_group(membership, *, ends_on, by):
 @transaction.atomic
 def set_closed_days(school, closed, *, before=(), by):
     """Let `closed`, {day: why}, take the place of what was `before`, and tell the schools that have booked something of
-    the school's for one of those days, would send it someone or meet there. Return the new ones."""
+    the school's for one of those days, would send it someone or meet there. Return the new ones.
+
+    Raises ValidationError if that would bring back another school's visit of shared staff that is over."""
     days = closed.keys() ^ dict(before).keys()
     expected = expected_at(school, days)
     new, opened = terms.set_closed_days(school, closed, before=before, by=by)
+    expected_now = expected_at(school, days)
+    staff.refuse_missed_visits(school, expected, expected_now)
     bookings.warn_of_closed_days(school, new, by=by)
-    staff_emails.closed_days_changed(school, expected, expected_at(school, days), by=by)
+    staff_emails.closed_days_changed(school, expected, expected_now, by=by)
     bookings.tell_of_open_days(school, opened, by=by)
     meeting_emails.host_closed(school, new, opened, by=by)
     return new

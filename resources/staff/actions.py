@@ -2,7 +2,7 @@
 
 import copy
 from collections import Counter
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -273,6 +273,17 @@ def _first_day_to_come(shared, absence):
     over = [visit for visit in visits(shared, today, today) if visit.ends_at <= timezone.now()]
     schools = {each.school_id for visit in over for each in visit.schools}
     return today + DAY if absence.school_id in schools or (over and absence.school_id == shared.employer_id) else today
+
+
+def refuse_missed_visits(host, before, after):
+    """Raise ValidationError if `host`, by being open after all, brings back a visit that is over and that another
+    school would pay for. `before` and `after` are what `timetable.expected_at` returns."""
+    for shared, expected in after.items():
+        for day, time, school_id in expected - before.get(shared, expected):
+            is_over = datetime.combine(day, time.ends, dates.LONDON) <= timezone.now()
+            if is_over and not shared.is_free and school_id not in (host.pk, shared.employer_id):
+                why = "another school would pay for a visit from shared staff that it has already missed"
+                raise ValidationError({"closed": f"Keep today as a closed day, or {why}"})
 
 
 def is_from_today(absence, *, by):

@@ -10,7 +10,7 @@ from home.actions import set_closed_days
 from resources.models import Absence
 from resources.staff import actions
 from resources.staff.timetable import is_at_work
-from tests.pages import text, words
+from tests.pages import submit, text, words
 from tests.resources.helpers import at, page
 
 
@@ -124,3 +124,20 @@ def test_nobody_is_shared_beyond_their_last_day_at_the_employer(cast, therapist)
 
     with pytest.raises(ValidationError, match="Bronwen Hughes will have left"):
         actions.share(therapist, by=cast.lender)
+
+
+@pytest.mark.parametrize(
+    ("payer", "hour", "is_refused"), [("ferndale", 17, True), ("ferndale", 8, False), ("moss_bank", 17, False)]
+)
+def test_a_host_cannot_open_after_all_once_another_school_has_missed_its_visit(
+    cast, therapist, add, agree, now, sign_in, payer, hour, is_refused
+):
+    add(getattr(cast, payer), place=cast.moss_bank)
+    agree()
+    set_closed_days(cast.moss_bank, {date(2027, 1, 28): "Snow"}, by=cast.sbm)
+    now.move_to(at(28, hour))
+
+    answer = submit(sign_in(cast.sbm), "closed_days", cast.moss_bank.pk, closed="")
+
+    assert charged_for_january(therapist, now) == (3 if is_refused else 4) * 11_400
+    assert ("Keep today as a closed day" in words(answer)) == is_refused
