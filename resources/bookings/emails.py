@@ -10,6 +10,7 @@ from common import calendars, dates
 from common.links import absolute
 from common.wording import count
 from outbox import actions as outbox
+from outbox.models import Email
 from resources.bookings import times
 from resources.models import Booking
 
@@ -32,9 +33,17 @@ def borrowers(booking):
 
 
 def who_is_told(booking):
-    """Who gets an email about `booking`: the school that lends only if it approves bookings."""
-    lending = lenders(booking) if booking.needs_approval else []
+    """Who gets an email about `booking`: the school that lends only if it approves bookings, or did so before."""
+    lending = lenders(booking) if booking.needs_approval else _lenders_told_before(booking)
     return list(dict.fromkeys([*lending, *borrowers(booking)]))
+
+
+def _lenders_told_before(booking):
+    """Those who have `booking` in their calendar from when it needed approval."""
+    if not booking.pk or booking.is_own:
+        return []
+    told = set(Email.objects.about(booking, booking.repeats or booking).values_list("recipient", flat=True))
+    return [user for user in lenders(booking) if user.pk in told]
 
 
 def send(booking, news, *, weeks=(), before="", by):

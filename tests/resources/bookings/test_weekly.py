@@ -195,3 +195,16 @@ def test_the_page_of_a_booking_says_that_its_owner_closes(cast, swimming, sign_i
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-14", status=School.Status.CLOSED)
 
     assert "later days will be cancelled" in text(sign_in(cast.sbm).get(swimming.get_absolute_url()))
+
+
+@pytest.mark.parametrize("day", ["2027-01-14", "2027-02-04"])
+def test_the_owners_calendar_still_follows_after_approval_is_turned_off(cast, swimming, emails_to, day):
+    actions.approve(swimming, by=cast.lender)
+    Resource.objects.update(needs_approval=False)
+
+    actions.cancel(Booking.objects.get(starts_at__date=day), reason="No pool", by=cast.sbm)
+
+    email = emails_to(cast.lender)[-1]
+    assert email.subject.startswith("Cancelled")
+    ((_, _, file),) = email.attachments
+    assert "METHOD:CANCEL" in file
