@@ -139,3 +139,19 @@ def test_a_school_that_cancels_one_place_still_reads_that_it_can_cancel_the_othe
     places.cancel(first, by=cast.organiser)
 
     assert str(news_to(cast.organiser)).count("You can cancel for free until") == 1
+
+
+@pytest.mark.parametrize(("minimum", "lines"), [(3, 1), (1, 0)])
+def test_a_school_that_cancelled_late_hears_that_it_fell_short(cast, opened, on, now, news_to, minimum, lines):
+    course = opened(on(), minimum=minimum)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    others = places.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    courses.confirm(course, by=cast.organiser)
+    now.move_to(TOO_LATE)
+    assert places.cancel(place, by=cast.sbm).still_pays
+    change(course, by=cast.organiser, net_pence=1300_00)
+
+    for other in others:
+        assert not places.cancel(other, by=cast.organiser).still_pays
+
+    assert sum("cancelled late may cost more" in line for line in news_to(cast.sbm)) == lines

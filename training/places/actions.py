@@ -197,6 +197,8 @@ def cancel(place, *, by):
         emails.changed_since_shared(course, f"{place.school} {what}", by=by)
         if course.confirmed_at and not is_taken and gives_time_to_cancel(course) and _can_add_days(course):
             _let_others_cancel(course, place.school)
+        if not (is_taken or pays_again) and is_short(course) and not invoice_of(course):
+            emails.late_places_cost_more(course)
     return place
 
 

@@ -25,6 +25,15 @@ def fell_short(course, schools, free_until):
     outbox.tell(line, to=who_books(schools), about=course, must_act=True)
 
 
+def late_places_cost_more(course):
+    """Schools that still pay for a place that they cancelled, in their summary, once a day."""
+    line = "It’s below its minimum after more cancellations, "
+    line += "so the place your school cancelled late may cost more than planned"
+    schools = {place.school for place in course.places.filter(still_pays=True).by_school()}
+    outbox.take_back(line, about=course)
+    outbox.tell(line, to=who_books(schools), about=course, must_act=True)
+
+
 def moved_up(course, places):
     """Schools that waited and have a place now, and people who waited for their own. Answers go to an organiser, not to
     the school that made room."""
