@@ -32,7 +32,8 @@ def invite_all(invitations, *, by):
 @transaction.atomic
 def remind(post):
     """Send the person of `post`, who hasn't answered, a new link: once for each time that is due, however many workers
-    try. If whoever invited them no longer could, those who can invite them again are told instead."""
+    try. If whoever invited them no longer could, or someone else has accepted the job since, those who can invite them
+    again are told instead."""
     if not Post.objects.to_remind().filter(pk=post.pk).update(reminded_at=timezone.now()):
         return
     if post.problem or people.is_overtaken(post):
@@ -40,6 +41,9 @@ def remind(post):
     if members.why_not_in_force(post):
         line = f"{post.offered_by} can no longer make {post.holder} {post.title}. Invite them again if that’s right"
         _tell_who_could_invite(line, post)
+    elif not Post.objects.not_replaced().filter(pk=post.pk).exists():  # we can't tell whether they share the job
+        line = f"{post.holder} hasn’t accepted the role of {post.title}, but someone else has"
+        _tell_who_could_invite(f"{line}. Withdraw the invitation, or send it again if it’s still right", post)
     else:
         person, until = post.user, datetime.combine(post.last_day_to_accept, time.max, dates.LONDON)
         _, token = accounts.invite(

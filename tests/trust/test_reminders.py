@@ -127,6 +127,39 @@ def test_nobody_is_prompted_to_invite_someone_who_was_replaced(cast, now, for_se
     assert "Bo Chan will have this role too" in page
 
 
+@pytest.fixture
+def passed_over(now, for_september):
+    """One of two invitations to be head teacher, whose reminder is due. The other was accepted."""
+    first, second = for_september("ann@moss.example"), factories.person(name="Bo Chan")
+    people.accept(for_september(second.email), by=second)
+    now.move_to("2027-07-09T10:00Z")
+    return first
+
+
+def test_the_officer_is_asked_instead_of_reminding_someone_whose_job_was_taken(cast, passed_over, told):
+    told()
+
+    clusters.tasks.remind_invited()
+    clusters.tasks.remind_invited()
+
+    assert told() == {
+        cast.officer.email: [
+            "Ann Lee hasn’t accepted the role of head teacher at Moss Bank Primary School, but someone else has. "
+            "Withdraw the invitation, or send it again if it’s still right"
+        ]
+    }
+
+
+def test_a_co_head_who_is_invited_again_is_reminded_as_usual(cast, now, passed_over, told):
+    people.resend(passed_over, by=cast.officer)
+    now.move_to("2027-07-17T10:00Z")
+    told()
+
+    clusters.tasks.remind_invited()
+
+    assert list(told()) == [passed_over.user.email]
+
+
 def test_only_the_school_hears_that_a_teachers_invitation_expired(cast, now, for_september, news_to):
     for_september("ann@moss.example", job="teacher", by=cast.member)
 
