@@ -10,6 +10,8 @@ def what_you_missed(meeting, decisions, schools, *, is_late=False, by):
     """Tell the people of `schools`, which weren't there, what was decided, what they are asked to do, and how to
     object. Returns those who get it: nobody is told of nothing. A school marked as away later (`is_late`) hears of each
     new last day."""
+    if meeting.group.is_closed:
+        return []  # its schools can no longer reply
     invited, asked = invited_to(meeting), {}
     for followup in meeting.followups.open():
         asked.setdefault(followup.owner_id, []).append(followup)

@@ -33,6 +33,7 @@ NO_ITEMS = "There is nothing on the agenda yet. Add what you talked about to the
 REMOVED = "Someone has removed the open line. Press “Save” to keep it, or “Remove it”."
 REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone out. Press “Remove it” to go on."
 HAVE_CHANGED = "The minutes have changed since you opened this page, so nothing was done. Read them again first."
+GROUP_HAS_CLOSED = "The group has closed, so its schools can’t open the minutes or object. They can ask you for a copy"
 SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
 WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 
@@ -114,6 +115,10 @@ def send(request, meeting):
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
         to_hold_over = to_hold_over.accepted()  # only organisers put suggestions on an agenda
+    replies = [
+        f"People can send corrections until {dates.near_day(last_day)}",
+        "Schools that weren’t there can object to the decisions",
+    ]
     return form_page(
         request,
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
@@ -121,8 +126,7 @@ def send(request, meeting):
         title="Send the minutes for corrections?",
         warnings=[f"Check when “{followup}” is due. {why}" for followup, why in due_day_warnings.items()],
         happens=[
-            f"People can send corrections until {dates.near_day(last_day)}",
-            "Schools that weren’t there can object to the decisions",
+            *([GROUP_HAS_CLOSED] if meeting.group.is_closed else replies),
             "You can correct the minutes until they’re agreed, but not add or remove decisions and actions",
             *members.not_signed_up(signed_up),
         ],

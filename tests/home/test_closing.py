@@ -14,6 +14,8 @@ from clusters.people import actions as posts
 from home.actions import close_group
 from home.person import to_do_of
 from meetings import actions
+from meetings.attendance import actions as attendance
+from meetings.decisions import actions as decisions
 from meetings.models import Meeting
 from tests import factories
 from tests.pages import queries, send, submit, text, words
@@ -63,6 +65,25 @@ def test_nothing_leads_to_what_a_closed_group_no_longer_has(cast, sign_in, book,
     assert "See the meeting" not in cancellation.body
     remove = reverse("take_out", args=[meeting.group.memberships.first().pk])
     assert remove not in text(sign_in(cast.officer).get(cast.cluster.get_absolute_url()))
+
+
+@pytest.mark.parametrize("was_there", [True, False])
+def test_minutes_sent_after_closing_have_no_links_that_schools_cannot_open(cast, sign_in, emails_to, was_there):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-19")
+    attendance.record(meeting, cast.moss_bank, is_here=was_there, by=cast.organiser)
+    decisions.record(meeting, text="We close the cluster", by=cast.organiser)
+    close_group(cast.cluster, reason="No longer needed", by=cast.officer)
+    client, page = sign_in(cast.organiser), reverse("meetings:send_minutes", args=[meeting.pk])
+    said = words(client.get(page))
+
+    send(client, page)
+
+    email = emails_to(cast.member)[-1]
+    assert sign_in(cast.member).get(reverse("meetings:minutes", args=[meeting.pk])).status_code == 404
+    assert "We close the cluster" in email.text
+    assert "](" not in email.body
+    assert email.reply_to == cast.organiser.email
+    assert "They can ask you for a copy" in said
 
 
 def test_the_page_asks_for_the_reason(cast, sign_in, page):
