@@ -1,10 +1,12 @@
 """The emails about polls: who is asked, who is reminded, and who can choose."""
 
+from django.db.models import Max
 from django.utils import timezone
 
+from clusters import members
 from clusters.permissions.table import Permission
 from common import dates
-from meetings.invited import who_runs
+from meetings.invited import Invited, seated_since, who_runs
 from meetings.links import reply_link
 from meetings.polls.grid import Grid
 from outbox import actions as outbox
@@ -17,9 +19,11 @@ def asked(poll, *, by):
 
 
 def asked_later(poll):
-    """The same for those who have had no email about it."""
-    written_to = Email.objects.about(poll).values_list("recipient", flat=True)
-    _ask("asked", poll, by=None, but={poll.asked_by_id, *written_to})
+    """The same for those who have had no email about it, or none since the day they took on another school."""
+    sent = Email.objects.about(poll).order_by().values_list("recipient")
+    told_on = {poll.asked_by_id: timezone.localdate(poll.asked_at)} | dict(sent.annotate(day=Max("created_at__date")))
+    since = seated_since(poll.group, Invited(*members.seated_and_told(poll.group)))
+    _ask("asked", poll, by=None, but={person for person, day in told_on.items() if day >= since.get(person, day)})
 
 
 def added(poll, date, *, by):

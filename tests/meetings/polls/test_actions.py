@@ -234,6 +234,22 @@ def test_only_who_joins_while_a_poll_is_open_is_asked_later_and_once(cast, poll,
     assert told() == {head.email: [f"{poll}: which dates suit you?"]}
 
 
+@pytest.mark.parametrize("who", ["member", "organiser"])
+def test_whoever_takes_on_a_second_school_is_asked_for_it_once(cast, poll, told, emails_to, now, who):
+    school, head = factories.school("Hill Top"), getattr(cast, who)
+    factories.membership(cast.cluster, school)
+    now.move_to("2026-11-25T09:00Z")
+    factories.post(head, school, starts_on=timezone.localdate())
+    told()
+
+    invite_newcomers()
+    now.move_to("2026-11-26T09:00Z")
+    invite_newcomers()
+
+    assert told() == {head.email: [f"{poll}: which dates suit you?"]}
+    assert "Hill Top" in emails_to(head)[-1].text
+
+
 def test_schools_that_have_not_signed_up_are_not_said_to_agree_and_are_heard_later(cast, poll, told, emails_to, now):
     quiet, head = factories.school(), factories.person()
     factories.membership(cast.cluster, quiet)
