@@ -1,10 +1,14 @@
 """What a decision's page shows: who was there, what the other schools say, and what followed from it in every app."""
 
+from django.utils import timezone
+
 import ledger.home
 import meetings.home
 import resources.home
 import training.home
-from clusters.permissions.roles import roles_of
+from clusters.models import Post
+from clusters.permissions.roles import MAY_ANSWER, roles_of
+from clusters.permissions.table import Job
 from meetings.attendance.register import asked_afterwards, was_there
 from meetings.minutes.models import Correction
 
@@ -24,6 +28,7 @@ def page_of(decision, user):
         "came": [school for school, is_there in came.items() if is_there],
         "roll": [(school, "yes" if is_there else "no") for school, is_there in came.items()],
         "away": away,
+        "not_signed_up": _not_signed_up([school for school, reply in away if not reply], decision),
         "has_objection": any(reply.is_objection for reply in replies.values()),
         "asked": [school for school in may_reply if school.pk not in replies],
         "may_reply": may_reply,
@@ -35,3 +40,13 @@ def page_of(decision, user):
             *meetings.home.from_decision(decision),
         ],
     }
+
+
+def _not_signed_up(schools, decision):
+    """Those of `schools` that had nobody to answer for them from the meeting until the last day to reply."""
+    meeting, today = decision.meeting, timezone.localdate()
+    seats, last_day = set(meeting.group.seats), min(decision.object_by or today, today)
+    posts = Post.objects.filter(school__in=schools, job__in=seats | MAY_ANSWER if Job.HEAD in seats else seats)
+    posts = posts.filter(starts_on__lte=last_day, accepted_at__date__lte=last_day)
+    signed_up = posts.exclude(ends_on__lte=timezone.localdate(meeting.starts_at)).values_list("school", flat=True)
+    return [school for school in schools if school.pk not in signed_up]

@@ -105,6 +105,26 @@ def test_no_reply_is_shown_as_no_reply_and_can_no_longer_be_given(cast, sign_in,
         actions.reply(decision, cast.moss_bank, choice="agree", by=cast.member)
 
 
+def test_a_school_where_nobody_had_signed_up_is_not_shown_as_no_reply(cast, sign_in, decision, now):
+    page = decision.get_absolute_url()
+    cast.moss_bank.posts.update(accepted_at=None)
+    assert "No reply" not in text(sign_in(cast.organiser).get(page))
+    assert "Hasn’t signed up yet" in text(sign_in(cast.organiser).get(page))
+
+    now.move_to("2027-01-25T09:00Z")
+    cast.moss_bank.posts.update(accepted_at=timezone.now())
+
+    assert "Hadn’t signed up" in text(sign_in(cast.organiser).get(page))
+
+
+def test_it_is_no_reply_if_someone_who_could_have_replied_has_left(cast, sign_in, decision, now):
+    cast.member.posts.update(accepted_at=None)
+    cast.sbm.posts.update(ends_on=date(2027, 1, 19))
+    now.move_to("2027-01-25T09:00Z")
+
+    assert "No reply" in text(sign_in(cast.organiser).get(decision.get_absolute_url()))
+
+
 def test_a_school_that_was_there_has_had_its_say(cast, decision):
     with pytest.raises(ValidationError, match="was at the meeting"):
         actions.reply(decision, cast.brook_lane, choice="object", reason="No", by=cast.organiser)
