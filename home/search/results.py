@@ -1,6 +1,7 @@
 """One search over everything that a person may open."""
 
 import re
+import unicodedata
 from difflib import get_close_matches
 
 from django.db import connection
@@ -88,7 +89,15 @@ class Search:
         titles += School.objects.named_like(typed).values_list("name", flat=True)[:MOST_SCHOOLS]
         known = {word for title in titles for word in re.findall(r"\w+", title.lower())}
         known |= {word for title in titles for word in re.findall(r"\w+-\w+", title.lower())}
-        return [next(iter(get_close_matches(word.lower(), known, n=1, cutoff=0.7)), word) for word in words]
+        return [_closest(word, known) for word in words]
+
+
+def _closest(word, known):
+    """The one of `known` that is most like `word`, or else `word`. An accent is compared apart from its letter, so that
+    "mor" is close to "môr"."""
+    spellings = {unicodedata.normalize("NFD", each): each for each in known}
+    close = get_close_matches(unicodedata.normalize("NFD", word.lower()), spellings, n=1, cutoff=0.7)
+    return spellings[close[0]] if close else word
 
 
 def _query(typed):

@@ -97,12 +97,16 @@ WITH meeting AS MATERIALIZED (
     UNION ALL
     SELECT 'People', job.name, CASE WHEN s.id IS NULL THEN 'group' ELSE 'clusters:school' END,
         coalesce(s.id::text, g.slug), 'post' || p.id, u.name, job.name || ', ' || coalesce(s.name, g.name) || '.', NULL,
-        NULL, u.id, 1, to_tsvector('english', concat_ws(' ', u.name, job.name, s.name, g.name))
+        NULL, u.id, 1, to_tsvector('english', concat_ws(' ', u.name, unaccented.name, job.name, s.name, g.name))
     FROM clusters_post p JOIN accounts_user u ON u.id = p.user_id
     LEFT JOIN clusters_school s ON s.id = p.school_id
     LEFT JOIN unnest(%(jobs)s::text[], %(job_names)s::text[]) AS known (job, name)
         ON known.job = coalesce(s.kind, 'school') || ' ' || p.job
     CROSS JOIN LATERAL (SELECT coalesce(known.name, p.job) AS name) AS job
+    CROSS JOIN LATERAL (
+        SELECT CASE WHEN octet_length(u.name) > length(u.name) -- a quick test that skips plain ASCII
+            THEN regexp_replace(normalize(u.name, NFD), '[\u0300-\u036f]', '', 'g') END AS name
+    ) AS unaccented
     LEFT JOIN clusters_group g ON g.id = p.group_id AND g.id = ANY(%(people)s)
     WHERE (p.school_id = ANY(%(colleagues)s) OR p.group_id = ANY(%(people)s)) AND u.is_active
         AND p.accepted_at IS NOT NULL AND p.starts_on <= %(today)s AND (p.ends_on IS NULL OR p.ends_on > %(today)s)

@@ -211,3 +211,18 @@ def test_a_partner_is_found_by_its_name(cast, sign_in):
     page = cast.college.get_absolute_url()
 
     assert page in text(sign_in(cast.organiser).get(reverse("search"), {"q": "East College"}))
+
+
+def test_a_person_is_found_without_the_accents_of_their_name(cast):
+    for name in ("Siân Glyndŵr", "Sian Smith"):
+        factories.post(factories.person(name=name), cast.moss_bank, "teacher")
+
+    for typed in ("Sian", "Siân", "sian glyndwr"):
+        assert ("People", "Siân Glyndŵr") in names(cast.member, typed)
+
+
+def test_a_school_is_found_without_the_accents_of_its_name(cast, client):
+    school = factories.school("Ysgol Glan-y-Môr")
+
+    assert names(cast.member, "Glan y Mor") == [("Schools", school.name)]
+    assert school.name in text(client.get("/find-a-school/", {"q": "Glan y Mor"}))
