@@ -161,8 +161,15 @@ def _look_inside(content, ending):
         _check_package(io.BytesIO(content), KINDS[ending], ending)
     elif ending == "pdf":
         _check_pdf(content)
-    elif re.search(COMMAND, content.decode("latin-1"), re.IGNORECASE):
-        raise ValidationError(STARTS)
+    else:
+        _check_csv(content)
+
+
+def _check_csv(content):
+    """Raise ValidationError for a formula that starts a program, also if a spreadsheet ignores the file's encoding."""
+    for text in {untrusted.decode(content), content.replace(b"\0", b"").decode("latin-1")}:
+        if re.search(COMMAND, text, re.IGNORECASE):
+            raise ValidationError(STARTS)
 
 
 def _has_magic(content, magic):
@@ -173,11 +180,8 @@ def _has_magic(content, magic):
 
 
 def _is_text(content):
-    """Whether `content` is text in UTF-8 or, as spreadsheets write it, Windows-1252, without control characters."""
-    try:
-        text = content.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        text = content.decode("cp1252", errors="replace")
+    """Whether `content` is text in UTF-8, UTF-16 or Windows-1252, without control characters."""
+    text = untrusted.decode(content)
     return all(each in "\t\r\n\f" or unicodedata.category(each) != "Cc" for each in set(text)) and "\ufffd" not in text
 
 
