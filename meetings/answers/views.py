@@ -2,6 +2,7 @@
 
 import copy
 
+from django.conf import settings
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.shortcuts import redirect, render
@@ -11,6 +12,7 @@ from django.views.decorators.cache import never_cache
 from django_htmx.http import HttpResponseClientRefresh
 
 from clusters.permissions.guard import requires
+from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common.guards import public, signed_in
 from common.pages import form_page, press
@@ -144,6 +146,9 @@ def answered_ics(request, token):
     question = read_link(token)
     if question is None or not question.meeting.is_open:
         return closed(request, question)
+    if settings.REPLY_ADDRESS and len(roles_of(question.person).seats[question.meeting.group_id]) > 1:
+        # They sign in first: the link is for one school, but the file's reply address answers for all of theirs.
+        return redirect("meetings:ics", question.meeting.pk)
     return file_of(question.meeting, question.person)
 
 

@@ -265,6 +265,16 @@ def test_the_link_gives_the_meeting_for_ones_calendar_until_it_is_over(client, l
     assert client.get(f"{link}meeting.ics").status_code == 410
 
 
+def test_a_link_for_one_school_does_not_give_the_reply_address_for_two(cast, client, sign_in, link, settings):
+    settings.REPLY_ADDRESS, file = "replies@portal.example", f"{link}meeting.ics"
+    assert "mailto:replies+" in text(client.get(file))
+
+    factories.post(cast.member, cast.ferndale)
+
+    assert "mailto:replies+" not in text(client.get(file, follow=True))
+    assert "mailto:replies+" in text(sign_in(cast.member).get(file, follow=True))
+
+
 def end(cast, meeting, how, now):
     if how == "cancelled":
         actions.cancel(meeting, reason="Snow", by=cast.organiser)
