@@ -43,7 +43,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     payer = forms.ChoiceField(
         label="Who paid the supplier?", error_messages={"required": "Choose who paid the supplier"}
     )
-    decision = DecisionField()
+    decision = DecisionField(help_text="Everyone who sees the invoice can read it. Each school is still asked")
     from_fund = forms.ModelChoiceField(Fund.objects.none(), required=False, empty_label="None", label="Fund")
     subsidy = PoundsField(required=False, label="How much does it pay, without VAT?", called="what the fund pays")
     number = forms.IntegerField(required=False, widget=forms.HiddenInput)

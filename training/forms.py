@@ -53,7 +53,7 @@ class CourseForm(forms.ModelForm):
 
     net_pence = PoundsField(label="Expected price without VAT", called="the expected price")
     vat_pence = VatField()
-    decision = DecisionField(help_text="")
+    decision = DecisionField(help_text="If you share the cost, everyone who sees the invoice can read it")
 
     helper = FormLayout(
         "title",

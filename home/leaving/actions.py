@@ -32,7 +32,7 @@ def _is_due_before(followup, day):
 @transaction.atomic
 def leave(post, *, ends_on, successors, owners, next_name="", next_email="", note=None, by):
     """End `post` at a school. `successors` is {post in a group: who is asked to take it over}, `owners` {action: who
-    does it instead}. Whoever runs the meeting hears of the other actions, which `by` may not be allowed to read.
+    does it instead}. Whoever runs the meeting hears of the other actions, which `by` may not pass on.
 
     Whoever may invite head teachers invites the next one by this; others suggest one to those who may."""
     # What the steps below lock, in the order of tests/locks.py.

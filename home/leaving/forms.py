@@ -76,9 +76,8 @@ class LeavingForm(NoteForm):
         if post.user != by or post.job not in BUDGET_HOLDERS:
             del self.fields["note"]
         self.offices = {f"office-{each.pk}": each for each in leaving.offices_that_end_with(post)}
-        left = followups_left_by(post)
-        readable = [each for each in left if post.user == by or by.has_perm(Permission.MEETING_VIEW, each.meeting)]
-        self.followups = {f"action-{each.pk}": each for each in readable}
+        to_pass_on = [each for each in followups_left_by(post) if by.has_perm(Permission.FOLLOWUP_ANSWER, each)]
+        self.followups = {f"action-{each.pk}": each for each in to_pass_on}
         people, in_office = {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
         for group, job, user in offices.values_list("group", "job", "user"):

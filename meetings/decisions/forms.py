@@ -33,8 +33,8 @@ class DecisionField(forms.ModelChoiceField):
     """Which decision something comes from; the form calls `ask_which_decision`."""
 
     def __init__(self, **kwargs):
-        says = {"label": "Which decision is it from?", "help_text": "Each school is still asked"}
-        super().__init__(**{"queryset": Decision.objects.none(), "required": False, **says, **kwargs})
+        usual = {"queryset": Decision.objects.none(), "required": False, "label": "Which decision is it from?"}
+        super().__init__(**usual | kwargs)
 
 
 def ask_which_decision(form, decisions):

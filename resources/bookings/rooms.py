@@ -34,8 +34,13 @@ def payers(room, thing, *, schools, by):
     return sorted(schools_that_book(by, room), key=lambda school: (school != thing.host_school, school not in schools))
 
 
+def _purpose_of(thing):
+    """What both schools read about `thing`. They may not be allowed to see a meeting, so its title is left out."""
+    return f"Meeting of {thing.group}" if isinstance(thing, Meeting) else str(thing)
+
+
 def _book(room, school, thing, times, *, by):
-    booking = Booking(resource=room, school=school, purpose=str(thing)[:200], held_for=label_of(thing))
+    booking = Booking(resource=room, school=school, purpose=_purpose_of(thing)[:200], held_for=label_of(thing))
     booking.starts_at, booking.ends_at = times
     booking.group = thing.group if isinstance(thing, Meeting) else thing.course.group
     return actions.book(booking, by=by)
@@ -74,7 +79,7 @@ def follow(thing, *, before, by):
         was = booking.starts_at, booking.ends_at
         if was not in times:
             if not left:
-                _give_back(booking, reason=f"“{thing}” isn’t on that day any more.", by=by)
+                _give_back(booking, reason=f"“{_purpose_of(thing)}” isn’t on that day any more.", by=by)
                 continue
             start, booking.ends_at = left.pop(0)
             keeps_setting_up = start in dict(before.times) and booking.starts_at.date() == start.date()
@@ -87,7 +92,7 @@ def follow(thing, *, before, by):
             with transaction.atomic():
                 actions.move(booking, seen=booking.version, by=by)
         except ValidationError as refusal:
-            reason = f"“{thing}” was moved. {' '.join(refusal.messages)}"
+            reason = f"“{_purpose_of(thing)}” was moved. {' '.join(refusal.messages)}"
             lost.append(_give_back(booking, reason=reason[:300], by=by).resource)
     return lost
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from clusters.models import Grant
 from clusters.permissions.table import Job
 from ledger import actions
 from ledger.models import SharedInvoice
@@ -130,7 +131,10 @@ def test_organisers_read_whether_a_removed_school_had_joined(cast, sign_in, news
     assert f"{cast.moss_bank} {news}" in news_to(cast.organiser)[-1]
 
 
-def test_a_head_teacher_neither_reads_nor_passes_on_actions_of_a_group_they_are_not_in(cast, sign_in, news_to):
+@pytest.mark.parametrize("reads_papers", [False, True])
+def test_a_head_teacher_does_not_pass_on_actions_of_a_group_they_are_not_in(cast, sign_in, news_to, reads_papers):
+    if reads_papers:
+        Grant.objects.create(group=cast.governors, what="papers", to_group=cast.cluster, granted_by=cast.officer)
     post = factories.post(factories.person(), cast.moss_bank, Job.GOVERNORS_CLERK)
     meeting = factories.decision(cast.governors, cast.officer).meeting
     action = meeting.followups.create(text="Grievance", owner=post.user, due_on="2027-01-14", recorded_by=cast.officer)

@@ -1,0 +1,57 @@
+"""What someone may not read on a meeting's pages doesn't reach them through a booking, a course or their own data."""
+
+import pytest
+from django.urls import reverse
+
+from clusters.permissions.table import Job
+from outbox.models import Email
+from resources.models import Booking
+from tests import factories
+from tests.pages import press, submit, text
+from tests.resources.conftest import share
+from tests.training.conftest import draft, on, opened
+
+__all__ = ["draft", "on", "opened", "share"]
+PRIVATE = "A grievance"
+
+
+@pytest.fixture
+def hall(cast, share):
+    return share(groups=[cast.governors], kind="room", name="Hall", needs_approval=True)
+
+
+@pytest.fixture
+def decision(cast):
+    return factories.decision(cast.governors, cast.officer, PRIVATE)
+
+
+def test_the_decision_behind_a_booking_or_a_course(cast, sign_in, hall, decision, opened, on):
+    governor, head = sign_in(cast.governor), sign_in(cast.member)
+    form = governor.get(hall.get_absolute_url(), {"date": "2027-01-14", "start": "10am", "end": "midday"})
+    press(governor, form, purpose="Panel", decision=decision.pk)
+    course = opened(on(), by=cast.officer, group=cast.governors, decision=decision)
+
+    for url in (Booking.objects.get().get_absolute_url(), course.get_absolute_url()):
+        assert PRIVATE in text(governor.get(url))
+        assert PRIVATE not in (shown := text(head.get(url)))
+        assert "Decided at a meeting" in shown
+
+
+def test_the_title_of_a_meeting_for_which_a_room_is_booked(cast, sign_in, hall):
+    factories.post(cast.governor, cast.governors, Job.CHAIR)
+    meeting = factories.meeting(cast.governors, cast.governor, cast.brook_lane, "2027-01-14", PRIVATE)
+
+    submit(sign_in(cast.governor), "hold_room", meeting.pk, room=hall.pk)
+
+    assert Booking.objects.get().purpose == f"Meeting of {cast.governors}"
+    assert PRIVATE not in Email.objects.to(cast.lender).get().text
+
+
+def test_a_decision_in_the_data_of_someone_who_has_left(cast, sign_in, opened, on):
+    opened(on(), by=cast.member, decision=factories.decision(cast.cluster, cast.organiser, PRIVATE))
+    cast.member.posts.update(ends_on="2026-10-01")
+
+    data = text(sign_in(cast.member).get(reverse("own_data")))
+
+    assert "course: " in data
+    assert PRIVATE not in data
