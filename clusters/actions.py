@@ -290,7 +290,10 @@ def _add(group, school, *, starts_on, by):
     membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
     membership.accepted_at = timezone.now() if leads(school, by) else None
     constraints.save(membership)
-    SchoolInvitation.objects.unanswered().filter(group=group, school=school).update(withdrawn_at=timezone.now())
+    invitations = SchoolInvitation.objects.unanswered().filter(group=group, school=school)
+    for invitation in invitations:
+        outbox.withdraw(about=invitation)
+    invitations.update(withdrawn_at=timezone.now())
     text = f"put {school} in {group} from {dates.day(starts_on)}"
     history.record(text, by=by, group=group, school=school, about=group)
     return membership

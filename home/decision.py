@@ -7,8 +7,9 @@ import meetings.home
 import resources.home
 import training.home
 from clusters.models import Post
-from clusters.permissions.roles import MAY_ANSWER, roles_of
-from clusters.permissions.table import Job
+from clusters.permissions.people import jobs_by_seat
+from clusters.permissions.roles import roles_of
+from clusters.permissions.table import Role
 from meetings.attendance.register import asked_afterwards, was_there
 from meetings.minutes.models import Correction
 
@@ -45,8 +46,8 @@ def page_of(decision, user):
 def _not_signed_up(schools, decision):
     """Those of `schools` that had nobody to answer for them from the meeting until the last day to reply."""
     meeting, today = decision.meeting, timezone.localdate()
-    seats, last_day = set(meeting.group.seats), min(decision.object_by or today, today)
-    posts = Post.objects.filter(school__in=schools, job__in=seats | MAY_ANSWER if Job.HEAD in seats else seats)
+    last_day = min(decision.object_by or today, today)
+    posts = Post.objects.filter(school__in=schools, job__in=jobs_by_seat({Role.MEMBER, Role.DELEGATE}, meeting.group))
     posts = posts.filter(starts_on__lte=last_day, accepted_at__date__lte=last_day)
     signed_up = posts.exclude(ends_on__lte=timezone.localdate(meeting.starts_at)).values_list("school", flat=True)
     return [school for school in schools if school.pk not in signed_up]

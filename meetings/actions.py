@@ -55,20 +55,8 @@ def repeat_for(groups, meeting, *, by):
         is_host_in_it = meeting.host_school in members.member_schools(group)
         where = {"host_school": meeting.host_school, "place": meeting.place} if is_host_in_it else {"place": elsewhere}
         title = _title_for(group, meeting)
-        repeat = Meeting(group=group, title=title, **same, **where)
-        put_in_diary(repeat, agenda=agenda, by=by)
-        emails.invitation(repeat, to=_without_booker_of_repeat(repeat, invited_to(repeat).people), by=by)
-        booked.append(repeat)
+        booked.append(schedule(Meeting(group=group, title=title, **same, **where), agenda=agenda, by=by))
     return booked
-
-
-def _without_booker_of_repeat(meeting, people):
-    """`people`, without whoever booked `meeting` if they have booked another group for the same time before. They get
-    that meeting's invitation and reminder, and need this one's only to answer for a school."""
-    booker = meeting.booked_by
-    if booker not in people or not Meeting.objects.repeated_by(meeting).exists():
-        return people
-    return [person for person in people if person != booker or roles_of(booker).seats.get(meeting.group_id)]
 
 
 def _title_for(group, meeting):
@@ -214,7 +202,7 @@ def remind(meeting):
     if due[-1].kind == Reminder.Kind.WEEK:
         emails.please_answer(meeting, to=_by_answer(meeting)[0], once="a week before")
     else:
-        emails.reminder(meeting, to=_without_booker_of_repeat(meeting, _by_answer(meeting)[1]))
+        emails.reminder(meeting, to=_by_answer(meeting)[1])
 
 
 @transaction.atomic
@@ -270,9 +258,9 @@ def invite_newcomers(meeting):
         for user in invited.people
         if user.pk not in told_on or told_on[user.pk] < max(changed_on, since.get(user.pk, date.min))
     ]
-    if newcomers := _without_booker_of_repeat(meeting, newcomers):
+    if newcomers:
         by = meeting.booked_by if meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting) else None
-        together = list(meeting.series.meetings.open().unchanged()) if meeting.is_as_in_series else []
+        together = list(meeting.series.meetings.open().unchanged()) if meeting.is_unchanged_in_series else []
         if len(together) > 1:
             series_emails.invitation(meeting.series, together, to=newcomers, by=by)
         else:

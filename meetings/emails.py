@@ -6,7 +6,6 @@ from django.utils.text import capfirst
 
 from common import calendars, dates
 from common.facts import facts
-from common.tasks import A_LONG_WEEKEND
 from common.wording import listed
 from meetings.answers.links import answer_link, reply_address
 from meetings.answers.questions import choices
@@ -66,18 +65,15 @@ def host_leaves(membership, *, by):
 
 
 def host_closed(school, closed, opened, *, by):
-    """Those who run a meeting at `school` on one of the days `closed`: in their daily summary, or by email if that
-    could come too late. Unsent lines about the days `opened` again are taken back."""
+    """Those who run a meeting at `school` on one of the days that are now `closed`, or `opened` again."""
     for meeting in Meeting.objects.open().filter(host_school=school, starts_at__date__in=[*closed, *opened]):
         day = timezone.localdate(meeting.starts_at)
         line = f"{school} is now closed on {dates.day(day)}. Check that it can still host"
         if day in opened:
-            outbox.take_back(line, about=meeting)
-        elif day > timezone.localdate() + A_LONG_WEEKEND:
-            outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, by=by)
-        else:
-            template, to = "meetings/emails/host_closed", who_runs(meeting)
-            outbox.send(template, to=to, about=meeting, by=by, expires_at=meeting.ends_at, meeting=meeting)
+            if outbox.take_back(line, about=meeting):
+                continue  # they never heard that it was closed
+            line = f"{school} is open on {dates.day(day)} after all"
+        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, day=day, by=by)
 
 
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):

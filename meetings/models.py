@@ -149,11 +149,6 @@ class MeetingQuerySet(ScopedQuerySet):
         others = self.not_cancelled().exclude(pk=meeting.pk)
         return others.filter(starts_at__lt=meeting.ends_at, ends_at__gt=meeting.starts_at).order_by("starts_at", "pk")
 
-    def repeated_by(self, meeting):
-        """Those of other groups that the same person booked earlier, for the same time as `meeting`."""
-        same = self.filter(booked_by=meeting.booked_by_id, starts_at=meeting.starts_at, ends_at=meeting.ends_at)
-        return same.not_cancelled().filter(pk__lt=meeting.pk).exclude(group=meeting.group_id)
-
     def unchanged(self):
         return self.filter(sequence=0)
 
@@ -307,10 +302,10 @@ class Meeting(models.Model):
     @property
     def invited_by(self):
         """What its invitations are about: the meeting itself, and its series until it's changed."""
-        return [self, self.series] if self.is_as_in_series else [self]
+        return [self, self.series] if self.is_unchanged_in_series else [self]
 
     @property
-    def is_as_in_series(self):
+    def is_unchanged_in_series(self):
         """Whether it was booked in a series, and hasn't been changed since."""
         return bool(self.series_id) and not self.sequence
 

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from common import replacing, tasks
+from common.wording import cut
 from outbox import rendering
 from outbox.delivery import deliver
 from outbox.models import DISTRUSTED, SUMMARY, Email, Hold, News, Text, Unsubscribed, in_a_month, label_of
@@ -103,28 +104,33 @@ def _words(email):
     return email.subject, email.body, email.attachments
 
 
-def tell(line, *, to, about, url="", title="", must_act=False, by=None):
+def tell(line, *, to, about, url="", title="", must_act=False, day=None, by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
     For news on which nobody must act today. `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
     It stands under the name of `about`, or under `title`. If people `must_act` on it, it also reaches those who have
-    stopped the summary.
+    stopped the summary. If it's about a `day` so near that the summary could come too late, it's emailed now instead.
     """
     readers = {user for user in to if user.is_active and user != by}
     if not must_act:
         readers -= _who_want_no_summary(readers)
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
+    if day and day <= timezone.localdate() + tasks.A_LONG_WEEKEND:
+        # Not on behalf of `by`, who may not be allowed to read its title.
+        send("outbox/emails/line", to=readers, about=about, line=line, title=title, url=url)
+        return
     News.objects.bulk_create(
-        News(reader=user, about=label_of(about), title=title, url=url, line=line[:500], must_act=must_act)
+        News(reader=user, about=label_of(about), title=title, url=url, line=cut(line, 500), must_act=must_act)
         for user in sorted(readers, key=lambda user: user.pk)
     )
 
 
 def tell_each(line, readers):
     """`tell` hundreds of people the same `line` about different rows. `readers` is [(user, what it's about)]."""
+    line = cut(line, 500)
     without_summary = _who_want_no_summary([user for user, _ in readers])
     News.objects.bulk_create(
-        News(reader=user, about=label_of(about), title=str(about)[:250], url=about.get_absolute_url(), line=line[:500])
+        News(reader=user, about=label_of(about), title=str(about)[:250], url=about.get_absolute_url(), line=line)
         for user, about in readers
         if user.is_active and user not in without_summary
     )
@@ -137,7 +143,7 @@ def retitle(*, about):
 
 def take_back(line, *, about):
     """Remove `line` about the row `about` from the summaries that haven't gone out; return whether one had it."""
-    removed, _ = News.objects.filter(about=label_of(about), line=line[:500]).delete()
+    removed, _ = News.objects.filter(about=label_of(about), line=cut(line, 500)).delete()
     return removed > 0
 
 

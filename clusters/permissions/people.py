@@ -48,7 +48,7 @@ def _conditions_at(kind, place, roles):
     if kind == "group":
         yield Q(group=place, job__in=[job for job in GROUP_JOBS if job in roles])
         if roles & BY_SEAT:
-            yield Q(school__in=_schools_of(place), job__in=_jobs_by_seat(roles, place))
+            yield Q(school__in=_schools_of(place), job__in=jobs_by_seat(roles, place))
     elif kind == "authority":
         yield Q(authority=place, job__in=[job for job in AUTHORITY_JOBS if job in roles])
     elif kind == "lender":
@@ -73,7 +73,7 @@ def _schools_of(group):
     return Membership.objects.current().filter(group=group).values("school")
 
 
-def _jobs_by_seat(roles, group):
+def jobs_by_seat(roles, group):
     """The jobs at the schools of `group` that give any of `roles` in it."""
     seats, jobs = set(group.seats), set()
     if Role.MEMBER in roles or (Role.PEER in roles and group.profile == Profile.INFORMAL):

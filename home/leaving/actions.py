@@ -42,7 +42,8 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
         followups.pass_on(followup, owner=owner, by=by)
     for followup in followups_left_by(post):
         line = f"{post.user} is leaving {post.school}. Choose who does this instead"
-        outbox.tell(line, to=set(who_runs(followup.meeting)) - {post.user}, about=followup, must_act=True, by=by)
+        to = set(who_runs(followup.meeting)) - {post.user} or members.officers_of(followup.meeting.group.authority)
+        outbox.tell(line, to=to, about=followup, must_act=True, by=by)
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
     post.refresh_from_db(fields=["ends_on"])
     for group in leaving.groups_left_with(post):

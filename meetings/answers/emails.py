@@ -1,5 +1,7 @@
 """Who is told what schools answer."""
 
+from django.utils import timezone
+
 from common import dates
 from common.wording import cut
 from meetings.invited import invited_to, who_booked
@@ -27,7 +29,8 @@ def dropped_out(question):
     invited, school, meeting = invited_to(question.meeting), question.school, question.meeting
     to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
     line = f"{question.person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
-    outbox.tell(line, to=to, about=meeting, must_act=True, by=question.person)
+    day = timezone.localdate(meeting.starts_at)
+    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, by=question.person)
 
 
 def suggested(question, starts_at):

@@ -44,7 +44,7 @@ def change(decision, *, text, by):
         decision.object_by = _last_day_to_reply(meeting)
         decision.replies.filter(choice=Reply.Choice.AGREE).delete()
         history.record(f"corrected “{before}” to “{text}”", by=by, group=meeting.group, about=meeting)
-        emails.corrected(decision, before, schools_away(meeting), by=by)
+        emails.corrected(decision, before, [] if meeting.group.is_closed else schools_away(meeting), by=by)
     decision.save()
 
 

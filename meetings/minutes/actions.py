@@ -31,7 +31,7 @@ DAYS_TO_CORRECT = 10
 FINISH_ACTIONS = "Choose who does each action and by when. Then the minutes can go out."
 HELD_OVER = "Held over to the next meeting"
 LONGEST_NOTE = Note._meta.get_field("text").max_length
-HELD_OVER = "Someone has held this item over to the next meeting. Put “{}” under another."
+ITEM_HAS_MOVED = "Someone has held this item over to the next meeting. Put “{}” under another."
 
 
 @transaction.atomic
@@ -91,7 +91,7 @@ def write(meeting, notes, *, unanswered=(), by):
     meeting = lock_minutes(meeting, by=by)
     items = meeting.agenda.accepted().select_related("note").in_bulk(typed)
     if meeting.minutes.sent_at and (lost := [typed[pk][1] for pk in typed if pk not in items]):
-        raise ValidationError(HELD_OVER.format(lost[0]))
+        raise ValidationError(ITEM_HAS_MOVED.format(lost[0]))
     for item in items.values():
         note = item.note if hasattr(item, "note") else Note(item=item)
         shown, text = typed[item.pk]

@@ -54,7 +54,7 @@ def write(request, meeting):
                 writing.note_down(meeting, request.user)
             notes = {}  # they are saved, whatever else is refused
             if do and do != "remove" and not line and (lost := request.POST.get("line-text")):
-                raise ValidationError(actions.HELD_OVER.format(lost))
+                raise ValidationError(actions.ITEM_HAS_MOVED.format(lost))
             if do == "remove" and line:
                 line.remove(by=request.user)
                 writing.add_typed(meeting, request.POST, by=request.user)

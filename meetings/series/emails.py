@@ -14,12 +14,11 @@ def invitation(series, meetings, *, to=None, by):
     an invitation, so the calendar entries come as a file that adds them all; if one is moved later, its own email moves
     the entry."""
     invited, events = invited_to(meetings[0]), [(meeting, event_of(meeting)) for meeting in meetings]
-    # The school of whoever booked them is coming already.
-    answered = set(Answer.objects.to(meetings).values_list("meeting", "school"))
+    answers = {(each.meeting_id, each.school_id): each for each in Answer.objects.to(meetings)}
 
-    def links(meeting, user):
-        schools = [each for each in invited.schools_of.get(user.pk, []) if (meeting.pk, each.pk) not in answered]
-        return [(school, answer_link(meeting, school, user)) for school in schools]
+    def questions(meeting, user):
+        schools = invited.schools_of.get(user.pk, [])
+        return [(each, answers.get((meeting.pk, each.pk)), answer_link(meeting, each, user)) for each in schools]
 
     outbox.send(
         "meetings/series/emails/invitation",
@@ -28,7 +27,7 @@ def invitation(series, meetings, *, to=None, by):
         by=by,
         include_by=True,
         each=lambda user: {
-            "rows": [(meeting, links(meeting, user)) for meeting in meetings],
+            "rows": [(meeting, questions(meeting, user)) for meeting in meetings],
             "attachments": [
                 calendars.several([(event, reply_address(meeting, user)) for meeting, event in events], to=user)
             ],

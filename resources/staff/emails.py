@@ -44,14 +44,15 @@ def ended(shared, times, last_day, *, by):
 
 def away(absence, *, by, is_back=False):
     """Each school that the person doesn't come to learns who covers, or where to ask for someone. What a school itself
-    says, its leaders and the employer read in their summary."""
+    says, its leaders and the employer read in their summary, unless it's about the next few days."""
     shared = absence.shared
     if absence.school_id != shared.employer_id:
         line = f"{by} has withdrawn this: {absence}" if is_back else f"{absence.school} says: {absence}"
         to = members.budget_holders([shared.employer, absence.school])
-        if shared.person and absence.last_day >= timezone.localdate():
+        day = absence.starts_on if absence.last_day >= timezone.localdate() else None
+        if shared.person and day:
             to = [*to, shared.person]  # who would otherwise travel there
-        outbox.tell(line, to=to, about=shared, must_act=True, by=by)
+        outbox.tell(line, to=to, about=shared, must_act=True, day=day, by=by)
         return
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):
@@ -86,7 +87,8 @@ def promised_twice(shared):
         if is_at_work(shared.person, cover.starts_at, cover.ends_at):
             line = f"{shared.person} is now also due at another school then, by their timetable. Please choose one"
             outbox.take_back(line, about=cover)
-            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover, must_act=True)
+            day = timezone.localdate(cover.starts_at)
+            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover, must_act=True, day=day)
 
 
 def _send(template, about, *, to, by, **context):

@@ -85,6 +85,9 @@ def test_minutes_sent_after_closing_have_no_links_that_schools_cannot_open(cast,
     assert email.reply_to == cast.organiser.email
     assert "They can ask you for a copy" in said
 
+    decisions.change(meeting.decisions.get(), text="We merge", by=cast.organiser)
+    assert emails_to(cast.member)[-1] == email
+
 
 def test_the_page_asks_for_the_reason(cast, sign_in, page):
     assert "Enter a reason for closing the group" in text(send(sign_in(cast.officer), page, reason=""))

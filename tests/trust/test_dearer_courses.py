@@ -70,11 +70,14 @@ def test_schools_read_only_once_that_it_fell_short(cast, just_enough, news_to):
     assert sum("below its minimum" in line for line in news_to(cast.sbm)) == 1
 
 
-def test_two_schools_cant_keep_giving_each_other_more_days(cast, just_enough, now):
+@pytest.mark.parametrize("reserves_another", [False, True])
+def test_two_schools_cant_keep_giving_each_other_more_days(cast, just_enough, now, reserves_another):
     course, place, (first, second) = just_enough
     courses.confirm(course, by=cast.organiser)
     places.cancel(first, by=cast.organiser)
     now.move_to(TOO_LATE)
+    if reserves_another:
+        places.reserve(course, cast.moss_bank, by=cast.sbm)
 
     assert not places.cancel(place, by=cast.sbm).still_pays
     assert places.cancel(second, by=cast.organiser).still_pays

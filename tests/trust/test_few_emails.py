@@ -7,15 +7,15 @@ import pytest
 from clusters import actions as groups
 from clusters.models import Post, School, SchoolInvitation, Succession
 from clusters.successions import actions as successions
-from meetings import actions as meetings
 from meetings import tasks
+from meetings.answers import actions as answers
 from meetings.series import actions as series
 from tests import factories
 from tests.meetings.changing import move
 from tests.meetings.conftest import draft
-from tests.present import in_days, now
+from tests.present import in_days
 
-__all__ = ["draft", "now"]
+__all__ = ["draft"]
 
 
 @pytest.mark.parametrize("moved", [0, 3])
@@ -29,6 +29,7 @@ def test_a_newcomer_gets_a_series_in_one_email_and_a_changed_date_in_another(cas
     before = emails_to(cast.member)
     groups.put_in(cast.cluster, [school := factories.school()], starts_on=in_days(0), by=cast.officer)
     head = factories.post(factories.person(), school).user
+    answers.answer(dates[1], school, choice="cant_come", by=head)
 
     tasks.invite_newcomers()
     tasks.invite_newcomers()
@@ -36,25 +37,14 @@ def test_a_newcomer_gets_a_series_in_one_email_and_a_changed_date_in_another(cas
     files = [email.attachments[0][2] for email in emails_to(head)]
     assert sorted(file.count("BEGIN:VEVENT") for file in files) == [1, 3]
     assert all(str(meeting.uid) in "".join(files) for meeting in dates)
+    assert "Can’t come. [Change your answer](" in "".join(email.body for email in emails_to(head))
     assert emails_to(cast.member) == before
 
 
-def test_whoever_invites_other_groups_is_invited_and_reminded_once(cast, draft, now, emails_to):
-    first = meetings.schedule(draft(group=cast.governors, host_school=cast.moss_bank), by=cast.officer)
-    others = [factories.governor_group(None, factories.school()) for _ in range(3)]
-
-    for copy in meetings.repeat_for(others, first, by=cast.officer):
-        meetings.invite_newcomers(copy)
-    now.move_to(first.starts_at - timedelta(hours=23))
-    tasks.remind()
-
-    sent = [email.template for email in emails_to(cast.officer)]
-    assert sent == ["meetings/emails/invitation", "meetings/emails/reminder"]
-
-
 def test_officers_read_in_their_summary_of_invited_schools_without_a_head_teacher(cast, emails_to, news_to):
-    groups.put_in(cast.cluster, [factories.school() for _ in range(3)], starts_on=in_days(0), by=cast.organiser)
+    groups.put_in(cast.cluster, [factories.school() for _ in range(4)], starts_on=in_days(0), by=cast.organiser)
     groups.withdraw(SchoolInvitation.objects.first(), by=cast.organiser)
+    groups.put_in(cast.cluster, [SchoolInvitation.objects.last().school], starts_on=in_days(0), by=cast.officer)
 
     assert emails_to(cast.officer) == []
     assert ["accept or decline" in line for line in news_to(cast.officer)] == [True, True]

@@ -10,11 +10,12 @@ from resources.bookings import actions as bookings
 from resources.models import Absence, Gate, Resource
 from resources.staff import actions as staff
 from tests import factories
+from tests.present import now
 from tests.resources.conftest import draft, minibus, share, third
 from tests.resources.staff.conftest import add, agree, therapist
 from tests.trust.test_insiders import agreed
 
-__all__ = ["add", "agree", "draft", "minibus", "share", "therapist", "third"]
+__all__ = ["add", "agree", "draft", "minibus", "now", "share", "therapist", "third"]
 
 
 def test_the_school_that_paid_the_supplier_hears_that_its_share_rose_or_that_nobody_pays(cast, news_to):
@@ -61,3 +62,14 @@ def test_one_email_says_that_the_insurance_runs_out_before_a_term_of_bookings(ca
 
     [email] = emails_to(cast.sbm)[before:]
     assert "later bookings: Thursday 21 January; Thursday 28 January; Thursday 4 February." in email.text
+
+
+def test_the_person_is_emailed_at_once_if_tomorrows_visit_is_called_off(cast, therapist, add, agree, now, emails_to):
+    add(cast.moss_bank)
+    agree()
+    now.move_to("2027-01-13T16:30Z")
+
+    away = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 1, 14), ends_on=date(2027, 1, 15))
+    staff.be_away(away, by=cast.sbm)
+
+    assert f"{cast.moss_bank} says: {away}" in emails_to(therapist.person)[-1].text

@@ -204,8 +204,11 @@ def cancel(place, *, by):
 
 def _can_add_days(course):
     """After the last free day, only the cancellation that takes `course` below its minimum gives others more days to
-    cancel. Otherwise two schools could keep giving them to each other."""
-    return timezone.localdate() <= course.free_until or course.places.paid().count() == course.minimum - 1
+    cancel, and only if no place was reserved since. Otherwise two schools could keep giving them to each other."""
+    if timezone.localdate() <= course.free_until:
+        return True
+    reserved_since = course.places.filter(reserved_at__date__gt=course.free_until)
+    return course.places.paid().count() == course.minimum - 1 and not reserved_since.exists()
 
 
 def _let_others_cancel(course, school):

@@ -98,7 +98,8 @@ def person_left(before):
     """Whoever books for the school, in their summary. The person is told not to come."""
     is_there = before.person.posts.current().filter(school=before.school).exists()
     line = f"{before.person} {'is leaving' if is_there else 'has left'} {before.school}. Say who takes their place"
-    outbox.tell(line, to=who_books([before.school]), about=before.course, must_act=True, by=None)
+    day = before.session and dates.in_london(before.session.starts_at).date()
+    outbox.tell(line, to=who_books([before.school]), about=before.course, must_act=True, day=day)
     if before.course.confirmed_at:
         uninvite(before, why=f"you {'are leaving' if is_there else 'have left'} {before.school}", by=None)
 

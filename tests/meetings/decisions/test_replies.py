@@ -311,3 +311,11 @@ def test_the_minutes_give_no_last_day_that_has_passed(cast, sign_in, sent, days_
 
     assert "Something wrong?" in shown
     assert ("Tell us by" in shown) is is_shown
+
+
+def test_on_a_statutory_board_a_business_manager_does_not_count_as_signed_up(cast, sign_in):
+    board = factories.partnership("Board", cast.moss_bank, cast.brook_lane, profile="statutory")
+    decision = factories.decision(board, cast.organiser)
+    cast.member.posts.update(accepted_at=None)
+
+    assert sign_in(cast.organiser).get(decision.get_absolute_url()).context["not_signed_up"] == [cast.moss_bank]

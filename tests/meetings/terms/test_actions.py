@@ -97,12 +97,17 @@ def test_whoever_runs_a_meeting_hears_that_its_host_is_closed(cast, news_to):
     assert news_to(cast.organiser) == []
 
 
-def test_they_get_an_email_if_the_meeting_is_soon(cast, told):
-    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-11-24", title="Heads")
+def test_they_get_emails_if_the_meeting_is_soon(cast, emails_to, news_to):
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-11-24")
+    tomorrow = {date(2026, 11, 24): "Boiler"}
 
-    home.set_closed_days(cast.moss_bank, {date(2026, 11, 24): "Boiler"}, by=cast.sbm)
+    home.set_closed_days(cast.moss_bank, tomorrow, by=cast.sbm)
+    home.set_closed_days(cast.moss_bank, {}, before=tomorrow, by=cast.sbm)
 
-    assert told() == {cast.organiser.email: ["Moss Bank is closed on Tuesday 24 November: Heads"]}
+    closed, opened = emails_to(cast.organiser)
+    assert "is now closed on Tuesday 24 November" in closed.text
+    assert "is open on Tuesday 24 November" in opened.text
+    assert news_to(cast.organiser) == []
 
 
 def test_a_term_that_is_left_out_is_not_called_holidays(cast, told):
