@@ -123,7 +123,7 @@ def send(request, meeting):
         request,
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
         lambda form: actions.send(meeting, **form.cleaned_data, by=request.user),
-        title="Send the minutes for corrections?",
+        title="Send the minutes?" if meeting.group.is_closed else "Send the minutes for corrections?",
         warnings=[f"Check when “{followup}” is due. {why}" for followup, why in due_day_warnings.items()],
         happens=[
             *([GROUP_HAS_CLOSED] if meeting.group.is_closed else replies),

@@ -289,7 +289,7 @@ def be_away(request, shared):
         happens=[
             "The schools affected are told, and don’t pay for those days"
             if is_employer
-            else f"You don’t pay for these days. {shared.employer} will see this in its daily summary"
+            else f"You don’t pay for these days. We’ll tell {shared.employer}"
         ],
         refusal="This has ended and has already been charged." if shared.charged_until >= shared.ends_on else refusal,
         done="Saved.",

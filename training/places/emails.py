@@ -95,7 +95,7 @@ def cancelled_since_shared(course, *, by):
 
 
 def person_left(before):
-    """Whoever books for the school, in their summary. The person is told not to come."""
+    """Whoever books for the school. The person is told not to come."""
     is_there = before.person.posts.current().filter(school=before.school).exists()
     line = f"{before.person} {'is leaving' if is_there else 'has left'} {before.school}. Say who takes their place"
     day = before.session and dates.in_london(before.session.starts_at).date()

@@ -109,12 +109,12 @@ def test_a_school_where_nobody_had_signed_up_is_not_shown_as_no_reply(cast, sign
     page = decision.get_absolute_url()
     cast.moss_bank.posts.update(accepted_at=None)
     assert "No reply" not in text(sign_in(cast.organiser).get(page))
-    assert "Hasn’t signed up yet" in text(sign_in(cast.organiser).get(page))
+    assert "Not signed up" in text(sign_in(cast.organiser).get(page))
 
     now.move_to("2027-01-25T09:00Z")
     cast.moss_bank.posts.update(accepted_at=timezone.now())
 
-    assert "Hadn’t signed up" in text(sign_in(cast.organiser).get(page))
+    assert "Not signed up" in text(sign_in(cast.organiser).get(page))
 
 
 def test_it_is_no_reply_if_someone_who_could_have_replied_has_left(cast, sign_in, decision, now):

@@ -88,7 +88,7 @@ def test_each_school_reads_its_own_cost_and_everyones_timetable(cast, add, agree
     assert "£" not in own
 
 
-def test_a_school_says_that_nobody_came_and_takes_it_back(cast, add, agree, therapist, sign_in, now, news_to):
+def test_a_school_says_that_nobody_came_and_takes_it_back(cast, add, agree, therapist, sign_in, now, emails_to):
     add(cast.moss_bank)
     agree()
     now.move_to(datetime(2027, 1, 14, 15, tzinfo=UTC))
@@ -96,7 +96,7 @@ def test_a_school_says_that_nobody_came_and_takes_it_back(cast, add, agree, ther
 
     said = text(send(client, page("be_away", therapist), **boxes("starts_on", "14 1 2027")))
     assert "Away Thursday 14 January, says Moss Bank" in said
-    assert "Moss Bank Primary School says: away Thursday 14 January" in news_to(cast.lender)[-1]
+    assert "Moss Bank Primary School says: away Thursday 14 January" in emails_to(cast.lender)[-1].text
     send(client, page("remove_absence", therapist.absences.get()))
 
     assert not therapist.absences.exists()
