@@ -18,6 +18,7 @@ AHEAD = timedelta(days=100)
 NOTICE = 5
 """School days until the first day that is proposed."""
 CHOICE_OF_DAYS = 10
+NEARBY = timedelta(days=7)
 
 
 class Availability:
@@ -73,19 +74,27 @@ class Availability:
         schools = [school for school in members if not school.is_partner] or members
         return any(day not in self.closed[school.pk] for school in schools)
 
-    def best_day(self, times, soonest=None):
+    def best_day(self, times, soonest=None, *, booked_on):
         """A day to begin with: of the next school days, a school week ahead or from `soonest` on, the first on which
-        most schools are free. Nobody wants to meet on the first day after holidays."""
+        most schools are free. Nobody wants to meet on the first day after holidays. Days near those that the
+        group is `booked_on` already are avoided if possible."""
         today = timezone.localdate()
         pairs = pairwise(weekdays(today - timedelta(days=3), self.last))
         days = [(before, day) for before, day in pairs if day > today and self.is_school_day(day)]
         days = [pair for pair in days if pair[1] >= soonest] if soonest else days[NOTICE - 1 :]
         suitable = (day for before, day in days if self.is_school_day(before) and self.free_on(day, times))
         otherwise = next(weekdays(soonest or today + timedelta(days=7), self.last))
-        return max(islice(suitable, CHOICE_OF_DAYS), key=lambda day: len(self.free_on(day, times)), default=otherwise)
+        choice = list(islice(suitable, 2 * CHOICE_OF_DAYS))
+        choice = [day for day in choice if not is_near(day, booked_on)] or choice
+        return max(choice[:CHOICE_OF_DAYS], key=lambda day: len(self.free_on(day, times)), default=otherwise)
 
     def day_for_all(self, day, times):
         """The nearest other day on which all schools are free; None if there is none."""
         days = weekdays(max(self.first, timezone.localdate() + timedelta(days=1)), self.last)
         suitable = [each for each in days if len(self.free_on(each, times)) == len(self.schools)]
         return min(suitable, key=lambda each: abs(each - day), default=None)
+
+
+def is_near(day, days):
+    """Whether `day` is within a week of one of `days`."""
+    return any(abs(each - day) <= NEARBY for each in days)

@@ -14,7 +14,7 @@ from clusters.schools.models import in_number
 from common.school_days import ONE_DAY, weekdays
 from common.templatetags.kit import MOST_MARKS
 from common.wording import count, listed
-from home.booking.availability import Availability
+from home.booking.availability import Availability, is_near
 from home.booking.forms import OTHER, moments
 from meetings import actions, clashes
 from meetings.calendars import busy, month
@@ -23,7 +23,6 @@ from meetings.models import Meeting
 
 MORE_DAYS = timedelta(days=14)
 """So much longer than usual schools may take to answer."""
-NEARBY = timedelta(days=7)
 NO_TERM_DATES = "We don’t have the term dates for then. Check that the schools are open."
 NO_DAY_TO_ANSWER = (
     "The schools are closed on every day on which they can answer. Give them longer, or offer later dates."
@@ -95,7 +94,11 @@ class Preview:
         """The chosen day; on a new form the one that suits best."""
         if self.form.is_bound or self.form.chosen_day:
             return self.form.chosen_day
-        return self._availability.best_day(self.form.times)
+        return self._best_day()
+
+    def _best_day(self, soonest=None):
+        booked_on = [timezone.localdate(each.starts_at) for each in self.booked if not each.has_begun]
+        return self._availability.best_day(self.form.times, soonest, booked_on=booked_on)
 
     @property
     def days(self):
@@ -185,9 +188,7 @@ class Preview:
     def meetings_nearby(self):
         """The group's meetings to come within a week of a chosen day: a colleague may have booked this one already."""
         ahead = sorted((each for each in self.booked if not each.has_begun), key=lambda each: each.starts_at)
-        return [
-            each for each in ahead if any(abs(timezone.localdate(each.starts_at) - day) <= NEARBY for day in self.days)
-        ]
+        return [each for each in ahead if is_near(timezone.localdate(each.starts_at), self.days)]
 
     @property
     def _about_term_dates(self):
@@ -303,7 +304,7 @@ class PreviewOfSeveral(Preview):
         chosen, in_a_week = self.form.chosen_days, self.form.in_a_week
         is_new = not self.form.is_bound or self.form.data.get("step") == "several"
         if is_new and not (chosen and chosen[0] > in_a_week):
-            return [self._availability.best_day(self.form.times, soonest=in_a_week + ONE_DAY)]
+            return [self._best_day(soonest=in_a_week + ONE_DAY)]
         return chosen
 
     @property

@@ -54,6 +54,15 @@ def test_the_groups_meeting_within_a_week_is_pointed_out(cast, sign_in, booking)
     assert "The meeting is booked" in text(press(client, near, "save"))
 
 
+def test_no_day_within_a_week_of_the_groups_next_meeting_is_proposed(cast, sign_in, booking):
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-12-03")
+
+    page = sign_in(cast.organiser).get(booking)
+
+    assert str(page.context["preview"].day) == "2026-12-11"
+    assert "already meets" not in text(page)
+
+
 def test_the_first_day_after_holidays_is_not_proposed(cast, sign_in, booking):
     factories.membership(cast.cluster, factories.partner())
     for school in (cast.moss_bank, cast.brook_lane):
