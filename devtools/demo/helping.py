@@ -33,9 +33,8 @@ def build(made):
     with on(school_day(-10)):
         actions.write(offer, **CHANGED, school=helper, by=neighbour)
         actions.write(offer, **CHANGED, school=moss_bank, by=ruth)
-    with on(school_day(-3)):
+    with on(school_day(-1)):  # on one day: the request would expire over the summer holidays
         text = "Lunchtimes are noisy and end in arguments. We’d like to see a school where they are calm."
         asked = HelpRequest(group=north, school=moss_bank, theme="Behaviour", text=text)
         (offer,) = actions.ask(asked, [helper], by=ruth).offers.all()
-    with on(school_day(-1)):
         actions.offer(offer, text="Spend a lunchtime with us. Our midday staff would love to show you.", by=neighbour)
