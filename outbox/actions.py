@@ -107,7 +107,7 @@ def _words(email):
 def tell(line, *, to, about, url="", title="", must_act=False, day=None, by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
-    For news on which nobody must act today. `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
+    `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
     It stands under the name of `about`, or under `title`. If people `must_act` on it, it also reaches those who have
     stopped the summary. If it's about a `day` so near that the summary could come too late, it's emailed now instead.
     """
@@ -118,7 +118,9 @@ def tell(line, *, to, about, url="", title="", must_act=False, day=None, by=None
     if day and day <= timezone.localdate() + tasks.A_LONG_WEEKEND:
         # Not on behalf of `by`, who may not be allowed to read its title.
         send("outbox/emails/line", to=readers, about=about, line=line, title=title, url=url)
-        return
+        # An earlier line may say the opposite, so a summary that has one gets this too.
+        waiting = set(News.objects.filter(about=label_of(about)).values_list("reader", flat=True))
+        readers = {user for user in readers if user.pk in waiting}
     News.objects.bulk_create(
         News(reader=user, about=label_of(about), title=title, url=url, line=cut(line, 500), must_act=must_act)
         for user in sorted(readers, key=lambda user: user.pk)

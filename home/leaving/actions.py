@@ -41,9 +41,7 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
     for followup, owner in owners.items():
         followups.pass_on(followup, owner=owner, by=by)
     for followup in followups_left_by(post):
-        line = f"{post.user} is leaving {post.school}. Choose who does this instead"
-        to = set(who_runs(followup.meeting)) - {post.user} or members.officers_of(followup.meeting.group.authority)
-        outbox.tell(line, to=to, about=followup, must_act=True, by=by)
+        _ask_for_new_owner(followup, post, by=by)
     people.leave(post, ends_on=ends_on, successors=successors, note=note, by=by)
     post.refresh_from_db(fields=["ends_on"])
     for group in leaving.groups_left_with(post):
@@ -55,6 +53,15 @@ def leave(post, *, ends_on, successors, owners, next_name="", next_email="", not
         people.offer(post.school, job=Job.HEAD, email=next_email, name=next_name, starts_on=ends_on, by=by)
     elif next_email:
         emails.successor_suggested(post, next_name, next_email, by=by)
+
+
+def _ask_for_new_owner(followup, post, *, by):
+    """Ask the others who run the group and can pass `followup` on or, if there are none, the officers."""
+    others = set(who_runs(followup.meeting)) - {post.user}
+    to = [person for person in others if person.has_perm(Permission.FOLLOWUP_ANSWER, followup)]
+    to = to or members.officers_of(followup.meeting.group.authority)
+    line = f"{post.user} is leaving {post.school}. Choose who does this instead"
+    outbox.tell(line, to=to, about=followup, must_act=True, by=by)
 
 
 @transaction.atomic

@@ -33,7 +33,8 @@ def record(meeting, *, text, item=None, by):
 @transaction.atomic
 def change(decision, *, text, by):
     """Put a decision into other words. If the minutes have gone out, everyone is told and the schools that weren't
-    there are asked again; their objections stay. Raises ValidationError once the minutes are agreed."""
+    there are asked again, unless the group has closed. Their objections stay, but not their agreement to the old words.
+    Raises ValidationError once the minutes are agreed."""
     meeting = lock_minutes(decision.meeting, by=by)
     decision = meeting.decisions.get(pk=decision.pk)
     before, decision.text = decision.text, text

@@ -14,7 +14,8 @@ def invitation(series, meetings, *, to=None, by):
     an invitation, so the calendar entries come as a file that adds them all; if one is moved later, its own email moves
     the entry."""
     invited, events = invited_to(meetings[0]), [(meeting, event_of(meeting)) for meeting in meetings]
-    answers = {(each.meeting_id, each.school_id): each for each in Answer.objects.to(meetings)}
+    given = Answer.objects.to(meetings).select_related("school")
+    answers = {(each.meeting_id, each.school_id): each for each in given}
 
     def questions(meeting, user):
         schools = invited.schools_of.get(user.pk, [])

@@ -87,8 +87,7 @@ def promised_twice(shared):
         if is_at_work(shared.person, cover.starts_at, cover.ends_at):
             line = f"{shared.person} is now also due at another school then, by their timetable. Please choose one"
             outbox.take_back(line, about=cover)
-            day = timezone.localdate(cover.starts_at)
-            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover, must_act=True, day=day)
+            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover, must_act=True)
 
 
 def _send(template, about, *, to, by, **context):

@@ -136,7 +136,7 @@ def test_a_head_teacher_does_not_pass_on_actions_of_a_group_they_are_not_in(cast
     if reads_papers:
         Grant.objects.create(group=cast.governors, what="papers", to_group=cast.cluster, granted_by=cast.officer)
     post = factories.post(factories.person(), cast.moss_bank, Job.GOVERNORS_CLERK)
-    meeting = factories.decision(cast.governors, post.user).meeting
+    meeting = factories.decision(cast.governors, cast.governor).meeting
     action = meeting.followups.create(text="Grievance", owner=post.user, due_on="2027-01-14", recorded_by=cast.officer)
     client = sign_in(cast.member)
 

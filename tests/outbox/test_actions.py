@@ -181,3 +181,13 @@ def test_after_a_month_an_email_is_not_worth_sending(template, reader):
     outbox.send(template("Hello\n\nBody"), to=[reader], about=reader)
 
     assert Email.objects.get().expires_at > timezone.now() + timedelta(days=29)
+
+
+def test_a_summary_does_not_end_with_what_an_urgent_line_has_corrected(reader, cast, news_to):
+    outbox.tell("Closed", to=[reader], about=cast.cluster)
+
+    outbox.tell("Open after all", to=[reader, cast.sbm], about=cast.cluster, day=timezone.localdate())
+
+    assert to_whom() == sorted([reader.email, cast.sbm.email])
+    assert news_to(reader) == ["North cluster: Closed", "North cluster: Open after all"]
+    assert news_to(cast.sbm) == []

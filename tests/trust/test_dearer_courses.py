@@ -124,9 +124,10 @@ def test_an_old_page_takes_over_no_place_whose_vat_has_become_cost(cast, sign_in
 
 
 def test_an_earlier_last_free_day_does_not_take_away_the_time_to_cancel(cast, just_enough, now):
-    course, place, (first, _) = just_enough
+    course, place, (first, second) = just_enough
     change(course, by=cast.organiser, free_until=date(2026, 12, 10))
     courses.confirm(course, by=cast.organiser)
+    places.hand_over(second, cast.moss_bank, by=cast.sbm)  # nor does a place that changes hands
 
     assert not places.cancel(first, by=cast.organiser).still_pays
 

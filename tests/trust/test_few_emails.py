@@ -37,7 +37,7 @@ def test_a_newcomer_gets_a_series_in_one_email_and_a_changed_date_in_another(cas
     files = [email.attachments[0][2] for email in emails_to(head)]
     assert sorted(file.count("BEGIN:VEVENT") for file in files) == [1, 3]
     assert all(str(meeting.uid) in "".join(files) for meeting in dates)
-    assert "Can’t come. [Change your answer](" in "".join(email.body for email in emails_to(head))
+    assert "can’t come. [Change your answer](" in "".join(email.body for email in emails_to(head))
     assert emails_to(cast.member) == before
 
 

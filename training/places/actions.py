@@ -203,18 +203,18 @@ def cancel(place, *, by):
 
 
 def _can_add_days(course):
-    """After the last free day, only the cancellation that takes `course` below its minimum gives others more days to
-    cancel, and only if no place was reserved since. Otherwise two schools could keep giving them to each other."""
+    """After the last free day, only the cancellation that first takes `course` below its minimum gives others more days
+    to cancel. Otherwise two schools could keep giving them to each other."""
     if timezone.localdate() <= course.free_until:
         return True
-    reserved_since = course.places.filter(reserved_at__date__gt=course.free_until)
-    return course.places.paid().count() == course.minimum - 1 and not reserved_since.exists()
+    return not course.fell_short_at and course.places.paid().count() == course.minimum - 1
 
 
 def _let_others_cancel(course, school):
     """`school` has left a confirmed `course` short of its minimum, so the others can cancel free for some days. It's
     told too if another school has given it the same days."""
     held, last_day = course.places.held().exclude(session__starts_at__lte=timezone.now()), last_day_to_cancel(course)
+    Course.objects.filter(pk=course.pk).update(fell_short_at=timezone.now())
     held.exclude(school=school).keep_free_until(last_day)
     free = held.filter(also_free_until__gte=last_day)
     emails.fell_short(course, {place.school for place in free.by_school()}, max(last_day, course.free_until))
