@@ -70,8 +70,7 @@ def host_closed(school, closed, opened, *, by):
         day = timezone.localdate(meeting.starts_at)
         line = f"{school} is now closed on {dates.day(day)}. Check that it can still host"
         if day in opened:
-            if outbox.take_back(line, about=meeting):
-                continue  # they never heard that it was closed
+            outbox.take_back(line, about=meeting)
             line = f"{school} is open on {dates.day(day)} after all"
         outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, day=day, by=by)
 

@@ -107,9 +107,11 @@ def _words(email):
 def tell(line, *, to, about, url="", title="", must_act=False, day=None, by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
-    `by`, who did it, isn't told. It links to the page of `about`, or to `url`.
-    It stands under the name of `about`, or under `title`. If people `must_act` on it, it also reaches those who have
-    stopped the summary. If it's about a `day` so near that the summary could come too late, it's emailed now instead.
+    `by`, who did it, isn't told. The line is listed under the name of `about` and links to its page, unless there is
+    another `title` or `url`.
+
+    - If people `must_act` on it, it also reaches those who have stopped the summary.
+    - If it's about a `day` so near that the summary could come too late, it's emailed now.
     """
     readers = {user for user in to if user.is_active and user != by}
     if not must_act:

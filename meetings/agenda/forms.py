@@ -64,7 +64,8 @@ class ViewsForm(SharedForm, forms.Form):
         gone = [text for name, text in self.data.items() if name.isdecimal() and name not in self.fields]
         if lost := " ".join(f"“{text}”" for text in gone if text.strip()):
             raise forms.ValidationError(f"An item has left the agenda, so nothing was sent. You wrote about it: {lost}")
-        if not (self.errors or self.texts or any(field.initial for field in self.visible_fields())):
+        has_views = any(field.initial for field in self.visible_fields())
+        if not (self.errors or self.texts or has_views):
             raise forms.ValidationError("Enter your view on at least one item")
 
     @property

@@ -94,7 +94,8 @@ def test_whoever_runs_a_meeting_hears_that_its_host_is_closed(cast, news_to):
     assert "is now closed on Thursday 14 January" in news_to(cast.organiser)[-1]
 
     home.set_closed_days(cast.moss_bank, {}, before={date(2027, 1, 14): "INSET"}, by=cast.sbm)
-    assert news_to(cast.organiser) == []
+    (line,) = news_to(cast.organiser)
+    assert "is open on Thursday 14 January" in line
 
 
 def test_they_get_emails_if_the_meeting_is_soon(cast, emails_to, news_to):
