@@ -97,8 +97,13 @@ class Preview:
         return self._best_day()
 
     def _best_day(self, soonest=None):
-        booked_on = [timezone.localdate(each.starts_at) for each in self.booked if not each.has_begun]
-        return self._availability.best_day(self.form.times, soonest, booked_on=booked_on)
+        return self._availability.best_day(self.form.times, soonest, booked_on=self._booked_days.values())
+
+    @cached_property
+    def _booked_days(self):
+        """{meeting: its day} of the group's meetings to come, the next one first."""
+        ahead = sorted((each for each in self.booked if not each.has_begun), key=lambda each: each.starts_at)
+        return {each: timezone.localdate(each.starts_at) for each in ahead}
 
     @property
     def days(self):
@@ -187,8 +192,7 @@ class Preview:
     @cached_property
     def meetings_nearby(self):
         """The group's meetings to come within a week of a chosen day: a colleague may have booked this one already."""
-        ahead = sorted((each for each in self.booked if not each.has_begun), key=lambda each: each.starts_at)
-        return [each for each in ahead if is_near(timezone.localdate(each.starts_at), self.days)]
+        return [meeting for meeting, day in self._booked_days.items() if is_near(day, self.days)]
 
     @property
     def _about_term_dates(self):

@@ -41,7 +41,7 @@ def data_of(user):
         meta, but = relation.related_model._meta, SECRET | OF_OTHERS
         if relation.field.name not in ABOUT_THEM and relation.field not in OWN:
             but = but | {each.name for each in meta.concrete_fields if isinstance(each, WRITTEN) and not each.choices}
-            but |= {"decision"}
+            but |= {"decision"}  # it would be printed as its text
         rows = relation.related_model.objects.filter(**{relation.field.name: user}).order_by("pk")
         if relation.related_model is Followup:  # until the minutes go out, only those who write them know
             rows = rows.announced()

@@ -103,7 +103,7 @@ def ask_newcomers(invoice):
     this email alone doesn't make silence count."""
     invoice = SharedInvoice.objects.locked(invoice)
     were_asked = set(Email.objects.about(invoice).filter(template=ASKING).values_list("recipient", flat=True))
-    shares = with_silence(invoice.shares.with_answers(), for_reminder=True)
+    shares = with_silence(invoice.shares.with_answers(), check_delivery=True)
     waiting = [share for share in shares if share.awaits_school]
     if invoice.is_asked and waiting and not invoice.why_closed:
         asked(invoice, shares, new_recharges(invoice, shares), only=waiting, once="joined", but=were_asked, by=None)
@@ -116,7 +116,7 @@ def _today():
 
 def _ask_again(invoice, *, by):
     """Email the schools that still have to agree, but for those of `by`, and return them."""
-    shares = with_silence(invoice.shares.with_answers(), for_reminder=True)
+    shares = with_silence(invoice.shares.with_answers(), check_delivery=True)
     waiting = [share for share in shares if share.awaits_school and not (by and speaks_for(share.school, by))]
     if invoice.why_closed or not (invoice.is_asked and waiting):
         return []

@@ -213,7 +213,7 @@ class Share(Line):
         return self.needs_agreement and not self.is_agreed and not (self.answer and self.answer.is_question)
 
 
-def with_silence(shares, *, for_reminder=False):
+def with_silence(shares, *, check_delivery=False):
     """`shares` as a list, each with `silence_counts`: whether no answer counts as agreement once the last day to answer
     is over.
 
@@ -222,7 +222,7 @@ def with_silence(shares, *, for_reminder=False):
     months are within its limit. A change of shares always needs an answer, and so does a share that `must_answer`
     or that a QuestionedInvoice applies to.
 
-    Until the last day is over the email is assumed to arrive, except `for_reminder`.
+    Until the last day is over the email is assumed to arrive, unless `check_delivery` is set.
     """
     shares = list(shares)
     for share in shares:
@@ -255,7 +255,7 @@ def with_silence(shares, *, for_reminder=False):
         could_answer = all(at and at <= share.invoice.asked_at for at in since)
         pence = share.gross_pence + unanswered.get(share.school_id, 0)
         share.silence_counts = could_answer and 0 < share.school.silence_limit_pence >= pence
-    to_check = [share for share in silent if share.silence_counts and (for_reminder or share.invoice.is_past_answers)]
+    to_check = [share for share in silent if share.silence_counts and (check_delivery or share.invoice.is_past_answers)]
     reached = _who_was_reached({share.invoice for share in to_check}) if to_check else {}
     for share in to_check:
         share.silence_counts = bool(people[share.school_id] & reached[share.invoice])

@@ -71,7 +71,7 @@ def _reply(request, decision, school, person, *, back, after=None):
             "Everyone who can see the meeting sees your reply",
             "The people who run the meetings are told if you object",
         ],
-        shows=(checksum(decision.text, given.reason), _has_changed(given)),
+        shows=(checksum(decision.text, given.reason), _warning_of_change(given)),
         refusal=decision.why_closed
         or ("" if school else "Schools that were at the meeting have already had their say."),
         button="Send",
@@ -80,7 +80,7 @@ def _reply(request, decision, school, person, *, back, after=None):
     )
 
 
-def _has_changed(given):
+def _warning_of_change(given):
     """The warning for when the decision, or the school's objection, has changed since the page was opened."""
     warning = "The decision or your school’s reply has just changed. Please read it again."
     return f"{warning} {given}: “{given.reason}”" if given.is_objection else warning
