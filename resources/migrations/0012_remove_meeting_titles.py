@@ -1,0 +1,17 @@
+from django.db import migrations
+
+
+def remove_titles(apps, schema_editor):
+    """Before 1.27.0, a room’s booking copied the title of its meeting, which those who read it may not see."""
+    bookings, meetings = apps.get_model("resources", "Booking").objects, apps.get_model("meetings", "Meeting").objects
+    for pk, held_for in bookings.filter(held_for__startswith="meetings.meeting:").values_list("pk", "held_for"):
+        group = meetings.filter(pk=held_for.partition(":")[2]).values_list("group__name", flat=True).first()
+        bookings.filter(pk=pk).update(purpose=f"Meeting of {group}"[:200] if group else "Meeting")
+
+
+class Migration(migrations.Migration):
+    atomic = False  # each booking is locked only for a moment
+
+    dependencies = [("meetings", "0007_add_shared_minutes"), ("resources", "0011_reword_labels_and_errors")]
+
+    operations = [migrations.RunPython(remove_titles, migrations.RunPython.noop)]
