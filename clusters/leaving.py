@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Group, Membership, Post, Succession
 from clusters.permissions.scope import PARTS
-from clusters.permissions.table import GOVERNORS
+from clusters.permissions.table import GOVERNORS, Permission
 
 SEATS_GOVERNORS = Q(group__seats__overlap=GOVERNORS)
 
@@ -94,12 +94,11 @@ def taking_its_place(membership):
     return to_come.exclude(school__in=shared).select_related("school")
 
 
-def what_stays_after(membership):
-    """Sentences about what doesn't end with `membership`, and has to be ended by itself; and about what does."""
+def what_stays_after(membership, *, reader):
+    """Sentences for `reader` about what doesn't end with `membership` and has to be ended by itself, and what does."""
     school, group = membership.school, membership.group
-    offices = [
-        f"{each.user} stays {each.job_in_text} until that role is ended" for each in offices_of_school(membership)
-    ]
+    visible = offices_of_school(membership) if reader.has_perm(Permission.GROUP_SEE_PEOPLE, group) else []
+    offices = [f"{each.user} stays {each.job_in_text} until that role is ended" for each in visible]
     following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
     return [
         *following,

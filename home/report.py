@@ -57,7 +57,7 @@ def page_of(group, user, chosen=""):
         "shares": shares,
         "together": [(name, sum(dict(numbers)[name] for _, numbers in shares)) for name in GIVEN],
         "next": group.priorities.of_year(year + 1).in_order(),
-        "responsible": posts,
+        "responsible": posts if user.has_perm(Permission.GROUP_SEE_PEOPLE, group) else [],
         "today": today,
     }
 

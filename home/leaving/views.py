@@ -127,6 +127,8 @@ def _passes_on(post):
 def _ending(post, *, by):
     first = _who_follows(post) if post.job == Job.HEAD else []
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
+    if post.school_id and post.user != by:
+        last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")
     last += _other_roles(post, by=by) if post.school_id else []
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")

@@ -29,7 +29,7 @@ def leave_group(request, membership):
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[
             f"From that day {school} isn’t invited to its meetings. Please delete later ones from your calendars",
-            *leaving.what_stays_after(membership),
+            *leaving.what_stays_after(membership, reader=request.user),
             "Places on courses, bookings and cover stay, and are charged as usual",
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
             "Its organisers, and anyone else who has to act on it, see this in their daily summary",
@@ -59,7 +59,7 @@ def take_out(request, membership):
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             *([f"Once it has left, these people no longer represent it in the group: {people}"] if people else []),
-            *leaving.what_stays_after(membership),
+            *leaving.what_stays_after(membership, reader=request.user),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "The school’s earlier answers and meetings are kept",
             "The group’s organisers see this in their daily summary. Please tell the school yourself",

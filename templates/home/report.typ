@@ -46,6 +46,8 @@
   #list(..data.next)
 ]
 
-= Who is responsible
-#if data.responsible.len() > 0 { par(data.responsible.join("; ")) }
+#if data.responsible.len() > 0 [
+  = Who is responsible
+  #par(data.responsible.join("; "))
+]
 #small(data.taken)

@@ -144,6 +144,7 @@ def test_a_head_teacher_does_not_pass_on_actions_of_a_group_they_are_not_in(cast
     press(client, opened, **{f"action-{action.pk}": cast.governor.pk})
 
     assert "Grievance" not in text(opened)
+    assert "we ask the group’s organisers to pass them on" in text(opened)
     assert meeting.followups.get().owner == post.user
     assert f"{action}: {post.user} is leaving {cast.moss_bank}. Choose who does this instead" in news_to(cast.officer)
 

@@ -1,6 +1,9 @@
 """What someone may not read on a meeting's pages doesn't reach them through a booking, a course or their own data."""
 
+from importlib import import_module
+
 import pytest
+from django.apps import apps
 from django.urls import reverse
 
 from clusters.permissions.table import Job
@@ -55,3 +58,26 @@ def test_a_decision_in_the_data_of_someone_who_has_left(cast, sign_in, opened, o
 
     assert "course: " in data
     assert PRIVATE not in data
+
+
+def test_who_chairs_a_governor_group(cast, sign_in):
+    factories.post(cast.governor, cast.governors, Job.CHAIR)
+    membership = cast.governors.memberships.get(school=cast.moss_bank)
+
+    for url in (reverse("report", args=[cast.governors.slug]), reverse("leave_group", args=[membership.pk])):
+        assert str(cast.governor) in text(sign_in(cast.officer).get(url))
+        assert str(cast.governors) in (shown := text(sign_in(cast.member).get(url)))
+        assert str(cast.governor) not in shown
+
+
+def test_the_upgrade_takes_titles_out_of_earlier_bookings(cast, sign_in, hall):
+    factories.post(cast.governor, cast.governors, Job.CHAIR)
+    for day in ("2027-01-14", "2027-01-21"):
+        meeting = factories.meeting(cast.governors, cast.governor, cast.brook_lane, day, PRIVATE)
+        submit(sign_in(cast.governor), "hold_room", meeting.pk, room=hall.pk)
+    Booking.objects.update(purpose=PRIVATE)
+    Booking.objects.held_for(meeting).update(held_for="", purpose="Year 6 play")
+
+    import_module("resources.migrations.0012_remove_meeting_titles").remove_titles(apps, None)
+
+    assert {each.purpose for each in Booking.objects.all()} == {f"Meeting of {cast.governors}", "Year 6 play"}
