@@ -8,7 +8,7 @@ from funding.models import Instalment
 pytestmark = [pytest.mark.trial, pytest.mark.full_dose, pytest.mark.django_db]
 
 
-@pytest.mark.parametrize("day", ["2027-09-01", "2027-09-06"])
+@pytest.mark.parametrize("day", ["2027-09-01", "2027-09-02"])
 def test_what_was_awarded_before_the_summer_is_paid_once_the_year_has_begun(
     settings, locks_are_taken_in_order, time_machine, day
 ):
