@@ -102,6 +102,11 @@ class CourseForm(forms.ModelForm):
 class ChangeCourseForm(SharedForm, CourseForm):
     """The same for a course that is there, with what someone else changed meanwhile."""
 
+    def __init__(self, *args, may_see_meetings, **kwargs):
+        super().__init__(*args, **kwargs)
+        if not may_see_meetings:
+            self.fields.pop("decision", None)  # it would quote the one that someone else chose
+
 
 class SessionForm(forms.ModelForm):
     """One time at which a course is given."""

@@ -218,6 +218,7 @@ def change(request, course):
             request.POST or None,
             instance=copy.copy(course),
             decisions=Decision.objects.recent_for(request.user, course.group),
+            may_see_meetings=request.user.has_perm(Permission.MEETING_VIEW, course.group),
         ),
         lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title="Change the course",

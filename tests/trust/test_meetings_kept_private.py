@@ -81,3 +81,16 @@ def test_the_upgrade_takes_titles_out_of_earlier_bookings(cast, sign_in, hall):
     import_module("resources.migrations.0012_remove_meeting_titles").remove_titles(apps, None)
 
     assert {each.purpose for each in Booking.objects.all()} == {f"Meeting of {cast.governors}", "Year 6 play"}
+
+
+def test_the_decision_on_the_page_that_changes_a_course(cast, sign_in, decision, opened, on):
+    course = opened(on(), by=cast.member, group=cast.governors, decision=decision)
+    url, head = reverse("training:change", args=[course.pk]), sign_in(cast.member)
+
+    assert PRIVATE in text(sign_in(cast.officer).get(url))
+    assert PRIVATE not in text(head.get(url))
+
+    press(head, head.get(url), title="Safer recruitment", decision="")
+
+    course.refresh_from_db()
+    assert (course.title, course.decision) == ("Safer recruitment", decision)
