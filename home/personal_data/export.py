@@ -5,7 +5,8 @@ from django.db import models
 
 from accounts.models import Invitation, User
 from clusters.models import GroupRequest, RequestMessage
-from meetings.models import Followup
+from clusters.permissions.table import Permission
+from meetings.models import Correction, Followup, Meeting, Reply, View
 from outbox.rendering import without_secrets
 from resources.models import Absence, WeeklyTime
 from training.models import Certificate, Choice, Feedback
@@ -19,6 +20,12 @@ ABOUT_THEM = {"actor", "given_by", "made_by", "owner", "person", "recipient", "u
 may be about someone else, or that the person may no longer read: what was written there is left out."""
 OWN = {GroupRequest._meta.get_field("asked_by")}
 """Like ABOUT_THEM, but for one kind of row only: "asked_by" elsewhere leads from rows that may be about others."""
+FROM_A_MEETING = {
+    Correction: ("reply", "minutes__meeting"),
+    Reply: ("decision", "decision__meeting"),
+    View: ("item", "item__meeting"),
+}
+"""{model: (column, path to the meeting)}: what others write and can still change, so only its readers get it."""
 WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField, models.GeneratedField, ArrayField)
 
 
@@ -46,7 +53,8 @@ def data_of(user):
         if relation.related_model is Followup:  # until the minutes go out, only those who write them know
             rows = rows.announced()
         rows = rows.select_related(*_named(meta)).prefetch_related(*_schools_of_named(meta))
-        if values := [_values(row, but=but) for row in rows]:
+        hidden = _no_longer_readable(rows, user)
+        if values := [_values(row, but=but | hidden.get(row.pk, set())) for row in rows]:
             found[f"{meta.verbose_name}: {relation.field.verbose_name}"] = values
     written = RequestMessage.objects.filter(author=user, request__asked_by=user)
     if messages := written.select_related("request__cluster"):
@@ -62,6 +70,15 @@ def data_of(user):
     if certificates := Certificate.objects.filter(qualification__user=user).order_by("pk"):
         found["certificate files"] = [{"name": each.file_name, "address": each.link} for each in certificates]
     return found
+
+
+def _no_longer_readable(rows, user):
+    """{id: columns to leave out} for those of `rows` that belong to a meeting that `user` may no longer see."""
+    if rows.model not in FROM_A_MEETING:
+        return {}
+    column, path = FROM_A_MEETING[rows.model]
+    visible = Meeting.objects.where(user, may=Permission.MEETING_VIEW)
+    return {pk: {column} for pk in rows.exclude(**{f"{path}__in": visible}).values_list("pk", flat=True)}
 
 
 def _named(meta):

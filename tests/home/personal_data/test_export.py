@@ -81,3 +81,20 @@ def test_nobody_downloads_a_meeting_s_words_or_who_had_no_account(cast, sign_in)
 
     assert "zebede" not in str([rows for kind, rows in found.items() if kind.startswith("meeting")]).lower()
     assert "invitation: invited by" not in found
+
+
+def test_someone_who_has_left_downloads_their_own_words_but_not_the_meeting_s(cast, sign_in):
+    decision = factories.decision(cast.cluster, cast.organiser, "Their decision")
+    meeting, own = decision.meeting, {"school": cast.moss_bank, "given_by": cast.member}
+    decision.replies.create(choice="object", reason="My objection", **own)
+    meeting.agenda.create(position=1, text="Their item").views.create(text="My view", **own)
+    meeting.minutes.corrections.create(text="My correction", made_by=cast.member, reply="Their answer")
+    client, theirs = sign_in(cast.member), ["Their decision", "Their item", "Their answer"]
+    before = client.get("/your-data.json").text
+
+    cast.member.posts.update(ends_on="2026-11-01")
+
+    after = client.get("/your-data.json").text
+    assert all(each in before for each in theirs)
+    assert all(each in after for each in ("My objection", "My view", "My correction"))
+    assert [each for each in theirs if each in after] == []
