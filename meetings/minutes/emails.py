@@ -14,8 +14,8 @@ def take_notes(meeting, *, by):
 
 
 def no_longer_takes_notes(meeting, *, by):
-    """The note taker who is about to be replaced, in their summary."""
-    outbox.tell(_no_notes(meeting.note_taker), to=[meeting.note_taker], about=meeting, by=by)
+    """The note taker who is about to be replaced, in their summary, unless they have left."""
+    outbox.tell(_no_notes(meeting.note_taker), to=who_may_see(meeting, [meeting.note_taker]), about=meeting, by=by)
 
 
 def _no_notes(person):

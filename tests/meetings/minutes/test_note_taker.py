@@ -143,3 +143,13 @@ def test_whoever_takes_the_notes_after_all_does_not_read_that_they_need_not(cast
     for person in (cast.member, cast.third, cast.member):
         submit(client, "meetings:note_taker", meeting.pk, person=person.pk)
     assert not [line for line in news_to(cast.member) if "no longer need" in line]
+
+
+@pytest.mark.parametrize(("left_on", "lines"), [(None, 1), ("2026-11-01", 0)])
+def test_whoever_is_replaced_is_told_unless_their_school_has_left(cast, meeting, news_to, left_on, lines):
+    name_note_taker(meeting, cast.member, by=cast.organiser)
+    cast.moss_bank.memberships.update(ends_on=left_on)
+
+    name_note_taker(meeting, None, by=cast.organiser)
+
+    assert len(news_to(cast.member)) == lines
