@@ -50,7 +50,12 @@ def begins_earlier(post, *, by):
 
 def handed_over(post, line, *, by):
     """Everyone involved hears what became of the offer to take over."""
-    outbox.tell(line, to=[post.user, post.replaces.user, post.offered_by], about=post.group, by=by)
+    outbox.tell(line, to=[post.user, post.replaces.user, *_who_offered(post)], about=post.group, by=by)
+
+
+def _who_offered(post):
+    """Whoever offered `post`, in a list that is empty once they could no longer offer it."""
+    return [post.offered_by] if post.offered_by and members.may_give(post.offered_by, post) else []
 
 
 def manager_joined(post, *, by):
@@ -65,7 +70,7 @@ def manager_joined(post, *, by):
 
 def declined(post, *, by):
     """Whoever invited the person hears that they declined, and whoever wants to hand over."""
-    to = [person for person in (post.offered_by, post.replaces and post.replaces.user) if person]
+    to = _who_offered(post) + ([post.replaces.user] if post.replaces else [])
     url = reverse("home") if post.authority_id else ""  # whoever plans a new council can't open its pages
     outbox.tell(f"{post.holder} declined to be {post.title}", to=to, about=post.place, url=url, by=by)
 

@@ -151,3 +151,14 @@ def test_people_near_the_group_are_those_who_may_take_over(cast):
     factories.post(clerk, cast.cluster, Job.CLERK)
 
     assert list(members.people_near(cast.cluster)) == [clerk, cast.sbm, cast.governor, cast.organiser, cast.member]
+
+
+@pytest.mark.parametrize(("answer", "who"), [(actions.decline, "member"), (actions.withdraw, "organiser")])
+@pytest.mark.parametrize(("left_on", "lines"), [(None, 1), ("2026-11-01", 0)])
+def test_whoever_offered_it_is_told_unless_they_have_left(cast, organising, news_to, answer, who, left_on, lines):
+    offered = actions.hand_over(organising, cast.member, by=cast.officer)
+    cast.officer.posts.update(ends_on=left_on)
+
+    answer(offered, by=getattr(cast, who))
+
+    assert len(news_to(cast.officer)) == lines
