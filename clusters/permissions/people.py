@@ -27,11 +27,12 @@ def _conditions(roles, row):
     insiders = {follow(path, row) for role, path in scope.insiders if role in roles} - {None}
     for kind, path in scope.places:
         place = follow(path, row)
-        if kind == "group" and roles & BY_SEAT:
+        is_home = insiders and (kind, path) in scope.homes
+        if kind == "group" and (roles & BY_SEAT or is_home):
             place = row if path == "pk" else follow(path.removesuffix("_id"), row)
         if place is not None:
             yield from _conditions_at(kind, place, roles)
-        if place is not None and insiders and (kind, path) in scope.homes:
+        if place is not None and is_home:
             yield Q(user__in=insiders) & _is_at(kind, place) & (_is_staff_or_seated(row) if scope.is_for_staff else Q())
     if scope.part_of and row.is_part and Role.MANAGER in roles:
         yield Q(group=follow(scope.part_of, row), job__in=[job for job in GROUP_JOBS if job in MANAGERS])
@@ -58,9 +59,9 @@ def _conditions_at(kind, place, roles):
 
 
 def _is_at(kind, place):
-    """The condition on posts at a place, among them those at the schools of a group."""
+    """The condition on posts at a place, among them those at the schools of a group that give a role in it."""
     if kind == "group":
-        return Q(group=place) | Q(school__in=_schools_of(place))
+        return Q(group=place) | Q(school__in=_schools_of(place), job__in=jobs_by_seat(BY_SEAT, place))
     return Q(**{"school" if kind == "lender" else kind: place})
 
 

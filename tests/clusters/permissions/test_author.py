@@ -8,6 +8,7 @@ from clusters.models import Grant
 from clusters.permissions.table import Job, Permission
 from ledger import actions
 from ledger.models import SharedInvoice
+from ledger.shares import actions as shares
 from resources.models import Booking
 from tests import factories
 from tests.matrix.resources import stage
@@ -48,6 +49,17 @@ def test_who_went_to_another_school_of_the_group_still_does(cast, left, invoice)
     factories.post(left, cast.brook_lane, Job.SBM)
 
     assert len(what_may(left, invoice)) == 3
+
+
+@pytest.mark.parametrize(("job", "is_told"), [(Job.DEPUTY, True), (Job.TEACHER, False), (Job.GOVERNOR, False)])
+def test_an_author_with_another_job_hears_only_of_what_they_can_open(cast, left, invoice, news_to, job, is_told):
+    factories.post(left, cast.moss_bank, job)
+    actions.ask(invoice, by=cast.member)
+
+    shares.query(invoice.shares.get(school=cast.brook_lane), reason="We’re in deficit", by=cast.lender)
+
+    assert bool(what_may(left, invoice)) == is_told
+    assert ("in deficit" in str(news_to(left))) == is_told
 
 
 def test_who_was_only_granted_the_accounts_since_reads_them_and_changes_nothing(cast, left, invoice):
