@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters.models import Group, Membership, Post
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
-from clusters.permissions.table import Job, Permission
+from clusters.permissions.table import Job, Permission, Profile
 from funding.requests.names import refuse_identifiers
 
 PERSON = settings.AUTH_USER_MODEL
@@ -25,7 +25,8 @@ class PanelMemberQuerySet(ScopedQuerySet):
         posts = Post.objects.current().accepted().filter(user=OuterRef("person"), school=OuterRef("school"))
         # Django can't tell that an outer column is a list, so it's told.
         posts = posts.alias(seats=ExpressionWrapper(OuterRef("budget__group__seats"), Group._meta.get_field("seats")))
-        stands_in = Q(job=Job.DEPUTY, seats__contains=[Job.HEAD])
+        posts = posts.alias(profile=ExpressionWrapper(OuterRef("budget__group__profile"), models.CharField()))
+        stands_in = Q(job=Job.DEPUTY, seats__contains=[Job.HEAD]) & ~Q(profile=Profile.STATUTORY)
         posts = posts.filter(Q(seats__contains=[F("job")]) | Q(job__in=BUDGET_HOLDERS) | stands_in)
         members = Membership.objects.current().filter(group=OuterRef("budget__group"), school=OuterRef("school"))
         return self.filter(Exists(posts), Exists(members))

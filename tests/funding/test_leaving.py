@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters.actions import close
+from clusters.permissions.table import Profile
 from funding.home import waiting_for
 from funding.models import Disagreement
 from funding.results import actions as results
@@ -65,6 +66,18 @@ def test_who_moved_to_another_school_is_not_asked_to_read_for_the_panel(cast, mo
     money.request(school=cast.brook_lane, by=cast.organiser)
 
     assert waiting_for(mover) == []
+
+
+@pytest.mark.parametrize(("profile", "is_told"), [(Profile.INFORMAL, True), (Profile.STATUTORY, False)])
+def test_a_deputy_without_a_seat_is_sent_only_requests_they_can_open(cast, money, sign_in, told, profile, is_told):
+    money.sits(cast.deputy, awards_reserve=True)
+    cast.cluster.profile = profile
+    cast.cluster.save()
+
+    asks = money.request(school=cast.brook_lane, by=cast.organiser, is_urgent=True)
+
+    assert (sign_in(cast.deputy).get(asks.get_absolute_url()).status_code == 200) == is_told
+    assert (cast.deputy.email in told()) == is_told
 
 
 def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, money, told):
