@@ -200,12 +200,13 @@ def choose_panel(request, budget):
 def answer_panel(request, member):
     """Accept or decline to be on a panel."""
     budget = member.budget
+    amount = f" It can award {budget.amount}." if request.user.has_perm(Permission.FUNDING_VIEW, budget) else ""
     return form_page(
         request,
         None,
         lambda _: actions.accept(member),
         title=f"Will you join the panel for {budget}?",
-        lead=f"{member.invited_by} has invited you to join the panel of {budget.group}. It can award {budget.amount}.",
+        lead=f"{member.invited_by} has invited you to join the panel of {budget.group}.{amount}",
         happens=[
             "You read what schools ask for, and vote",
             "You take no part in decisions on your own school’s requests",

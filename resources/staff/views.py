@@ -68,6 +68,7 @@ def shared_person(request, shared):
     runs = request.user.has_perm(Permission.STAFF_RUN, shared)
     own = [each for each in shared.schools.all() if runs or each.school_id in led]
     is_concerned = runs or is_theirs or any(each.counts_on(today) for each in own)
+    sees_timetable = is_concerned or request.user.has_perm(Permission.GROUP_VIEW, shared.group)
     absences = shared.absences.select_related("school") if is_concerned else []
     ahead = visits(shared, today, month + timedelta(days=31))
     totals = {each: Total() for each in own if not each.is_employer}
@@ -91,6 +92,7 @@ def shared_person(request, shared):
             for time, schools in shared.times.items()
             if not time.is_over
         ],
+        "sees_timetable": sees_timetable,
         "visits": coming[:COMING_UP],
         "absences": [each for each in absences if each.ends_on > shared.charged_until],
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],

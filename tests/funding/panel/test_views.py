@@ -12,6 +12,7 @@ from funding.panel.forms import PanelForm
 from funding.payments.actions import move, pay
 from funding.results import actions as results
 from tests import factories
+from tests.leaving import person_leaves
 from tests.pages import confirm, hidden, pages_in, press, queries, send, submit, text, words
 
 at = pages_in("funding")
@@ -242,3 +243,12 @@ def test_whoever_runs_the_panel_must_choose_who_has_the_interest(cast, money, si
     said = submit(sign_in(cast.organiser), "funding:declare", request.pk, interest="Her sister runs it")
 
     assert "Choose who has the interest" in words(said)
+
+
+def test_the_invitation_does_not_show_the_budget_to_someone_who_has_left(cast, money, sign_in):
+    url = money.sits(cast.member).get_absolute_url()
+    assert "It can award" in text(sign_in(cast.member).get(url))
+
+    person_leaves(cast.member, cast.moss_bank)
+
+    assert "It can award" not in text(sign_in(cast.member).get(url))

@@ -15,6 +15,7 @@ from resources.staff import actions
 from resources.tasks import withdraw_from_closed_schools
 from tests import factories
 from tests.closing import LATER, converts
+from tests.leaving import school_leaves
 from tests.pages import day_in, press, queries, send, submit, text, words
 from tests.resources.helpers import boxes, page
 
@@ -275,3 +276,16 @@ def test_ending_one_of_two_jobs_at_a_school_does_not_say_that_the_timetable_ends
     assert post.ends_on
     assert SharedPerson.objects.get().ends_on == therapist.ends_on
     assert "The timetable shared with other schools ends too" not in words(page)
+
+
+def test_a_school_that_declined_sees_the_timetable_until_it_leaves_the_group(cast, add, therapist, sign_in, third):
+    add(cast.ferndale, weekday=0)
+    actions.decline(actions.ask(therapist, by=cast.lender).schools.get(school=cast.ferndale), by=third)
+    add(cast.moss_bank, weekday=4)
+    assert "Moss Bank" in words(sign_in(third).get(therapist.get_absolute_url()))
+
+    school_leaves(cast.ferndale, cast.cluster, by=third)
+
+    shown = words(sign_in(third).get(therapist.get_absolute_url()))
+    assert "Moss Bank" not in shown
+    assert "you can’t see the timetable" in shown
