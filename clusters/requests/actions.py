@@ -31,8 +31,8 @@ def ask(asked, *, by=None):
         return _add_to(waiting, asked, officers, by=by)
     asked.asked_by = by
     constraints.save(asked)
-    verb = "asked for" if by else "passed on a request for"
-    history.record(f"{verb} a governor group for {cluster}", by=by, group=cluster, about=asked)
+    # No name: everyone in the cluster reads its history, and they may not read the request.
+    history.record(f"passed on a request for a governor group for {cluster}", by=None, group=cluster, about=asked)
     emails.confirmed(asked)
     emails.asked(asked, officers)
     return asked

@@ -44,6 +44,7 @@ def test_a_member_need_not_say_who_they_are_and_sees_the_request(cast, client, s
     assert asked.request["PATH_INFO"] == request.get_absolute_url()
     assert (request.asked_by, request.email, request.name) == (cast.member, cast.member.email, cast.member.name)
     assert WHY in text(asked)
+    assert str(HistoryLine.objects.get()).startswith("The portal passed on a request")
     assert client.get(request.get_absolute_url()).status_code == 302
     for other in (cast.organiser, cast.governor, cast.outsider):
         assert sign_in(other).get(request.get_absolute_url()).status_code == 404
