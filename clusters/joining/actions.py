@@ -12,8 +12,6 @@ from clusters import members
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.people import emails
-from clusters.permissions.people import people_with
-from clusters.permissions.table import OVERSEERS, WHO_MAY, Permission
 from common import dates
 from outbox import actions as outbox
 
@@ -64,16 +62,7 @@ def tell_of_expired(post):
 def _tell_who_could_invite(line, post):
     if not post.place.is_closed:
         url = reverse("clusters:people", args=[post.school_id]) if post.school else ""
-        outbox.tell(line, to=_who_could_invite(post), about=post.place, url=url, must_act=True)
-
-
-def _who_could_invite(post):
-    """Whoever offered `post`, and those who can offer it again. Officers only where the school's leaders can't."""
-    able = {each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)}
-    if post.school and post.job not in OVERSEERS:
-        leaders = able.intersection(members.budget_holders([post.school]))
-        able = leaders or able
-    return [each for each in {*able, post.offered_by} if each and members.may_give(each, post)]
+        outbox.tell(line, to=emails.who_could_invite(post), about=post.place, url=url, must_act=True)
 
 
 def remind_all(authority, *, by):

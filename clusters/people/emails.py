@@ -10,7 +10,7 @@ from django.utils import timezone
 from clusters import leaving, members
 from clusters.models import Post
 from clusters.permissions.people import people_with
-from clusters.permissions.table import WHO_MAY, Job, Permission
+from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
 from common import dates
 from outbox import actions as outbox
 
@@ -58,6 +58,15 @@ def _who_offered(post):
     return [post.offered_by] if post.offered_by and members.may_give(post.offered_by, post) else []
 
 
+def who_could_invite(post):
+    """Whoever offered `post`, and those who can offer it again. Officers only where the school's leaders can't."""
+    able = {each for each in people_with(WHO_MAY[Permission.POST_CHANGE], on=post) if post.may_be_changed_by(each)}
+    if post.school and post.job not in OVERSEERS:
+        leaders = able.intersection(members.budget_holders([post.school]))
+        able = leaders or able
+    return [each for each in {*able, post.offered_by} if each and members.may_give(each, post)]
+
+
 def manager_joined(post, *, by):
     """Whoever joins those who see the group's money is known to its organisers and head teachers."""
     heads = members.holders_of([Job.HEAD], members.member_schools(post.group)).values()
@@ -69,8 +78,9 @@ def manager_joined(post, *, by):
 
 
 def declined(post, *, by):
-    """Whoever invited the person hears that they declined, and whoever wants to hand over."""
-    to = _who_offered(post) + ([post.replaces.user] if post.replaces else [])
+    """Whoever invited the person hears that they declined or, if they have left, those who can invite someone else.
+    So does whoever wants to hand over."""
+    to = (_who_offered(post) or who_could_invite(post)) + ([post.replaces.user] if post.replaces else [])
     url = reverse("home") if post.authority_id else ""  # whoever plans a new council can't open its pages
     outbox.tell(f"{post.holder} declined to be {post.title}", to=to, about=post.place, url=url, by=by)
 

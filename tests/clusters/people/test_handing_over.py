@@ -162,3 +162,12 @@ def test_whoever_offered_it_is_told_unless_they_have_left(cast, organising, news
     answer(offered, by=getattr(cast, who))
 
     assert len(news_to(cast.officer)) == lines
+
+
+def test_the_head_teacher_hears_of_a_declined_invitation_whose_sender_has_left(cast, news_to):
+    offered = actions.offer(cast.moss_bank, job=Job.SENCO, email=cast.sbm.email, name="", by=cast.officer)
+    cast.officer.posts.update(ends_on="2026-11-01")
+
+    actions.decline(offered, by=cast.sbm)
+
+    assert f"declined to be {offered.title}" in news_to(cast.member)[-1]
