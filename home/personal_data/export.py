@@ -17,7 +17,7 @@ OF_OTHERS = {"email", "address", "reply_to", "request", "substitute"}
 """Columns of related rows that may name someone else."""
 ABOUT_THEM = {"actor", "given_by", "made_by", "owner", "person", "recipient", "user"}
 """Columns that lead to the person from rows about them. Others, such as "sender" or "decided_by", lead from rows that
-may be about someone else, or that the person may no longer read: what was written there is left out."""
+may be about someone else, or that the person may no longer read: their words and amounts are left out."""
 OWN = {GroupRequest._meta.get_field("asked_by")}
 """Like ABOUT_THEM, but for one kind of row only: "asked_by" elsewhere leads from rows that may be about others."""
 FROM_A_MEETING = {
@@ -48,6 +48,7 @@ def data_of(user):
         meta, but = relation.related_model._meta, SECRET | OF_OTHERS
         if relation.field.name not in ABOUT_THEM and relation.field not in OWN:
             but = but | {each.name for each in meta.concrete_fields if isinstance(each, WRITTEN) and not each.choices}
+            but |= {each.name for each in meta.concrete_fields if each.name.endswith("pence")}
             but |= {"decision"}  # it would be printed as its text
         rows = relation.related_model.objects.filter(**{relation.field.name: user}).order_by("pk")
         if relation.related_model is Followup:  # until the minutes go out, only those who write them know

@@ -57,6 +57,7 @@ def test_a_decision_in_the_data_of_someone_who_has_left(cast, sign_in, opened, o
     data = text(sign_in(cast.member).get(reverse("own_data")))
 
     assert "course: " in data
+    assert "_pence" not in data
     assert PRIVATE not in data
 
 
