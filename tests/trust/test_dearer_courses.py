@@ -159,3 +159,21 @@ def test_a_school_that_cancelled_late_hears_that_it_fell_short(cast, opened, on,
         assert not places.cancel(other, by=cast.organiser).still_pays
 
     assert sum("cancelled late may cost more" in line for line in news_to(cast.sbm)) == lines
+
+
+@pytest.mark.parametrize("was_short", [False, True])
+def test_falling_short_weeks_earlier_does_not_take_away_the_time_to_cancel(cast, opened, on, now, was_short):
+    course = opened(on(), minimum=2)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
+    courses.confirm(course, by=cast.organiser)
+    if was_short:
+        places.cancel(other, by=cast.organiser)
+        (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
+    now.move_to(LAST_FREE_DAY)
+    change(course, by=cast.organiser, free_until=date(2026, 12, 10))
+
+    assert not places.cancel(other, by=cast.organiser).still_pays
+
+    now.move_to(TOO_LATE)
+    assert not places.cancel(place, by=cast.sbm).still_pays
