@@ -72,7 +72,9 @@ def host_closed(school, closed, opened, *, by):
         if day in opened:
             outbox.take_back(line, about=meeting)
             line = f"{school} is open on {dates.day(day)} after all"
-        outbox.tell(line, to=who_runs(meeting), about=meeting, must_act=True, day=day, by=by)
+        outbox.tell(
+            line, to=who_runs(meeting), about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=by
+        )
 
 
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):

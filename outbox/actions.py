@@ -104,14 +104,15 @@ def _words(email):
     return email.subject, email.body, email.attachments
 
 
-def tell(line, *, to, about, url="", title="", must_act=False, day=None, by=None):
+def tell(line, *, to, about, url="", title="", must_act=False, day=None, expires_at=None, by=None):
     """Add `line`, such as "Moss Bank agreed its share", to the next daily summary of the users `to`.
 
     `by`, who did it, isn't told. The line is listed under the name of `about` and links to its page, unless there is
     another `title` or `url`.
 
     - If people `must_act` on it, it also reaches those who have stopped the summary.
-    - If it's about a `day` so near that the summary could come too late, it's emailed now.
+    - If it's about a `day` so near that the summary could come too late, it's emailed now. After `expires_at` that
+      email is no longer worth sending.
     """
     readers = {user for user in to if user.is_active and user != by}
     if not must_act:
@@ -119,7 +120,7 @@ def tell(line, *, to, about, url="", title="", must_act=False, day=None, by=None
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
     if day and day <= timezone.localdate() + tasks.A_LONG_WEEKEND:
         # Not on behalf of `by`, who may not be allowed to read its title.
-        send("outbox/emails/line", to=readers, about=about, line=line, title=title, url=url)
+        send("outbox/emails/line", to=readers, about=about, expires_at=expires_at, line=line, title=title, url=url)
         # An earlier line may say the opposite, so a summary that has one gets this too.
         waiting = set(News.objects.filter(about=label_of(about)).values_list("reader", flat=True))
         readers = {user for user in readers if user.pk in waiting}

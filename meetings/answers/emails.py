@@ -30,7 +30,7 @@ def dropped_out(question):
     to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
     line = f"{question.person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
     day = timezone.localdate(meeting.starts_at)
-    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, by=question.person)
+    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=question.person)
 
 
 def suggested(question, starts_at):

@@ -99,7 +99,8 @@ def person_left(before):
     is_there = before.person.posts.current().filter(school=before.school).exists()
     line = f"{before.person} {'is leaving' if is_there else 'has left'} {before.school}. Say who takes their place"
     day = before.session and dates.in_london(before.session.starts_at).date()
-    outbox.tell(line, to=who_books([before.school]), about=before.course, must_act=True, day=day)
+    ends_at = before.session and before.session.ends_at
+    outbox.tell(line, to=who_books([before.school]), about=before.course, must_act=True, day=day, expires_at=ends_at)
     if before.course.confirmed_at:
         uninvite(before, why=f"you {'are leaving' if is_there else 'have left'} {before.school}", by=None)
 
