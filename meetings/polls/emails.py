@@ -1,5 +1,7 @@
 """The emails about polls: who is asked, who is reminded, and who can choose."""
 
+from datetime import timedelta
+
 from django.db.models import Max
 from django.utils import timezone
 
@@ -11,6 +13,8 @@ from meetings.links import reply_link
 from meetings.polls.grid import Grid
 from outbox import actions as outbox
 from outbox.models import Email
+
+JUST_ASKED = timedelta(hours=1)
 
 
 def asked(poll, *, by):
@@ -27,8 +31,17 @@ def asked_later(poll):
 
 
 def added(poll, date, *, by):
-    """Ask the schools about one more `date`."""
-    _ask("asked", poll, by=by, added=date)
+    """Ask the schools about one more `date`, except people who have just been asked and still have other dates to
+    answer: the link in that email shows this one too."""
+    grid = Grid(poll)
+    had_answered = [post.user_id for school, posts in grid.posts.items() if grid.left(school) == 1 for post in posts]
+    recent = Email.objects.about(poll).filter(
+        template="meetings/polls/emails/asked",
+        state__in=[Email.State.QUEUED, Email.State.SENT],
+        created_at__gt=timezone.now() - JUST_ASKED,
+    )
+    just_asked = set(recent.exclude(recipient__in=had_answered).values_list("recipient", flat=True))
+    _ask("asked", poll, by=by, but=just_asked, added=date)
 
 
 def please_answer(poll, *, by=None):

@@ -1,6 +1,6 @@
 """Asking which dates suit the schools, answering, and choosing one."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -264,3 +264,27 @@ def test_schools_that_have_not_signed_up_are_not_said_to_agree_and_are_heard_lat
     actions.say_all_suit(poll, quiet, seen=str(poll.dates.offered().count()), by=head)
 
     assert told() == {cast.organiser.email: [f"{poll}: everyone has answered, choose a date"]}
+
+
+@pytest.mark.parametrize(
+    ("minutes", "has_answered", "state", "emails"),
+    [(5, False, "sent", 0), (5, True, "sent", 1), (5, False, "failed", 1), (90, False, "sent", 1)],
+)
+def test_dates_that_are_added_together_need_one_email(
+    cast, poll, answer, now, told, minutes, has_answered, state, emails
+):
+    answer(cast.ferndale, "yes", "yes", "yes", by=cast.third)
+    now.shift(timedelta(days=1))
+    times = [datetime(2027, 1, day, 9, tzinfo=UTC) for day in (21, 22)]
+    first, second = (actions.suggest(poll, cast.moss_bank, starts_at=each, by=cast.member) for each in times)
+    told()
+    actions.offer(first, by=cast.organiser)
+    assert cast.third.email in told()
+    Email.objects.update(state=state, sent_at=timezone.now())
+    if has_answered:
+        actions.answer(first, cast.ferndale, choice="no", by=cast.third)
+    now.shift(timedelta(minutes=minutes))
+
+    actions.offer(second, by=cast.organiser)
+
+    assert len(told().get(cast.third.email, [])) == emails
