@@ -28,8 +28,7 @@ def ask(request, schools, *, by):
         raise ValidationError({"schools": problem})
     request.asked_by = by
     constraints.save(request)
-    for school in schools:
-        emails.asked(HelpOffer.objects.create(request=request, school=school), by=by)
+    emails.asked(request, [HelpOffer.objects.create(request=request, school=school) for school in schools], by=by)
     return request
 
 

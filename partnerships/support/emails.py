@@ -3,6 +3,7 @@
 from clusters import members
 from clusters.permissions.table import Job
 from outbox import actions as outbox
+from outbox.models import Email
 
 
 def heads_by_school(schools):
@@ -10,9 +11,15 @@ def heads_by_school(schools):
     return members.holders_of([Job.HEAD], schools)
 
 
-def asked(offer, *, by):
-    """The school that is asked to help."""
-    _send("asked", offer, offer.school, by=by)
+def asked(request, offers, *, by):
+    """The schools that are asked to help. Whoever leads several of them gets one email."""
+    heads, offers_of = heads_by_school([offer.school for offer in offers]), {}
+    for offer in offers:
+        for head in heads[offer.school_id]:
+            offers_of.setdefault(head, []).append(offer)
+    for head, theirs in offers_of.items():
+        about = theirs[0] if len(theirs) == 1 else request  # one school's answer mustn't withdraw it for the others
+        outbox.send("partnerships/support/emails/asked", to=[head], about=about, by=by, asked=request, offers=theirs)
 
 
 def offered(offer, *, by):
@@ -43,6 +50,7 @@ def accepted(offer, *, by):
 
 def closed(request, offers, *, by):
     """The schools of `offers`, which are still open."""
+    Email.objects.about(request).withdraw()
     heads = heads_by_school([offer.school for offer in offers])
     for offer in offers:
         outbox.withdraw(about=offer)

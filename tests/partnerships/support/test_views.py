@@ -293,3 +293,18 @@ def test_further_offers_come_in_the_summary(cast, offer, ferndale, emails_to, ne
 
     actions.decline(other, by=ferndale)
     assert "offers help" not in str(news_to(cast.member))
+
+
+def test_the_head_of_two_schools_is_asked_in_one_email(cast, ferndale, emails_to):
+    factories.post(cast.organiser, cast.ferndale, Job.HEAD)
+    request = HelpRequest(group=cast.cluster, school=cast.moss_bank, theme="Behaviour", text="Lunchtimes are loud.")
+
+    first, second = actions.ask(request, [cast.brook_lane, cast.ferndale], by=cast.member).offers.order_by("pk")
+    actions.decline(first, by=cast.organiser)
+
+    (both,), (one,) = emails_to(cast.organiser), emails_to(ferndale)
+    assert (both.subject, both.state) == ("Can Brook Lane or Ferndale help Moss Bank with behaviour?", "queued")
+    assert all(each.get_absolute_url() in both.text for each in (first, second))
+    assert "Brook Lane" not in one.subject + one.text
+    actions.close(request, by=cast.member)
+    assert not Email.objects.due().exists()
