@@ -47,9 +47,8 @@ class Overview:
         self.sees_all = user.has_perm(Permission.INVOICE_SEE_LINES, invoice)
         self.shares = list(invoice.shares.all())
         # Until the last day to answer is over, only a school's own people read whether its silence would count.
-        with_silence(
-            share for share in self.shares if invoice.is_past_answers or user.has_perm(Permission.SHARE_AGREE, share)
-        )
+        own = (share for share in self.shares if user.has_perm(Permission.SHARE_AGREE, share))
+        with_silence(self.shares if invoice.is_past_answers else own, check_delivery=True)
         tell_apart(share.school for share in self.shares)
         self.paid = list(invoice.paid_lines.all())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []

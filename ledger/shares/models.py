@@ -233,14 +233,17 @@ def with_silence(shares, *, check_delivery=False):
     if not silent:
         return shares
     schools, groups = {share.school_id for share in silent}, {share.invoice.group_id for share in silent}
-    unanswered = Share.objects.agreed_by_silence().filter(school__in=schools).order_by().values_list("school")
-    unanswered = dict(unanswered.annotate(pence=Sum(F("net_pence") + F("vat_pence"))))
+    earlier = Share.objects.agreed_by_silence().filter(school=OuterRef("school")).order_by().values("school")
+    total = Subquery(earlier.annotate(pence=Sum(F("net_pence") + F("vat_pence"))).values("pence"))
     members = Membership.objects.current().filter(school__in=schools, group__in=groups, accepted_at__isnull=False)
     questions = QuestionedInvoice.objects.filter(school=OuterRef("school"), invoice__group=OuterRef("group"))
     latest = Subquery(questions.order_by("-ends_at").values("ends_at")[:1])
-    accepted, questioned = {}, {}
-    for school, group, accepted_at, until in members.values_list("school", "group", "accepted_at", latest):
+    accepted, questioned, unanswered = {}, {}, {}
+    for school, group, accepted_at, until, pence in members.values_list(
+        "school", "group", "accepted_at", latest, total
+    ):
         accepted[school, group], questioned[school, group] = accepted_at, until
+        unanswered[school] = pence or 0
     leaders = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS).order_by()
     led, people = {}, defaultdict(set)
     for school, user, accepted_at, starts_on in leaders.values_list("school", "user", "accepted_at", "starts_on"):

@@ -22,7 +22,7 @@ from ledger.vat import reclaims
 def agree(request, share):
     """Agree the school's share, or ask a question about it, which can be chosen at first (?ask)."""
     invoice, refusal = share.invoice, actions.why_closed(share)
-    with_silence([share])
+    with_silence([share], check_delivery=True)
     recharges = [] if refusal else new_recharges(invoice, list(invoice.shares.by_member()))
 
     def act(form):

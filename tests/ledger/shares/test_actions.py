@@ -229,7 +229,7 @@ def test_facts_about_shares_take_no_queries(seven, django_assert_num_queries):
     Membership.objects.update(accepted_at=timezone.now())  # so that silence can count
     seven.asked()
 
-    with django_assert_num_queries(4):
+    with django_assert_num_queries(3):
         for share in with_silence(Share.objects.needing_agreement().with_answers().select_related("invoice"))[1:]:
             assert not share.is_agreed
 

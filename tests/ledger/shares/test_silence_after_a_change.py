@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Membership, Post
@@ -15,6 +16,7 @@ from outbox.delivery import deliver
 from outbox.models import Email
 from tests import factories
 from tests.ledger.pages import row_of, share_of
+from tests.pages import text
 
 
 @pytest.fixture(autouse=True)
@@ -245,3 +247,14 @@ def test_a_later_email_says_that_silence_counts_only_if_it_still_can(
 
     (email,) = emails_to(newcomer)
     assert ("counts as agreement" in email.text, "It can’t go ahead until" in email.text) == (counts, not counts)
+
+
+@pytest.mark.parametrize(("state", "counts"), [("sent", True), ("failed", False)])
+def test_pages_say_that_silence_counts_only_if_the_email_did_not_bounce(seven, sign_in, state, counts):
+    invoice, client = ask(seven, {1: 100}), sign_in(seven.heads[1])
+    asks(seven.heads[1]).update(state=state, sent_at=timezone.now())
+    share = invoice.shares.get(school=seven.schools[1])
+
+    pages = [client.get(url) for url in (invoice.get_absolute_url(), reverse("ledger:agree", args=[share.pk]))]
+
+    assert ["that counts as agreement" in text(page) for page in pages] == [counts, counts]
