@@ -111,7 +111,9 @@ def name(*places, by):
     is in another session at that time.
     """
     course = Course.objects.locked(places[0].course)
-    save(*places, by=by)
+    before = save(*places, by=by)
+    if course.confirmed_at:
+        emails.sessions_left(before, by=by)
     for place in places:
         when = f", {place.session}" if place.session else ""
         text = f"named {place.who or 'nobody'} for a place on “{course}”{when}"
@@ -121,7 +123,7 @@ def name(*places, by):
 
 def save(*places, by):
     """Save `places` of one course as they carry their people and sessions, and tell the people if the course is
-    confirmed. Two can change with each other. The caller's transaction has locked the course."""
+    confirmed. Two can change with each other. Return them as they were. The caller has locked the course."""
     before = [editing.claim(place, seen=place.version) for place in places]
     for place, was in zip(places, before, strict=True):
         if was.why_closed:
@@ -138,6 +140,7 @@ def save(*places, by):
             place.save()
     if places and places[0].course.confirmed_at:
         emails.named(before, places, by=by)
+    return before
 
 
 def put_into_only_session(course):

@@ -118,6 +118,16 @@ def named(before, places, *, by):
             invite(place, by=by)
 
 
+def sessions_left(before, *, by):
+    """Leaders whose school is no longer in a session that it had `before`, in their summary. The session was sent for
+    their calendars when the course was confirmed."""
+    had = dict.fromkeys((place.school, place.session) for place in before if place.session)
+    for school, session in had:
+        if not session.places.of_school(school).exists():
+            line = f"{school} no longer has anyone in the session on {session}. Please check your calendar"
+            outbox.tell(line, to=who_books([school]), about=before[0].course, by=by)
+
+
 def invite(place, *, by, changes=(), dropped=()):
     """Send whoever takes `place`, if they have an account, its session for their calendar, without the days that were
     `dropped`."""

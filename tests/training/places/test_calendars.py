@@ -45,3 +45,17 @@ def test_an_email_with_several_files_says_to_open_them_all(cast, opened, on, ema
 
     assert "Open all of them" in message_of(emails_to(cast.site_manager)[-1]).body
     assert "Open all of them" not in message_of(emails_to(cast.sbm)[-1]).body
+
+
+def test_leaders_hear_when_their_last_place_moves_out_of_a_session(cast, opened, on, news_to):
+    course = opened(on(14), on(21))
+    earlier, later = course.sessions.order_by("starts_at")
+    first, second = actions.reserve(course, cast.moss_bank, number=2, session=earlier, by=cast.sbm)
+    courses.confirm(course, by=cast.organiser)
+    line = f"no longer has anyone in the session on {earlier}"
+
+    name(first, session=later, by=cast.sbm)
+    assert line not in news_to(cast.member)[-1]
+
+    name(second, session=later, by=cast.sbm)
+    assert line in news_to(cast.member)[-1]
