@@ -19,6 +19,7 @@ from outbox.models import DISTRUSTED, SUMMARY, Email, Hold, News, Text, Unsubscr
 
 logger = logging.getLogger(__name__)
 
+URGENT_LINE = "outbox/emails/line"
 A_SECOND_PRESS = timedelta(hours=1)
 
 
@@ -120,7 +121,7 @@ def tell(line, *, to, about, url="", title="", must_act=False, day=None, expires
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
     if day and day <= timezone.localdate() + tasks.A_LONG_WEEKEND:
         # Not on behalf of `by`, who may not be allowed to read its title.
-        send("outbox/emails/line", to=readers, about=about, expires_at=expires_at, line=line, title=title, url=url)
+        send(URGENT_LINE, to=readers, about=about, expires_at=expires_at, line=line, title=title, url=url)
         # An earlier line may say the opposite, so a summary that has one gets this too.
         waiting = set(News.objects.filter(about=label_of(about)).values_list("reader", flat=True))
         readers = {user for user in readers if user.pk in waiting}

@@ -87,7 +87,11 @@ def promised_twice(shared):
         if is_at_work(shared.person, cover.starts_at, cover.ends_at):
             line = f"{shared.person} is now also due at another school then, by their timetable. Please choose one"
             outbox.take_back(line, about=cover)
-            outbox.tell(line, to=members.budget_holders([cover.lender]), about=cover, must_act=True)
+            to = members.budget_holders([cover.lender])
+            # This runs each time a school agrees: only the first time is worth an email.
+            was_emailed = Email.objects.about(cover).filter(template=outbox.URGENT_LINE, recipient__in=to).exists()
+            day = None if was_emailed else timezone.localdate(cover.starts_at)
+            outbox.tell(line, to=to, about=cover, must_act=True, day=day, expires_at=cover.ends_at)
 
 
 def _send(template, about, *, to, by, **context):

@@ -133,6 +133,19 @@ def test_an_employer_hears_that_it_has_promised_someone_twice(cast, need, therap
     assert "is now also due at another school" in news_to(cast.lender)[-1]
 
 
+def test_a_double_promise_for_tomorrow_is_emailed_once(cast, need, therapist, add, agree, third, emails_to, now):
+    certify(therapist.person, renew_by="2027-07-01")
+    asked = cover.ask(need(school=cast.ferndale), by=third)
+    cover.accept(asked, school=cast.brook_lane, person=therapist.person, by=cast.lender)
+
+    for hour, school, weekday in (17, cast.moss_bank, 3), (20, cast.ferndale, 0):
+        now.move_to(f"2027-01-13T{hour}:00Z")
+        add(school, weekday=weekday)
+        agree()
+
+    assert sum("is now also due at another school" in each.body for each in emails_to(cast.lender)) == 1
+
+
 def test_a_handover_outlasts_whoever_leaves_but_they_get_no_replies(cast, now):
     office = cast.organiser.posts.get(group=cast.cluster)
     people.leave(cast.organiser.posts.get(school=cast.brook_lane), successors={office: cast.member}, by=cast.organiser)
