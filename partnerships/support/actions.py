@@ -8,7 +8,6 @@ from clusters import history, members
 from clusters.models import Group
 from common import constraints
 from common.wording import listed
-from outbox import actions as outbox
 from partnerships.models import Story
 from partnerships.stories import actions as stories
 from partnerships.support import emails
@@ -38,7 +37,7 @@ def offer(offer, *, text, by):
     offer = _locked_to_answer(offer)
     offer.text, offer.offered_by, offer.offered_at, offer.declined_at = text, by, timezone.now(), None
     offer.save()
-    outbox.withdraw(about=offer)
+    emails.withdraw(offer)
     emails.offered(offer, by=by)
     return offer
 
@@ -50,7 +49,7 @@ def decline(offer, *, by):
     if not offer.declined_at:
         offer.declined_at = timezone.now()
         offer.save()
-        outbox.withdraw(about=offer)
+        emails.withdraw(offer)
         emails.declined(offer, by=by)
 
 

@@ -22,6 +22,14 @@ def asked(request, offers, *, by):
         outbox.send("partnerships/support/emails/asked", to=[head], about=about, by=by, asked=request, offers=theirs)
 
 
+def withdraw(offer):
+    """Cancel what hasn't gone out about `offer`, which is answered. An email for several schools waits for them all."""
+    outbox.withdraw(about=offer)
+    heads = heads_by_school([each.school for each in offer.request.offers.to_answer().select_related("school")])
+    still_asked = [head for those in heads.values() for head in those]
+    Email.objects.about(offer.request).exclude(recipient__in=still_asked).withdraw()
+
+
 def offered(offer, *, by):
     """The school that asked: by email or, while another offer waits for it, in the summary."""
     request = offer.request

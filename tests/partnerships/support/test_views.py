@@ -308,3 +308,15 @@ def test_the_head_of_two_schools_is_asked_in_one_email(cast, ferndale, emails_to
     assert "Brook Lane" not in one.subject + one.text
     actions.close(request, by=cast.member)
     assert not Email.objects.due().exists()
+
+
+@pytest.mark.parametrize(("answer", "said"), [(actions.decline, {}), (actions.offer, {"text": "Come and see."})])
+def test_the_head_of_two_schools_is_not_asked_once_both_have_answered(cast, ferndale, answer, said):
+    factories.post(cast.organiser, cast.ferndale, Job.HEAD)
+    request = HelpRequest(group=cast.cluster, school=cast.moss_bank, theme="Behaviour", text="Lunchtimes are loud.")
+
+    for each in actions.ask(request, [cast.brook_lane, cast.ferndale], by=cast.member).offers.all():
+        assert Email.objects.to(cast.organiser).due().exists()
+        answer(each, **said, by=cast.organiser)
+
+    assert not Email.objects.to(cast.organiser).due().exists()
