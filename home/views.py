@@ -243,7 +243,7 @@ def answer_post(request, post):
         instead=(
             "Decline",
             lambda _: posts.decline(post, by=request.user),
-            "You’ve declined. We’ll tell the person who invited you.",
+            "You’ve declined." if why_lapsed else "You’ve declined. We’ll tell the person who invited you.",
         ),
         done=lambda post: (
             f"From {dates.day(post.starts_on)} you’re {post.title}." if post.is_to_come else f"You’re now {post.title}."

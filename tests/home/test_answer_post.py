@@ -83,3 +83,14 @@ def test_it_takes_few_queries(cast, sign_in, count):
     offered = actions.hand_over(cast.organiser.posts.in_groups().get(), cast.member, by=cast.organiser)
 
     assert queries(sign_in(cast.member), offered.answer_url) == 10
+
+
+@pytest.mark.parametrize(("left_on", "is_told"), [(None, True), ("2026-11-01", False)])
+def test_whoever_declines_reads_that_the_sender_is_told_only_if_they_are(cast, sign_in, news_to, left_on, is_told):
+    offered = actions.offer(cast.moss_bank, job=Job.SENCO, email=cast.sbm.email, name="", by=cast.officer)
+    cast.officer.posts.update(ends_on=left_on)
+
+    page = send(sign_in(cast.sbm), offered.answer_url, instead="yes")
+
+    assert bool(news_to(cast.officer)) == is_told
+    assert ("We’ll tell the person who invited you" in text(page)) == is_told
