@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 from django.urls import reverse
 
+from clusters.actions import close
 from clusters.models import School
 from clusters.permissions.table import Job
 from meetings.models import CalendarAddress
@@ -289,3 +290,12 @@ def test_a_school_that_declined_sees_the_timetable_until_it_leaves_the_group(cas
     shown = words(sign_in(third).get(therapist.get_absolute_url()))
     assert "Moss Bank" not in shown
     assert "you can’t see the timetable" in shown
+
+
+def test_a_school_is_not_said_to_have_left_a_group_that_has_closed(cast, add, therapist, sign_in, third):
+    add(cast.ferndale, weekday=0)
+    actions.decline(actions.ask(therapist, by=cast.lender).schools.get(school=cast.ferndale), by=third)
+
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    assert "This group has closed, so you can’t see" in words(sign_in(third).get(therapist.get_absolute_url()))
