@@ -178,7 +178,6 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         constraints.save(each)
     _record(f"{news.lower()} the booking of {booking}", booking, by=by)
     _withdraw_emails(booking, changed_weeks=weeks)
-    emails.withdraw_requests(booking)
     emails.send(booking, news, weeks=weeks, by=by)
     return booking
 

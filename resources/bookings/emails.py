@@ -2,7 +2,6 @@
 
 from urllib.parse import urlencode
 
-from django.db.models import Q
 from django.urls import reverse
 
 from clusters.permissions.people import people_with
@@ -15,7 +14,6 @@ from outbox.models import Email
 from resources.bookings import times
 from resources.models import Booking
 
-ASKING = "resources/bookings/emails/asked"
 OPEN_AFTER_ALL = "{} is open that day after all"
 PAPERS_IN_ORDER = "The required documents are now valid for that day"
 LATER_PAPERS_IN_ORDER = f"{PAPERS_IN_ORDER}, and for your later bookings until they next run out"
@@ -66,14 +64,15 @@ def send(booking, news, *, weeks=(), before="", by):
         own = {"decides": decides, "news": subject, "attachments": attachments}
         return own | {"without_room": without_room if user in who_finds_another else None}
 
+    cancelled_too = weeks if booking.state == Booking.State.CANCELLED else []
     outbox.send(
-        ASKING if booking.is_asked else "resources/bookings/emails/booking",
+        "resources/bookings/emails/booking",
         to=to,
         about=booking,
         by=by,
         include_by=True,
         each=each,
-        expires_at=max(week.ends_at for week in [booking, *weeks]),
+        expires_at=max(each.ends_at for each in [booking, *cancelled_too]),
         day=dates.in_london(booking.starts_at).date(),
         booking=booking,
         weeks=weeks,
@@ -84,14 +83,6 @@ def send(booking, news, *, weeks=(), before="", by):
     others = [user for user in lending if user not in to]
     more = f", and {count(len(weeks), 'more week')} up to {dates.near_day(weeks[-1].starts_at)}" if weeks else ""
     outbox.tell(f"{news} for {booking.school}, {booking.when}{more}", to=others, about=booking.resource, by=by)
-
-
-def withdraw_requests(booking):
-    """Cancel the unsent requests to approve any week of `booking`, once none of its weeks waits for that."""
-    first = booking.repeats_id or booking.pk
-    weeks = Booking.objects.filter(Q(pk=first) | Q(repeats=first))
-    if not any(week.is_asked and not week.why_closed for week in weeks):
-        Email.objects.about(*weeks).filter(template=ASKING).withdraw()
 
 
 def closed_those_days(bookings, why, *, by):

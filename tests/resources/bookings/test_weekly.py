@@ -210,24 +210,10 @@ def test_the_owners_calendar_still_follows_after_approval_is_turned_off(cast, sw
     assert "METHOD:CANCEL" in file
 
 
-def subjects_due_to(person):
-    return [email.subject.partition(":")[0] for email in Email.objects.to(person).due().order_by("pk")]
-
-
-def test_the_request_is_withdrawn_once_every_week_is_decided(cast, swimming):
-    actions.cancel(swimming, reason="No pool", by=cast.sbm)
-    assert "Approve or reject" in subjects_due_to(cast.lender)
-
-    actions.approve(Booking.objects.later_weeks(swimming).first(), by=cast.lender)
-
-    assert "Approve or reject" not in subjects_due_to(cast.lender)
-    assert subjects_due_to(cast.sbm) == ["Cancelled", "Approved"]
-
-
 @pytest.mark.parametrize(("day", "subjects"), [("2027-01-15", ["Cancelled"]), ("2027-02-12", [])])
-def test_an_email_that_is_held_up_still_goes_until_the_last_week_is_over(cast, swimming, now, day, subjects):
+def test_a_cancellation_that_is_held_up_still_goes_until_the_last_week_is_over(cast, swimming, now, day, subjects):
     actions.cancel(swimming, reason="Sold", later_too=True, by=cast.lender)
 
     now.move_to(f"{day}T09:00Z")
 
-    assert subjects_due_to(cast.sbm) == subjects
+    assert [email.subject.partition(":")[0] for email in Email.objects.to(cast.sbm).due()] == subjects
