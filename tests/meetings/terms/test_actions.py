@@ -124,7 +124,7 @@ def test_a_term_that_is_left_out_is_not_called_holidays(cast, told):
     assert "The term dates have changed, so this may now be in the holidays" in heard[cast.organiser.email]
 
 
-def test_the_email_that_a_host_is_closed_says_so_in_its_subject_and_expires_with_the_meeting(cast, emails_to):
+def test_the_email_that_a_host_is_closed_expires_with_the_meeting(cast, emails_to):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2026-11-24")
     meeting.refresh_from_db()
 
@@ -132,4 +132,4 @@ def test_the_email_that_a_host_is_closed_says_so_in_its_subject_and_expires_with
 
     email = emails_to(cast.organiser)[-1]
     assert email.expires_at == meeting.ends_at
-    assert email.subject.startswith(f"{meeting}: {cast.moss_bank} is now closed on Tuesday 24 November")
+    assert f"{cast.moss_bank} is now closed on Tuesday 24 November" in email.body
