@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from outbox.models import Email
+from resources.bookings import rooms
 from resources.models import Booking
 from tests import factories
 from tests.pages import press, submit, text
@@ -73,15 +74,20 @@ def test_who_chairs_a_governor_group(cast, sign_in):
 
 def test_the_upgrade_takes_titles_out_of_earlier_bookings(cast, sign_in, hall):
     factories.post(cast.governor, cast.governors, Job.CHAIR)
-    for day in ("2027-01-14", "2027-01-21"):
+    for day in ("2027-01-14", "2027-01-21", "2027-01-28"):
         meeting = factories.meeting(cast.governors, cast.governor, cast.brook_lane, day, PRIVATE)
         submit(sign_in(cast.governor), "hold_room", meeting.pk, room=hall.pk)
     Booking.objects.update(purpose=PRIVATE)
-    Booking.objects.held_for(meeting).update(held_for="", purpose="Year 6 play")
+    Booking.objects.filter(starts_at__day=21).update(held_for="")  # as if someone had typed it
+    rooms.release(meeting, reason=f"“{PRIVATE}” was moved.", by=cast.governor)
 
     import_module("resources.migrations.0012_remove_meeting_titles").remove_titles(apps, None)
 
-    assert {each.purpose for each in Booking.objects.all()} == {f"Meeting of {cast.governors}", "Year 6 play"}
+    assert list(Booking.objects.order_by("starts_at").values_list("purpose", "reason")) == [
+        (f"Meeting of {cast.governors}", ""),
+        (PRIVATE, ""),
+        ("Meeting", "The meeting was moved."),
+    ]
 
 
 def test_the_decision_on_the_page_that_changes_a_course(cast, sign_in, decision, opened, on):
