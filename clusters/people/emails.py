@@ -80,7 +80,9 @@ def manager_joined(post, *, by):
 def declined(post, *, by):
     """Whoever invited the person hears that they declined or, if they have left, those who can invite someone else.
     So does whoever wants to hand over."""
-    to = (_who_offered(post) or who_could_invite(post)) + ([post.replaces.user] if post.replaces else [])
+    to = _who_offered(post) or who_could_invite(post)
+    if post.replaces:
+        to += [post.replaces.user, *(who_could_invite(post) if post.replaces.is_over else [])]
     url = reverse("home") if post.authority_id else ""  # whoever plans a new council can't open its pages
     outbox.tell(f"{post.holder} declined to be {post.title}", to=to, about=post.place, url=url, by=by)
 

@@ -171,3 +171,12 @@ def test_the_head_teacher_hears_of_a_declined_invitation_whose_sender_has_left(c
     actions.decline(offered, by=cast.sbm)
 
     assert f"declined to be {offered.title}" in news_to(cast.member)[-1]
+
+
+def test_the_officer_hears_if_the_successor_of_someone_who_has_left_declines(cast, organising, news_to):
+    job = cast.organiser.posts.get(school=cast.brook_lane)
+    actions.leave(job, successors={organising: cast.member}, by=cast.organiser)
+
+    actions.decline(Post.objects.get(replaces=organising), by=cast.member)
+
+    assert f"{cast.member} declined to be" in news_to(cast.officer)[-1]
