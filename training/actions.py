@@ -106,6 +106,8 @@ def change(course, *, seen, by):
         return changed
     _refuse_fewer_than_taken(course)
     _refuse_late_decision(course)
+    # Bringing the last free day forward mustn't use up the others' time to cancel.
+    course.fell_short_at = None if course.free_until < before.free_until else before.fell_short_at
     course.full_clean()
     with constraints.checked(Course):
         course.save()

@@ -169,6 +169,7 @@ def test_falling_short_weeks_earlier_does_not_take_away_the_time_to_cancel(cast,
     courses.confirm(course, by=cast.organiser)
     if was_short:
         places.cancel(other, by=cast.organiser)
+        now.move_to(LAST_FREE_DAY)
         (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
     now.move_to(LAST_FREE_DAY)
     change(course, by=cast.organiser, free_until=date(2026, 12, 10))
