@@ -186,7 +186,13 @@ class Meeting(models.Model):
     FACTS = ["when", "where", "join_link"]
     ASKED_AGAIN_ABOUT = {"when", "where", "join_link"}
 
-    SCOPE = Scope(author="booked_by_id", note_taker="note_taker_id", group="group_id", authority="group__authority_id")
+    SCOPE = Scope(
+        author="booked_by_id",
+        note_taker="note_taker_id",
+        group="group_id",
+        authority="group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
+    )
     MAY_SEE = Permission.MEETING_VIEW
 
     group = models.ForeignKey(Group, on_delete=models.PROTECT, related_name="meetings")

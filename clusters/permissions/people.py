@@ -1,5 +1,8 @@
 """Who has a role on something: the other direction of `roles_of`."""
 
+from functools import reduce
+from operator import or_
+
 from django.db.models import Q
 
 from accounts.models import User
@@ -33,7 +36,8 @@ def _conditions(roles, row):
         if place is not None:
             yield from _conditions_at(kind, place, roles)
         if place is not None and is_home:
-            yield Q(user__in=insiders) & _is_at(kind, place) & (_is_staff_or_seated(row) if scope.is_for_staff else Q())
+            is_inside = reduce(or_, _conditions_at(kind, place, scope.belonging))
+            yield Q(user__in=insiders) & is_inside & (_is_staff_or_seated(row) if scope.is_for_staff else Q())
     if scope.part_of and row.is_part and Role.MANAGER in roles:
         yield Q(group=follow(scope.part_of, row), job__in=[job for job in GROUP_JOBS if job in MANAGERS])
     for group in follow(scope.shared_with, row).all() if scope.shared_with else ():
@@ -56,13 +60,6 @@ def _conditions_at(kind, place, roles):
         yield Q(school=place, job__in=BUDGET_HOLDERS if Role.LENDER in roles else [])
     else:
         yield Q(school=place) if Role.COLLEAGUE in roles else Q(school=place, job__in=LEADING & roles)
-
-
-def _is_at(kind, place):
-    """The condition on posts at a place, among them those at the schools of a group that give a role in it."""
-    if kind == "group":
-        return Q(group=place) | Q(school__in=_schools_of(place), job__in=jobs_by_seat(BY_SEAT, place))
-    return Q(**{"school" if kind == "lender" else kind: place})
 
 
 def _is_staff_or_seated(row):

@@ -12,7 +12,7 @@ from django.db.models import Q
 from django.utils.functional import cached_property
 
 from clusters.permissions.roles import roles_for
-from clusters.permissions.table import WHO_MAY, Role
+from clusters.permissions.table import WHO_MAY, Permission, Role
 
 ONLOOKERS = {Role.NEIGHBOUR, Role.GOVERNOR, Role.READER, Role.AUDITOR, Role.HELPER}
 """Roles of people who only look on, or help with one thing: they don't belong to the place."""
@@ -42,6 +42,9 @@ class Scope:
 
     If a row `is_for_staff`, an author who only governs its school also needs a seat in its group. Such a row has
     exactly one school and one group.
+
+    Where not everyone who belongs may see a row, `insiders_need` is the permission that its author and note-taker must
+    still have there.
     """
 
     person: str | None = None
@@ -56,6 +59,7 @@ class Scope:
     shared_by: tuple[str, ...] = ()
     part_of: str | None = None
     is_for_staff: bool = False
+    insiders_need: Permission | None = None
 
     @cached_property
     def places(self):
@@ -76,6 +80,11 @@ class Scope:
         """[(role, path)] of those who have the role only while they belong to one of the `homes`."""
         paths = [(Role.SELF, self.author), (Role.NOTE_TAKER, self.note_taker)]
         return [(role, path) for role, path in paths if path]
+
+    @cached_property
+    def belonging(self):
+        """The roles by which the `insiders` belong to one of the `homes`."""
+        return BELONGING & WHO_MAY[self.insiders_need] if self.insiders_need else BELONGING
 
     def roles_on(self, row, roles):
         """Every role that the person with these `roles` has on `row`."""
@@ -99,13 +108,13 @@ class Scope:
     def _is_inside(self, row, roles):
         if self.is_for_staff and (school := follow(self.school, row)) in roles.only_governed:
             return school in roles.seats.get(follow(self.group, row), ())
-        return any(_roles_at(roles, kind, follow(path, row)) & BELONGING for kind, path in self.homes)
+        return any(_roles_at(roles, kind, follow(path, row)) & self.belonging for kind, path in self.homes)
 
     def _ways_inside(self, roles, allowed):
         """`_is_inside` as lookups, without the places where the person has one of the `allowed` roles anyway."""
         governed = roles.only_governed if self.is_for_staff else set()
         for kind, path in self.homes:
-            if ids := set(roles.places_with(kind, BELONGING)) - set(roles.places_with(kind, allowed)) - governed:
+            if ids := set(roles.places_with(kind, self.belonging)) - set(roles.places_with(kind, allowed)) - governed:
                 yield {f"{path}__in": ids}
         for group, schools in roles.seats.items():
             if ids := schools & governed:

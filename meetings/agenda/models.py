@@ -52,6 +52,7 @@ class AgendaItem(models.Model):
         author="meeting__booked_by_id",
         group="meeting__group_id",
         authority="meeting__group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
     )
     MAY_SEE = Permission.MEETING_VIEW
 
@@ -107,6 +108,7 @@ class Paper(StoredFile):
         author="item__meeting__booked_by_id",
         group="item__meeting__group_id",
         authority="item__meeting__group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
     )
     MAY_SEE = Permission.MEETING_VIEW
 

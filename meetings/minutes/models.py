@@ -93,6 +93,7 @@ class Correction(models.Model):
         note_taker="minutes__meeting__note_taker_id",
         group="minutes__meeting__group_id",
         authority="minutes__meeting__group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
     )
     MAY_SEE = Permission.MEETING_VIEW
 
@@ -133,6 +134,7 @@ class ConfidentialPart(models.Model):
         note_taker="meeting__note_taker_id",
         group="meeting__group_id",
         authority="meeting__group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
     )
     MAY_SEE = Permission.MEETING_RECORD
 

@@ -71,7 +71,12 @@ class PollQuerySet(ScopedQuerySet):
 class Poll(models.Model):
     """A meeting whose date the schools of `group` are asked about. It stays as a record once a date is chosen."""
 
-    SCOPE = Scope(author="asked_by_id", group="group_id", authority="group__authority_id")
+    SCOPE = Scope(
+        author="asked_by_id",
+        group="group_id",
+        authority="group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
+    )
     MAY_SEE = Permission.MEETING_VIEW
     REPLY_PAGE = "meetings:answer_poll_by_email"
 
@@ -161,7 +166,12 @@ class PollDateQuerySet(ScopedQuerySet):
 class PollDate(models.Model):
     """A time at which the schools could meet. One that a school suggests is offered once an organiser adds it."""
 
-    SCOPE = Scope(author="poll__asked_by_id", group="poll__group_id", authority="poll__group__authority_id")
+    SCOPE = Scope(
+        author="poll__asked_by_id",
+        group="poll__group_id",
+        authority="poll__group__authority_id",
+        insiders_need=Permission.MEETING_VIEW,
+    )
     MAY_SEE = Permission.MEETING_VIEW
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="dates")

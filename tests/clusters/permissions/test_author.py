@@ -1,6 +1,7 @@
 """What someone made is theirs while they belong to where it is, and no longer once they have left."""
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
@@ -9,6 +10,9 @@ from clusters.permissions.table import Job, Permission
 from ledger import actions
 from ledger.models import SharedInvoice
 from ledger.shares import actions as shares
+from meetings.agenda import actions as agenda
+from meetings.minutes import actions as minutes
+from meetings.models import AgendaItem, ConfidentialPart, Meeting
 from resources.models import Booking
 from tests import factories
 from tests.matrix.resources import stage
@@ -77,3 +81,30 @@ def test_who_booked_for_a_school_that_they_left_no_longer_changes_that(cast, lef
     assert booking.booked_by == left
     assert not left.has_perm(Permission.BOOKING_MOVE, booking)
     assert not Booking.objects.where(left, may=Permission.BOOKING_MOVE).exists()
+
+
+@pytest.fixture(params=[True, False])
+def is_still_clerk(request, cast):
+    """The business manager of Moss Bank is the clerk of its governor group, or was until today."""
+    factories.post(cast.sbm, cast.governors, Job.CLERK, ends_on=None if request.param else timezone.localdate())
+    return request.param
+
+
+def test_holding_a_budget_does_not_keep_a_confidential_part_open(cast, is_still_clerk, sign_in):
+    meeting = factories.meeting(cast.governors, cast.sbm, cast.moss_bank, "2026-11-16")
+    said = {"title": "Staffing", "text": "A grievance", "readers": [cast.sbm]}
+    part = minutes.write_confidential_part(ConfidentialPart(meeting=meeting), **said, by=cast.officer)
+
+    page = sign_in(cast.sbm).get(reverse("meetings:confidential_part", args=[part.pk]))
+
+    assert ("A grievance" in page.text) == is_still_clerk
+    assert Meeting.objects.where(cast.sbm, may=Permission.MEETING_RECORD).exists() == is_still_clerk
+
+
+def test_who_booked_a_meeting_hears_of_it_only_while_they_can_open_it(cast, is_still_clerk, news_to):
+    meeting = factories.meeting(cast.governors, cast.sbm, cast.moss_bank)
+
+    agenda.add(AgendaItem(meeting=meeting, text="A grievance"), by=cast.governor)
+
+    assert ("A grievance" in str(news_to(cast.sbm))) == is_still_clerk
+    assert ("A grievance" in str(news_to(cast.officer))) != is_still_clerk
