@@ -174,6 +174,7 @@ class Course(models.Model):
         authority="group__authority_id",
         guests="other_groups",
         shared_by=("places",),
+        insiders_need=Permission.COURSE_VIEW,
     )
     MAY_SEE = Permission.COURSE_VIEW
 

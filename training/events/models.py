@@ -82,6 +82,7 @@ class Event(models.Model):
         group="course__group_id",
         authority="course__group__authority_id",
         guests="course__other_groups",
+        insiders_need=Permission.COURSE_VIEW,
     )
     MAY_SEE = Permission.COURSE_VIEW
 

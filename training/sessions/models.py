@@ -86,7 +86,10 @@ class Session(models.Model):
     FACTS = ["when", "where", "join_link"]
 
     SCOPE = Scope(
-        author="course__commissioned_by_id", group="course__group_id", authority="course__group__authority_id"
+        author="course__commissioned_by_id",
+        group="course__group_id",
+        authority="course__group__authority_id",
+        insiders_need=Permission.COURSE_VIEW,
     )
     MAY_SEE = Permission.COURSE_VIEW
 

@@ -11,7 +11,7 @@ from tests.pages import press, send, text
 from tests.training.changing import change, fresh, name
 from training import home
 from training.attendance.actions import record_everyone
-from training.models import Certificate, Place
+from training.models import Certificate, Course, Place
 from training.qualifications.actions import correct_name
 
 
@@ -161,3 +161,15 @@ def test_the_summary_leads_everyone_to_a_page_that_they_can_open(cast, course, a
 def test_a_certificates_number_is_not_taken_for_a_missing_result(attended, enter):
     assert "hasn’t passed, so there is no certificate yet" in text(enter(pasted="\tJo Hill\t\t087"))
     assert not Qualification.objects.exists()
+
+
+@pytest.mark.parametrize(("who", "status"), [("lender", 200), ("adviser", 404)])
+def test_who_commissioned_it_reads_certificates_while_they_can_open_it(cast, attended, enter, sign_in, who, status):
+    person, place = getattr(cast, who), attended[0].pk
+    Course.objects.update(commissioned_by=person)
+    enter(**{f"result_{place}": "80", f"file_{place}": SimpleUploadedFile("jo.txt", b"Certificate")})
+
+    file = reverse("training:certificate", args=[Certificate.objects.get().qualification_id])
+
+    assert sign_in(person).get(file).status_code == status
+    assert (person in Course.objects.get().organisers()) == (status == 200)
