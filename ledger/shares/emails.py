@@ -2,7 +2,7 @@
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import MONEY_MANAGERS, Role
+from clusters.permissions.table import MONEY_MANAGERS, Permission, Role
 from common.facts import facts
 from outbox import actions as outbox
 
@@ -12,8 +12,11 @@ MANAGERS = MONEY_MANAGERS | {Role.SELF}
 
 
 def managers_of(invoice):
-    """Who answers schools' questions about `invoice`."""
-    return people_with(MANAGERS, on=invoice)
+    """Who answers schools' questions about `invoice`. Once the group has closed, only those with a post in it can."""
+    people = people_with(MANAGERS, on=invoice)
+    if invoice.group.is_closed:
+        return [person for person in people if person.has_perm(Permission.INVOICE_CHANGE, invoice)]
+    return people
 
 
 def agreed(share, *, is_last, by):

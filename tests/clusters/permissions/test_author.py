@@ -7,6 +7,7 @@ from django.utils import timezone
 from accounts.models import User
 from clusters.models import Grant
 from clusters.permissions.table import Job, Permission
+from home.actions import close_group
 from ledger import actions
 from ledger.models import SharedInvoice
 from ledger.shares import actions as shares
@@ -108,3 +109,15 @@ def test_who_booked_a_meeting_hears_of_it_only_while_they_can_open_it(cast, is_s
 
     assert ("A grievance" in str(news_to(cast.sbm))) == is_still_clerk
     assert ("A grievance" in str(news_to(cast.officer))) != is_still_clerk
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_an_author_reads_no_questions_of_other_schools_once_the_group_has_closed(cast, invoice, news_to, is_closed):
+    actions.ask(invoice, by=cast.member)
+    if is_closed:
+        close_group(cast.cluster, reason="Merged", by=cast.officer)
+
+    shares.query(invoice.shares.get(school=cast.brook_lane), reason="We’re in deficit", by=cast.lender)
+
+    assert ("in deficit" in str(news_to(cast.sbm))) != is_closed
+    assert "in deficit" in str(news_to(cast.organiser))
