@@ -178,3 +178,22 @@ def test_falling_short_weeks_earlier_does_not_take_away_the_time_to_cancel(cast,
 
     now.move_to(TOO_LATE)
     assert not places.cancel(place, by=cast.sbm).still_pays
+
+
+@pytest.mark.parametrize("was_short", [False, True])
+def test_a_shortfall_that_was_made_up_in_time_does_not_count_after_a_price_rise(cast, opened, on, now, was_short):
+    course = opened(on(), minimum=2)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
+    courses.confirm(course, by=cast.organiser)
+    if was_short:
+        places.cancel(other, by=cast.organiser)
+        (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
+    now.move_to(LAST_FREE_DAY)
+    change(course, by=cast.organiser, net_pence=1300_00)
+
+    now.move_to("2026-12-16T16:00Z")  # the last of the days that the price rise gave
+    assert not places.cancel(other, by=cast.organiser).still_pays
+
+    now.move_to("2026-12-17T09:00Z")
+    assert not places.cancel(place, by=cast.sbm).still_pays

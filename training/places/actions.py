@@ -206,11 +206,13 @@ def cancel(place, *, by):
 
 
 def _can_add_days(course):
-    """After the last free day, only the cancellation that first takes `course` below its minimum gives others more days
-    to cancel. Otherwise two schools could keep giving them to each other."""
+    """After the last free day, only the cancellation that takes `course` below its minimum gives others more days to
+    cancel. If it fell short before, no place may have been reserved since that day. Otherwise two schools could keep
+    giving them to each other."""
     if timezone.localdate() <= course.free_until:
         return True
-    return not course.fell_short_at and course.places.paid().count() == course.minimum - 1
+    is_repeat = course.fell_short_at and course.places.filter(reserved_at__date__gt=course.free_until).exists()
+    return not is_repeat and course.places.paid().count() == course.minimum - 1
 
 
 def _let_others_cancel(course, school):
