@@ -113,7 +113,7 @@ def name(*places, by):
     course = Course.objects.locked(places[0].course)
     before = save(*places, by=by)
     if course.confirmed_at:
-        emails.sessions_left(before, by=by)
+        emails.sessions_left(before, places, by=by)
     for place in places:
         when = f", {place.session}" if place.session else ""
         text = f"named {place.who or 'nobody'} for a place on “{course}”{when}"

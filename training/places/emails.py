@@ -118,14 +118,19 @@ def named(before, places, *, by):
             invite(place, by=by)
 
 
-def sessions_left(before, *, by):
+def sessions_left(before, places, *, by):
     """Leaders whose school is no longer in a session that it had `before`, in their summary. The session was sent for
-    their calendars when the course was confirmed."""
+    their calendars when the course was confirmed. A line about a session that `places` are back in is taken back."""
+    for place in places:
+        outbox.take_back(_has_left(place.school, place.session), about=place.course)
     had = dict.fromkeys((place.school, place.session) for place in before if place.session)
     for school, session in had:
         if not session.places.of_school(school).exists():
-            line = f"{school} no longer has anyone in the session on {session}. Please check your calendar"
-            outbox.tell(line, to=who_books([school]), about=before[0].course, by=by)
+            outbox.tell(_has_left(school, session), to=who_books([school]), about=before[0].course, by=by)
+
+
+def _has_left(school, session):
+    return f"{school} no longer has anyone in the session on {session}. Please check your calendar"
 
 
 def invite(place, *, by, changes=(), dropped=()):

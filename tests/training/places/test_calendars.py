@@ -59,3 +59,15 @@ def test_leaders_hear_when_their_last_place_moves_out_of_a_session(cast, opened,
 
     name(second, session=later, by=cast.sbm)
     assert line in news_to(cast.member)[-1]
+
+
+def test_leaders_do_not_read_that_they_left_a_session_which_they_are_back_in(cast, opened, on, news_to):
+    course = opened(on(14), on(21))
+    earlier, later = course.sessions.order_by("starts_at")
+    (place,) = actions.reserve(course, cast.moss_bank, session=earlier, by=cast.sbm)
+    courses.confirm(course, by=cast.organiser)
+
+    for session in later, earlier:
+        name(place, session=session, by=cast.sbm)
+
+    assert f"no longer has anyone in the session on {earlier}" not in str(news_to(cast.member))
