@@ -121,3 +121,15 @@ def test_an_author_reads_no_questions_of_other_schools_once_the_group_has_closed
 
     assert ("in deficit" in str(news_to(cast.sbm))) != is_closed
     assert "in deficit" in str(news_to(cast.organiser))
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+def test_who_booked_a_meeting_reads_no_corrections_once_the_group_has_closed(cast, news_to, is_closed):
+    sent = minutes.send(factories.meeting(cast.cluster, cast.member, cast.moss_bank, "2026-11-16"), by=cast.member)
+    if is_closed:
+        close_group(cast.cluster, reason="Merged", by=cast.officer)
+
+    minutes.suggest_correction(Meeting.objects.get(minutes=sent).minutes, "It was Tim.", by=cast.officer)
+
+    assert ("It was Tim" in str(news_to(cast.member))) != is_closed
+    assert ("It was Tim" in str(news_to(cast.organiser))) == is_closed
