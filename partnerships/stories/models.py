@@ -40,7 +40,13 @@ class Story(models.Model):
     """What one member shares with the others of a group."""
 
     # The school that it is about counts as its lender, so that its leaders can withdraw it.
-    SCOPE = Scope(author="shared_by_id", lender="school_id", group="group_id", authority="group__authority_id")
+    SCOPE = Scope(
+        author="shared_by_id",
+        lender="school_id",
+        group="group_id",
+        authority="group__authority_id",
+        insiders_need=Permission.PARTNERSHIP_VIEW,
+    )
     MAY_SEE = Permission.PARTNERSHIP_VIEW
 
     class Kind(models.TextChoices):

@@ -80,3 +80,12 @@ def test_the_stories_of_a_closed_group_are_no_longer_public(cast, client, story)
 
     assert client.get(story.get_absolute_url()).status_code == 302
     assert not Story.objects.public()
+
+
+@pytest.mark.parametrize(("who", "status"), [("officer", 200), ("adviser", 404)])
+def test_an_author_who_only_advises_the_council_now_has_left_their_story(cast, sign_in, page, story, who, status):
+    author = getattr(cast, who)
+    Story.objects.update(reach="members", shared_by=author)
+
+    for name in "story", "withdraw_story":
+        assert sign_in(author).get(page(name, story)).status_code == status
