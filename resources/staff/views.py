@@ -98,6 +98,7 @@ def shared_person(request, shared):
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
         "led": led,
         "runs": runs,
+        "takes_part": runs or any(each.agreed_at for each in own),
         "may_change_price": runs and not shared.is_over and not shared.has_agreed_price(),
     }
     return render(request, "resources/staff/detail.html", context)

@@ -299,3 +299,15 @@ def test_a_school_is_not_said_to_have_left_a_group_that_has_closed(cast, add, th
     close(cast.cluster, reason="Merged", by=cast.officer)
 
     assert "This group has closed, so you can’t see" in words(sign_in(third).get(therapist.get_absolute_url()))
+
+
+def test_a_school_that_declined_is_shown_no_cost_and_no_absence_to_report(cast, add, therapist, sign_in, third):
+    add(cast.ferndale, weekday=0)
+    asked = actions.ask(therapist, by=cast.lender).schools.get(school=cast.ferndale)
+    assert "January: 4" in words(sign_in(third).get(therapist.get_absolute_url()))
+
+    actions.decline(asked, by=third)
+
+    shown = words(sign_in(third).get(therapist.get_absolute_url()))
+    assert "January: 4" not in shown
+    assert "They didn’t come" not in shown
