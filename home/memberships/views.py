@@ -28,7 +28,7 @@ def leave_group(request, membership):
         recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
         happens=[
-            f"From that day {school} isn’t invited to its meetings. Please delete later ones from your calendars",
+            f"Once it has left, {school} isn’t invited to meetings. Please delete later ones from your calendars",
             *leaving.what_stays_after(membership, reader=request.user),
             "Places on courses, bookings and cover stay, and are charged as usual",
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
