@@ -239,9 +239,8 @@ def with_silence(shares, *, check_delivery=False):
     questions = QuestionedInvoice.objects.filter(school=OuterRef("school"), invoice__group=OuterRef("group"))
     latest = Subquery(questions.order_by("-ends_at").values("ends_at")[:1])
     accepted, questioned, unanswered = {}, {}, {}
-    for school, group, accepted_at, until, pence in members.values_list(
-        "school", "group", "accepted_at", latest, total
-    ):
+    rows = members.values_list("school", "group", "accepted_at", latest, total)
+    for school, group, accepted_at, until, pence in rows:
         accepted[school, group], questioned[school, group] = accepted_at, until
         unanswered[school] = pence or 0
     leaders = Post.objects.current().accepted().filter(school__in=schools, job__in=BUDGET_HOLDERS).order_by()

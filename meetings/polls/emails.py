@@ -34,6 +34,7 @@ def added(poll, date, *, by):
     """Ask the schools about one more `date`, except people who have just been asked and still have other dates to
     answer: the link in that email shows this one too."""
     grid = Grid(poll)
+    # A school with only the new date left has no reason to open its link again.
     had_answered = [post.user_id for school, posts in grid.posts.items() if grid.left(school) == 1 for post in posts]
     recent = Email.objects.about(poll).filter(
         template="meetings/polls/emails/asked",

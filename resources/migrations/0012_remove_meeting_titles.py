@@ -6,7 +6,7 @@ GIVEN_BACK = "^(The meeting is cancelled$|Another room was chosen$|“.*” (was
 
 
 def remove_titles(apps, schema_editor):
-    """Before 1.27.0, a room’s booking copied the title of its meeting, which those who read it may not see."""
+    """Before 1.27.0, a booking copied the title of its meeting, although its readers may not see the meeting."""
     bookings, meetings = apps.get_model("resources", "Booking").objects, apps.get_model("meetings", "Meeting").objects
     for pk, held_for in bookings.filter(held_for__startswith="meetings.meeting:").values_list("pk", "held_for"):
         group = meetings.filter(pk=held_for.partition(":")[2]).values_list("group__name", flat=True).first()
