@@ -8,7 +8,7 @@ import re
 import time
 from html import unescape
 
-from django.db import connection, transaction
+from django.db import connection, reset_queries, transaction
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import is_valid_path
@@ -46,6 +46,7 @@ def _name_the_slowest(borough):
 
 def _timed(client, address):
     """(seconds, queries)."""
+    reset_queries()  # once Django's log of queries is full, every page would count as 0
     with CaptureQueriesContext(connection) as queries:
         begun = time.perf_counter()
         client.get(address).getvalue()
