@@ -95,7 +95,7 @@ def taking_its_place(membership):
 
 
 def what_stays_after(membership, *, reader):
-    """Sentences for `reader` about what doesn't end with `membership` and has to be ended by itself, and what does."""
+    """Sentences for `reader` about what ends with `membership`, and what has to be ended separately."""
     school, group = membership.school, membership.group
     visible = offices_of_school(membership) if reader.has_perm(Permission.GROUP_SEE_PEOPLE, group) else []
     offices = [f"{each.user} stays {each.job_in_text} until that role is ended" for each in visible]

@@ -78,11 +78,13 @@ def manager_joined(post, *, by):
 
 
 def declined(post, *, by):
-    """Whoever invited the person hears that they declined or, if they have left, those who can invite someone else.
-    So does whoever wants to hand over."""
-    to = _who_offered(post) or who_could_invite(post)
+    """Tell whoever invited the person, and whoever wants to hand over. If either has left, tell those who can invite
+    someone else."""
+    to = _who_offered(post)
+    if not to or (post.replaces and post.replaces.is_over):
+        to = who_could_invite(post)
     if post.replaces:
-        to += [post.replaces.user, *(who_could_invite(post) if post.replaces.is_over else [])]
+        to.append(post.replaces.user)
     url = reverse("home") if post.authority_id else ""  # whoever plans a new council can't open its pages
     outbox.tell(f"{post.holder} declined to be {post.title}", to=to, about=post.place, url=url, by=by)
 

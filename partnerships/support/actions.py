@@ -27,7 +27,8 @@ def ask(request, schools, *, by):
         raise ValidationError({"schools": problem})
     request.asked_by = by
     constraints.save(request)
-    emails.asked(request, [HelpOffer.objects.create(request=request, school=school) for school in schools], by=by)
+    offers = [HelpOffer.objects.create(request=request, school=school) for school in schools]
+    emails.asked(request, offers, by=by)
     return request
 
 

@@ -72,7 +72,7 @@ def send(booking, news, *, weeks=(), before="", by):
         by=by,
         include_by=True,
         each=each,
-        expires_at=max(each.ends_at for each in [booking, *cancelled_too]),
+        expires_at=max(week.ends_at for week in [booking, *cancelled_too]),
         day=dates.in_london(booking.starts_at).date(),
         booking=booking,
         weeks=weeks,

@@ -161,12 +161,19 @@ def test_a_school_that_cancelled_late_hears_that_it_fell_short(cast, opened, on,
     assert sum("cancelled late may cost more" in line for line in news_to(cast.sbm)) == lines
 
 
-@pytest.mark.parametrize("was_short", [False, True])
-def test_falling_short_weeks_earlier_does_not_take_away_the_time_to_cancel(cast, opened, on, now, was_short):
+@pytest.fixture
+def at_minimum(cast, opened, on):
+    """A confirmed course with just enough places: (it, Moss Bank's place, Brook Lane's)."""
     course = opened(on(), minimum=2)
     (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
     (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
     courses.confirm(course, by=cast.organiser)
+    return course, place, other
+
+
+@pytest.mark.parametrize("was_short", [False, True])
+def test_falling_short_weeks_earlier_does_not_take_away_the_time_to_cancel(cast, at_minimum, now, was_short):
+    course, place, other = at_minimum
     if was_short:
         places.cancel(other, by=cast.organiser)
         now.move_to(LAST_FREE_DAY)
@@ -181,11 +188,8 @@ def test_falling_short_weeks_earlier_does_not_take_away_the_time_to_cancel(cast,
 
 
 @pytest.mark.parametrize("was_short", [False, True])
-def test_a_shortfall_that_was_made_up_in_time_does_not_count_after_a_price_rise(cast, opened, on, now, was_short):
-    course = opened(on(), minimum=2)
-    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
-    (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)
-    courses.confirm(course, by=cast.organiser)
+def test_a_shortfall_that_was_made_up_in_time_does_not_count_after_a_price_rise(cast, at_minimum, now, was_short):
+    course, place, other = at_minimum
     if was_short:
         places.cancel(other, by=cast.organiser)
         (other,) = places.reserve(course, cast.brook_lane, by=cast.organiser)

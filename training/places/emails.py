@@ -121,15 +121,20 @@ def named(before, places, *, by):
 def sessions_left(before, places, *, by):
     """Leaders whose school is no longer in a session that it had `before`, in their summary. The session was sent for
     their calendars when the course was confirmed. A line about a session that `places` are back in is taken back."""
-    for place in places:
-        outbox.take_back(_has_left(place.school, place.session), about=place.course)
-    had = dict.fromkeys((place.school, place.session) for place in before if place.session)
-    for school, session in had:
+    course = places[0].course
+    for school, session in _schools_in_sessions(places):
+        outbox.take_back(_line_about_leaving(school, session), about=course)
+    for school, session in _schools_in_sessions(before):
         if not session.places.of_school(school).exists():
-            outbox.tell(_has_left(school, session), to=who_books([school]), about=before[0].course, by=by)
+            outbox.tell(_line_about_leaving(school, session), to=who_books([school]), about=course, by=by)
 
 
-def _has_left(school, session):
+def _schools_in_sessions(places):
+    """Each (school, session) of `places`, once."""
+    return dict.fromkeys((place.school, place.session) for place in places if place.session)
+
+
+def _line_about_leaving(school, session):
     return f"{school} no longer has anyone in the session on {session}. Please check your calendar"
 
 
