@@ -33,7 +33,10 @@ def agree(request, share):
     def done(_):
         if form.cleaned_data["answer"] == "agree":
             return f"{share.school}’s answer has been saved. You can change it until the recharges are issued."
-        asked = [str(person) for person in managers_of(invoice) if person != request.user]
+        managers = managers_of(invoice)
+        if not managers:
+            return f"Your question is saved, but nobody in {invoice.group} can answer it. Please contact the council."
+        asked = [str(person) for person in managers if person != request.user]
         if asked and invoice.has_time_to_answer:
             return f"{listed(asked)} will hear of your question by the next school day."
         return f"Your question has been sent to {listed(asked)}." if asked else "Your question is saved."

@@ -17,6 +17,7 @@ from meetings.models import AgendaItem, ConfidentialPart, Meeting
 from resources.models import Booking
 from tests import factories
 from tests.matrix.resources import stage
+from tests.pages import submit, words
 
 
 @pytest.fixture
@@ -133,3 +134,14 @@ def test_who_booked_a_meeting_reads_no_corrections_once_the_group_has_closed(cas
 
     assert ("It was Tim" in str(news_to(cast.member))) != is_closed
     assert ("It was Tim" in str(news_to(cast.organiser))) == is_closed
+
+
+def test_a_school_reads_that_nobody_is_left_to_answer_its_question(cast, invoice, sign_in):
+    actions.ask(invoice, by=cast.member)
+    cast.cluster.posts.update(ends_on=timezone.localdate())
+    close_group(cast.cluster, reason="Merged", by=cast.officer)
+    share = invoice.shares.get(school=cast.brook_lane)
+
+    page = submit(sign_in(cast.lender), "ledger:agree", share.pk, answer="query", reason="Why so much?")
+
+    assert "nobody in North cluster can answer it" in words(page)
