@@ -81,8 +81,6 @@ def who_runs(meeting):
     """Whoever booked `meeting`, and its group's chairs, organisers and clerks: they decide what schools ask for.
     Where all of them have left, the governance officers."""
     people = people_with({Role.SELF, Role.CHAIR, Role.VICE_CHAIR, Role.ORGANISER, Role.CLERK}, on=meeting)
-    if meeting.group.is_closed:  # whoever booked it may no longer be able to see it
-        people = people.filter(pk__in=[person.pk for person in who_may_see(meeting, people)])
     return people or members.officers_of(meeting.group.authority)
 
 

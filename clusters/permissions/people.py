@@ -68,7 +68,8 @@ def _is_staff_or_seated(row):
 
 
 def _schools_of(group):
-    return Membership.objects.current().filter(group=group).values("school")
+    """The schools that have a seat in `group`: none once it has closed."""
+    return Membership.objects.current().filter(group=group, group__closed_at=None).values("school")
 
 
 def jobs_by_seat(roles, group):

@@ -2,21 +2,16 @@
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import MONEY_MANAGERS, Permission, Role
+from clusters.permissions.table import WHO_MAY, Permission
 from common.facts import facts
 from outbox import actions as outbox
 
 ALL_AGREED = "Every school has agreed: the recharges can be issued"
-MANAGERS = MONEY_MANAGERS | {Role.SELF}
-"""The group's organisers and business managers, and who added the shared invoice."""
 
 
 def managers_of(invoice):
-    """Who answers schools' questions about `invoice`. Once the group has closed, only those with a post in it can."""
-    people = people_with(MANAGERS, on=invoice)
-    if invoice.group.is_closed:
-        return [person for person in people if person.has_perm(Permission.INVOICE_CHANGE, invoice)]
-    return people
+    """Who answers schools' questions about `invoice`: its author, and the group's organisers and business managers."""
+    return people_with(WHO_MAY[Permission.INVOICE_CHANGE], on=invoice)
 
 
 def agreed(share, *, is_last, by):

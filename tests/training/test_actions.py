@@ -4,9 +4,11 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from clusters.models import HistoryLine
 from common.editing import Overtaken
+from home.actions import close_group
 from outbox.models import Email, label_of
 from resources import actions as resources
 from resources.models import Booking, Resource
@@ -380,3 +382,15 @@ def test_whoever_books_for_two_schools_gets_one_confirmation(cast, course, reser
     (email,) = [each for each in emails_to(cast.sbm) if each.subject.startswith("Confirmed")]
     assert email.text.count("has 1 place") == 2
     assert emails_to(cast.member)[-1].text.count("has 1 place") == 1
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+def test_who_commissioned_a_course_hears_that_it_ends_with_its_group(cast, course, told, has_left):
+    Course.objects.update(commissioned_by=cast.sbm)
+    if has_left:
+        cast.sbm.posts.update(ends_on=timezone.localdate())
+    told()
+
+    close_group(cast.cluster, reason="Merged", by=cast.officer)
+
+    assert told().get(cast.sbm.email) == (None if has_left else ["Cancelled: Managing safely (North cluster)"])

@@ -4,8 +4,10 @@ from operator import attrgetter
 
 import pytest
 from django.apps import apps
+from django.utils import timezone
 
 from accounts.models import User
+from clusters.models import Group
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import ONLOOKERS
@@ -13,7 +15,10 @@ from clusters.permissions.table import MONEY_MANAGERS, Role
 from tests.matrix.outcomes import PEOPLE
 
 
-def test_both_directions_agree(staged):
+@pytest.mark.parametrize("groups_have_closed", [False, True])
+def test_both_directions_agree(staged, groups_have_closed):
+    if groups_have_closed:
+        Group.objects.active().update(closed_at=timezone.now())
     known = [attrgetter(name)(staged).pk for name in PEOPLE.values() if name != "nobody"]
     people = set(User.objects.filter(pk__in=known))  # whose roles nobody has worked out yet
     rows = [model.objects.for_guard().first() for model in apps.get_models() if hasattr(model, "SCOPE")]
