@@ -164,7 +164,7 @@ def _who_is_reminded(recharges):
     return f"We’re reminding {listed(dict.fromkeys(str(recharge.payer) for recharge in recharges))}."
 
 
-@requires(Permission.RECHARGE_VIEW, on=Recharge)
+@requires(Permission.RECHARGE_VIEW, on=Recharge.objects.for_guard().select_related("included_in__invoice"))
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk")

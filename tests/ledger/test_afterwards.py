@@ -19,7 +19,7 @@ from tests.ledger.pages import of, row_of
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
 from tests.ledger.recharges.test_sheets_and_reminders import small_amounts_wait
 from tests.ledger.test_histories import Run
-from tests.pages import confirm, submit, words
+from tests.pages import confirm, submit, text, words
 
 
 def for_one_school(seven, pence, **more):
@@ -248,3 +248,18 @@ def test_the_school_that_paid_hears_of_a_correction_of_only_its_own_share(seven,
     seven.issued(correct(invoice, totals=(400_00, 0), parts=own, reason="Discount", by=seven.organiser))
 
     assert f"share changes by {pounds(-100_00)}" in emails_to(seven.heads[0])[-1].text
+
+
+def test_another_groups_recharge_is_a_link_only_for_those_who_may_open_it(seven, steward, sign_in):
+    small_amounts_wait(seven)
+    other, its_organiser = factories.cluster("West cluster"), factories.person("organiser@west.example")
+    factories.post(its_organiser, other)
+    small = for_one_school(seven, 100).recharges.get()
+    large = for_one_school(seven, 10_000, group=other).recharges.get()
+
+    for organiser, own, theirs in (steward, small, large), (its_organiser, large, small):
+        link = f'href="{theirs.get_absolute_url()}"'
+        shown = text(sign_in(organiser).get(own.get_absolute_url()))
+        assert theirs.reference in shown
+        assert link not in shown
+        assert link in text(sign_in(seven.heads[1]).get(own.get_absolute_url()))
