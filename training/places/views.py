@@ -15,6 +15,7 @@ from training.places.models import Place
 from training.places.schools import own_schools, school_that_sends, schools_of
 
 NEW_TERMS = "The course’s price, numbers or dates have just changed. Please check that first."
+CAME_FREE = "A place has just come free, so you haven’t joined the waiting list. You can take the place now."
 BEING_PREPARED = "This course is being prepared. You can reserve places once it is open."
 
 
@@ -49,13 +50,23 @@ def reserve(request, course):
             left if course.left else full,
             course.terms_of_cancelling,
         ],
-        shows=(course.price_and_terms, NEW_TERMS),
+        shows=_terms_shown(request, course),
         button="Reserve" if course.left else "Join the waiting list",
         refusal=refusal,
         done=lambda places: _what_came_of_it(row.school, places),
         back=course,
         course=course,
     )
+
+
+def _terms_shown(request, course):
+    """The `shows` of a page that offers a place or the waiting list. Whoever asked to wait is asked again if a place
+    has come free: they wouldn't have the days to turn it down. Whoever asked for a place may still end up waiting."""
+    with_room, when_full = course.price_and_terms, f"{course.price_and_terms} full"
+    seen = request.POST.get("shown")
+    if course.left:
+        return with_room, CAME_FREE if seen == when_full else NEW_TERMS
+    return with_room if seen == with_room else when_full, NEW_TERMS
 
 
 def _what_came_of_it(school, places):
@@ -125,7 +136,7 @@ def take(request, course):
             f"The place counts for {school}. Its head teacher and business manager see it in their daily summary",
             course.terms_of_cancelling,
         ],
-        shows=(course.price_and_terms, NEW_TERMS),
+        shows=_terms_shown(request, course),
         button="Book my place" if course.left else "Join the waiting list",
         refusal=course.why_closed or ("" if is_open else "You can’t book a place on this course now."),
         done=lambda place: "You have a place." if place.is_held else "Your school is on the waiting list.",

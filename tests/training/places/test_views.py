@@ -310,3 +310,31 @@ def test_a_course_that_is_under_way_offers_no_places(cast, course, session, sign
 
         assert "To reserve a place" not in text(client.get(course.get_absolute_url()))
         assert "Every session of this course has begun" in text(client.get(page("reserve", course)))
+
+
+@pytest.mark.parametrize(("view", "who"), [("reserve", "sbm"), ("take", "governor")])
+def test_joining_the_waiting_list_takes_no_place_that_has_come_free(cast, opened, on, sign_in, view, who):
+    group = cast.governors if view == "take" else cast.cluster
+    course = opened(on(), group=group, by=cast.officer, places_per_school=3)
+    place, *_ = actions.reserve(course, cast.brook_lane, number=3, by=cast.organiser)
+    client = sign_in(getattr(cast, who))
+    old = client.get(page(view, course))
+    actions.cancel(place, by=cast.organiser)
+
+    again = press(client, old, number=1)
+
+    assert numbers(course) == (2, 0)
+    assert "A place has just come free" in words(again)
+    press(client, again)
+    assert numbers(course) == (3, 0)
+
+
+def test_a_school_joins_the_waiting_list_if_others_were_quicker(cast, course, reserve, sign_in):
+    client = sign_in(cast.sbm)
+    old = client.get(page("reserve", course))
+    reserve(cast.brook_lane, 2)
+    reserve(cast.moss_bank)
+
+    press(client, old, number=1)
+
+    assert numbers(course) == (3, 1)
