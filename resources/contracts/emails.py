@@ -53,11 +53,11 @@ def stays(member, *, by):
 
 
 def ends_earlier(contract, before, *, by):
-    """Those who look after the contract, and the leaders of its schools."""
+    """Those who look after the contract, and the leaders of its schools, also of those that were to join later."""
     line = f"It now ends on {dates.day(contract.last_day)}, instead of {dates.day(before.last_day)}"
     if contract.members.invoiced_beyond(contract.ends_on).exists():
         line += ". Schools were invoiced for longer: an organiser corrects that if the supplier refunds it"
-    outbox.tell(line, to=_everyone_in(contract), about=contract, must_act=True, by=by)
+    outbox.tell(line, to=_everyone_in(before), about=contract, must_act=True, by=by)
 
 
 def terms_changed(contract, before, news, *, by):
@@ -96,7 +96,8 @@ def reminder(contract, *, renews):
 
 
 def _everyone_in(contract):
-    schools = [member.school for member in contract.members.not_ended().for_listing()]
+    joined = contract.members.not_ended().for_listing()
+    schools = [member.school for member in joined if member.starts_on < contract.ends_on]
     return [*people_with(MONEY_MANAGERS, on=contract), *members.budget_holders(schools)]
 
 

@@ -240,8 +240,10 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         return self.filter(Exists(gone), goes_on, contract__ends_on__gt=today)
 
     def running(self):
-        """Those where the school hasn't left and the contract hasn't ended, each with its contract."""
-        return self.not_ended().filter(contract__ends_on__gt=timezone.localdate()).select_related("contract")
+        """Those where the school hasn't left and the contract hasn't ended, each with its contract. A school that
+        was to join after an early end is left out."""
+        joined = self.not_ended().filter(starts_on__lt=F("contract__ends_on"))
+        return joined.filter(contract__ends_on__gt=timezone.localdate()).select_related("contract")
 
     def paying_more_than(self, pence):
         """Those that are `running` at a higher price, by school."""

@@ -173,6 +173,16 @@ def test_it_is_todays_schools_and_office_holders_who_are_reminded(cast, member, 
     assert reminders(cast.sbm) == reminders(cast.organiser) == []
 
 
+def test_a_school_that_was_to_join_after_an_early_end_hears_only_of_that(cast, contract, join, reminders, news_to):
+    join(contract, cast.moss_bank, cast.sbm, starts_on=date(2027, 7, 1))
+    contract.ends_on = date(2027, 7, 1)
+
+    actions.change(contract, seen=1, by=cast.organiser)
+
+    assert "It now ends on" in news_to(cast.sbm)[-1]
+    assert (reminders(cast.sbm, "2027-03-02"), cast.moss_bank.contracts.running().count()) == ([], 0)
+
+
 # --- the yearly invoice ----------------------------------------------------------------------------
 
 
