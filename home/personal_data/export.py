@@ -6,9 +6,11 @@ from django.db import models
 from accounts.models import Invitation, User
 from clusters.models import GroupRequest, RequestMessage
 from clusters.permissions.table import Permission
+from funding.models import Disagreement, FundingRequest
+from ledger.models import Agreement, Share
 from meetings.models import Correction, Followup, Meeting, Reply, View
 from outbox.rendering import without_secrets
-from resources.models import Absence, WeeklyTime
+from resources.models import Absence, SharedPerson, WeeklyTime
 from training.models import Certificate, Choice, Feedback
 
 SECRET = {"password", "token_hash", "session_key", "data", "attachments", "encrypted", "answer_url"}
@@ -20,12 +22,17 @@ ABOUT_THEM = {"actor", "given_by", "made_by", "owner", "person", "recipient", "u
 may be about someone else, or that the person may no longer read: their words and amounts are left out."""
 OWN = {GroupRequest._meta.get_field("asked_by")}
 """Like ABOUT_THEM, but for one kind of row only: "asked_by" elsewhere leads from rows that may be about others."""
-FROM_A_MEETING = {
-    Correction: ("reply", "minutes__meeting"),
-    Reply: ("decision", "decision__meeting"),
-    View: ("item", "item__meeting"),
+FOR_READERS = {
+    Agreement: ({"reply", "share"}, "share", Share, Permission.SHARE_VIEW),
+    Correction: ({"reply"}, "minutes__meeting", Meeting, Permission.MEETING_VIEW),
+    Disagreement: ({"answer", "is_decided_again"}, "request", FundingRequest, Permission.FUNDING_WRITE),
+    Followup: ({"item"}, "meeting", Meeting, Permission.MEETING_VIEW),
+    Reply: ({"decision"}, "decision__meeting", Meeting, Permission.MEETING_VIEW),
+    SharedPerson: ({"rate_pence", "rate_unit", "vat_percent"}, "pk", SharedPerson, Permission.STAFF_ANSWER),
+    View: ({"item"}, "item__meeting", Meeting, Permission.MEETING_VIEW),
 }
-"""{model: (column, path to the meeting)}: what others write and can still change, so only its readers get it."""
+"""{model: (columns, path to a row, its model, permission on it)}: what others write and can still change, so only its
+readers get it."""
 WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField, models.GeneratedField, ArrayField)
 
 
@@ -54,7 +61,7 @@ def data_of(user):
         if relation.related_model is Followup:  # until the minutes go out, only those who write them know
             rows = rows.announced()
         rows = rows.select_related(*_named(meta)).prefetch_related(*_schools_of_named(meta))
-        hidden = _no_longer_readable(rows, user)
+        hidden = _not_readable(rows, user)
         if values := [_values(row, but=but | hidden.get(row.pk, set())) for row in rows]:
             found[f"{meta.verbose_name}: {relation.field.verbose_name}"] = values
     written = RequestMessage.objects.filter(author=user, request__asked_by=user)
@@ -73,13 +80,13 @@ def data_of(user):
     return found
 
 
-def _no_longer_readable(rows, user):
-    """{id: columns to leave out} for those of `rows` that belong to a meeting that `user` may no longer see."""
-    if rows.model not in FROM_A_MEETING:
+def _not_readable(rows, user):
+    """{id: columns to leave out} for those of `rows` that belong to something that `user` may not read now."""
+    if rows.model not in FOR_READERS or not rows:
         return {}
-    column, path = FROM_A_MEETING[rows.model]
-    visible = Meeting.objects.where(user, may=Permission.MEETING_VIEW)
-    return {pk: {column} for pk in rows.exclude(**{f"{path}__in": visible}).values_list("pk", flat=True)}
+    columns, path, model, permission = FOR_READERS[rows.model]
+    visible = model.objects.where(user, may=permission)
+    return dict.fromkeys(rows.exclude(**{f"{path}__in": visible}).values_list("pk", flat=True), columns)
 
 
 def _named(meta):

@@ -1,12 +1,17 @@
 """What people download about themselves says nothing that they may not know."""
 
+from django.utils import timezone
+
 from clusters.models import GroupRequest
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.requests import actions as requests
+from funding.models import Disagreement
+from ledger.models import Agreement
 from outbox import actions as outbox
 from outbox.models import Email
 from tests import factories
+from tests.funding.conftest import give_money
 from tests.ledger.conftest import assemble
 from tests.pages import queries
 
@@ -98,3 +103,37 @@ def test_someone_who_has_left_downloads_their_own_words_but_not_the_meeting_s(ca
     assert all(each in before for each in theirs)
     assert all(each in after for each in ("My objection", "My view", "My correction"))
     assert [each for each in theirs if each in after] == []
+
+
+def test_someone_who_has_left_downloads_their_question_but_not_the_reply_or_the_share(db, sign_in):
+    seven = assemble()
+    head, share, now = seven.heads[1], seven.asked().shares.get(school=seven.schools[1]), timezone.now()
+    reply = {"reply": "Their reply", "replied_at": now, "replied_by": seven.organiser}
+    Agreement.objects.create(share=share, reason="My question", queried_at=now, given_by=head, **reply)
+
+    assert kept_after_leaving(sign_in, head, "My question", "Their reply", str(share)) == ["My question"]
+
+
+def test_someone_who_has_left_downloads_their_disagreement_but_not_the_answer(cast, sign_in):
+    said = {"text": "My reason", "answer": "Their answer", "answer_by": "2026-12-01"}
+    Disagreement.objects.create(request=give_money(cast).request(), person=cast.member, **said)
+
+    assert kept_after_leaving(sign_in, cast.member, "My reason", "Their answer") == ["My reason"]
+
+
+def test_someone_who_has_left_downloads_their_action_but_not_its_item(cast, sign_in):
+    meeting = factories.decision(cast.cluster, cast.organiser).meeting
+    item = meeting.agenda.create(position=1, text="Their item")
+    meeting.followups.create(item=item, text="My action", owner=cast.member, recorded_by=cast.organiser)
+
+    assert kept_after_leaving(sign_in, cast.member, "My action", "Their item") == ["My action"]
+
+
+def kept_after_leaving(sign_in, person, *texts):
+    """Those of `texts`, all of which `person` downloads now, that they still get once they have left."""
+    client = sign_in(person)
+    before = client.get("/your-data.json").text
+    assert [each for each in texts if each not in before] == []
+    person.posts.update(ends_on="2026-11-01")
+    after = client.get("/your-data.json").text
+    return [each for each in texts if each in after]

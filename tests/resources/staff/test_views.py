@@ -311,3 +311,10 @@ def test_a_school_that_declined_is_shown_no_cost_and_no_absence_to_report(cast, 
     shown = words(sign_in(third).get(therapist.get_absolute_url()))
     assert "January: 4" not in shown
     assert "They didn’t come" not in shown
+
+
+def test_the_person_does_not_download_what_schools_pay_for_them(therapist, sign_in):
+    (row,) = sign_in(therapist.person).get("/your-data.json").json()["shared member of staff: person"]
+
+    assert row["job_title"] == "Speech therapist"
+    assert "rate_pence" not in row
