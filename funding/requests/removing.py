@@ -13,18 +13,25 @@ from outbox import actions as outbox
 @transaction.atomic
 def remove(text, *, group, by):
     """Write "one child" wherever `text` stands in what schools asked of `group`, and in the emails about it. Returns in
-    how many places it stood."""
+    how many places it stood, apart from drafts: only their school may know what they say."""
     requests = FundingRequest.objects.filter(budget__group=group)
+    requests.filter(~Q(not_names=[])).update(not_names=[])
+    sent = list(requests.sent().values_list("pk", flat=True))  # so that one that is sent meanwhile isn't missed
+    number = _remove_from(requests.filter(pk__in=sent), text)
+    _remove_from(requests.exclude(pk__in=sent), text)
+    outbox.replace(text, INSTEAD, pattern_of=pattern_of, about=requests)
+    history.record("removed a name from what schools asked for", by=by, group=group)
+    return number
+
+
+def _remove_from(requests, text):
     places = [requests, *(model.objects.filter(request__in=requests) for model in (CostLine, Vote, Remark, Review))]
     places.append(Disagreement.objects.filter(request__in=requests))
-    requests.filter(~Q(not_names=[])).update(not_names=[])
     number = 0
     for rows in places:
         for field in text_fields(rows.model):
             found = rows.filter(**{f"{field.name}__regex": pattern_of(text)})
             number += replace(found, field, pattern_of(text), INSTEAD)
-    outbox.replace(text, INSTEAD, pattern_of=pattern_of, about=requests)
-    history.record("removed a name from what schools asked for", by=by, group=group)
     return number
 
 

@@ -203,7 +203,9 @@ def remove_name(request, group):
         button="Remove it everywhere",
         stops=True,
         done=lambda number: (
-            f"We’ve removed it from {count(number, 'place')}." if number else "We couldn’t find that name anywhere."
+            f"We’ve removed it from {count(number, 'place')}. If it was in a draft, it’s gone from there too."
+            if number
+            else "We couldn’t find that name in what schools have sent. If it was in a draft, we’ve removed it."
         ),
         back=reverse("funding:group", args=[group.slug]),
         back_name="Funding",

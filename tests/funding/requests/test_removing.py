@@ -66,3 +66,14 @@ def test_a_name_goes_in_any_capitals_but_not_from_an_address(money, cast, name, 
 
     request.refresh_from_db()
     assert request.plan == after
+
+
+def test_a_name_goes_from_a_draft_without_saying_that_it_was_there(money, cast, sign_in):
+    draft, chair = money.draft(plan="Tadeusz gets a coach."), sign_in(cast.of_cluster.chair)
+    draft.lines.update(what="Coach for Tadeusz")
+
+    page = press(chair, chair.get(f"/groups/{cast.cluster.slug}/funding/remove-name/"), text="Tadeusz")
+
+    assert "We couldn’t find that name" in text(page)
+    draft.refresh_from_db()
+    assert "Tadeusz" not in draft.plan + draft.lines.get().what
