@@ -3,6 +3,7 @@
 from django.utils import timezone
 
 from clusters import members
+from clusters.permissions.table import Permission
 from outbox import actions as outbox
 from outbox.models import Email
 from resources.cover.models import CoverRequest
@@ -39,7 +40,10 @@ def ended(shared, times, last_day, *, by):
         to = [*members.budget_holders(schools), *filter(None, [shared.person])]
         left = WeeklyTime.objects.filter(shared=shared)
         rest = {"has_timetable": left.exists(), "goes_on": left.filter(ends_on__gt=last_day + DAY).exists()}
-        _send("ended", shared, to=to, by=by, shared=shared, times=times, last_day=last_day, **rest)
+        rest["has_closed"] = by is None
+        # An officer who ends the person's job would read who was shared in the emails sent on their behalf.
+        sender = by if by and by.has_perm(Permission.STAFF_VIEW, shared) else None
+        _send("ended", shared, to=to, by=sender, shared=shared, times=times, last_day=last_day, **rest)
 
 
 def away(absence, *, by, is_back=False):

@@ -488,3 +488,15 @@ def test_a_school_that_is_shown_a_new_price_agrees_with_its_next_press(cast, sig
     assert not therapist.schools.get().agreed_at
     press(client, new)
     assert therapist.schools.get().agreed_at
+
+
+@pytest.mark.parametrize(("who", "may_know"), [("officer", False), ("organiser", True)])
+def test_emails_about_a_leaver_are_only_on_behalf_of_those_who_may_know(cast, therapist, add, agree, who, may_know):
+    add(cast.moss_bank)
+    agree()
+    by = getattr(cast, who)
+
+    leaving.leave(therapist.person.posts.get(), ends_on=date(2027, 1, 15), successors={}, owners={}, by=by)
+
+    assert Email.objects.sent_by(by).filter(subject__contains="shared").exists() is may_know
+    assert "ended this" in Email.objects.to(cast.sbm).latest("pk").text
