@@ -7,6 +7,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.members import refuse_outsiders
 from clusters.models import Group
+from clusters.permissions.table import Permission
 from common import constraints, dates
 from outbox import actions as outbox
 from resources.bookings.times import refuse_unlikely
@@ -47,7 +48,9 @@ def widen(cover, *, by=None):
     """Ask the schools too that are further away than those asked at first; `by` nobody if an hour has passed. Once."""
     nearest, now = asked(cover), timezone.now()
     if CoverRequest.objects.open().filter(pk=cover.pk, widened_at=None).update(widened_at=now):
-        cover.widened_at, by = now, by or cover.asked_by
+        cover.widened_at = now
+        if not by and cover.asked_by.has_perm(Permission.COVER_CANCEL, cover):  # they may have left
+            by = cover.asked_by
         if others := [school for school in asked(cover) if school not in nearest]:
             _record(f"asked all other schools too: {cover}", cover, cover.school, by=by)
             emails.asked(cover, others, by=by)

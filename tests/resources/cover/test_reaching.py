@@ -13,6 +13,7 @@ from resources.cover.candidates import AT_FIRST, asked
 from resources.cover.links import answer_link
 from resources.models import CoverRequest
 from tests import factories
+from tests.leaving import person_leaves
 from tests.pages import press, queries, text
 from tests.resources.helpers import page
 
@@ -105,6 +106,20 @@ def test_the_others_follow_after_an_hour_or_one_press(cast, need, partnership, n
         tasks.widen_cover()
     assert Email.objects.to(cast.lender).count() == 2
     assert "ask the other" not in text(sign_in(cast.sbm).get(waiting.get_absolute_url()))
+
+
+@pytest.mark.parametrize("has_left", [False, True])
+def test_the_others_are_not_asked_in_the_name_of_someone_who_has_left(cast, need, partnership, now, has_left):
+    assert cast.lender.posts.exists()
+    actions.ask(need(qualification="", group=partnership[0]), by=cast.sbm)
+    if has_left:
+        person_leaves(cast.sbm, cast.moss_bank)
+    now.shift(timedelta(hours=1, minutes=1))
+
+    tasks.widen_cover()
+
+    email = Email.objects.to(cast.lender).get()
+    assert (email.sender, email.reply_to) == ((None, "") if has_left else (cast.sbm, cast.sbm.email))
 
 
 # --- texts -----------------------------------------------------------------------------------------
