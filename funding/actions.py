@@ -6,12 +6,13 @@ from django.db import transaction
 from clusters import actions as groups
 from clusters import history
 from clusters.models import Group
+from clusters.permissions.table import Permission
 from common import constraints
 from common.money import pounds
 from common.wording import listed
 from funding import emails
 from funding.models import Budget
-from ledger.funds.actions import enter, open_fund, rename
+from ledger.funds.actions import NOT_ENOUGH, enter, left_in, open_fund, rename
 from ledger.models import Fund
 
 
@@ -56,6 +57,8 @@ def change(budget, *, by):
     if budget.name != before.name:
         rename(before.fund, budget.name, by=by)
     if more := budget.amount_pence - before.amount_pence:
+        if not by.has_perm(Permission.FUND_VIEW, before.fund) and -more > max(left_in(before.fund), 0):
+            raise ValidationError(NOT_ENOUGH.format(before.fund))
         enter(before.fund, pence=more, text="More money to award" if more > 0 else "Less money to award", by=by)
         history.record(f"can award {budget.amount} now: {budget}", by=by, group=before.group, about=budget)
         emails.amount_changed(budget, before, by=by)

@@ -15,7 +15,7 @@ from funding.panel import emails
 from funding.panel.seats import count_votes, may_record, seats_of, why_not_decided_by
 from funding.payments.actions import promise
 from funding.requests.names import refuse_identifiers
-from ledger.funds.actions import left_in
+from ledger.funds.actions import NOT_ENOUGH, left_in
 from outbox import actions as outbox
 
 # --- who is on the panel -------------------------------------------------------------------------------
@@ -171,7 +171,7 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     seats = seats_of(request)
     if pence:
         _refuse_without_votes(request, seats)
-        _refuse_too_much(budget, request, pence)
+        _refuse_too_much(budget, request, pence, by=by)
     _keep_who_took_part(request, seats, by=by)
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
@@ -206,7 +206,7 @@ def _refuse_without_votes(request, seats):
         raise ValidationError(f"The panel hasn’t agreed to this: {so_far}. Its members vote on the request’s page.")
 
 
-def _refuse_too_much(budget, request, pence):
+def _refuse_too_much(budget, request, pence, *, by):
     """Whoever awards at the same moment waits for the lock of `budget`, and then sees what is left."""
     purse = budget.purse()
     promised = sum(request.instalments.values_list("pence", flat=True))
@@ -216,6 +216,8 @@ def _refuse_too_much(budget, request, pence):
         raise ValidationError(f"{source} has {pounds(max(left, 0))} left, which is less than {pounds(pence)}.")
     in_fund = promised + left_in(budget.fund)
     if pence > in_fund:
+        if not by.has_perm(Permission.FUND_VIEW, budget.fund):
+            raise ValidationError(NOT_ENOUGH.format(budget.fund))
         has = f"it has {pounds(max(in_fund, 0))} that isn’t promised"
         raise ValidationError(f"Money was taken out of the fund {budget.fund}: {has}. Put it back first.")
 

@@ -8,6 +8,9 @@ from common import constraints
 from common.money import pounds
 from ledger.models import Fund, FundLine
 
+NOT_ENOUGH = "There isn’t enough left in the fund {}. Ask the group’s organiser or business manager."
+"""The refusal for those who may not see what a fund has."""
+
 
 @transaction.atomic
 def open_fund(fund, *, by):

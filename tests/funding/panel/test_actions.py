@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from clusters.models import HistoryLine, Post
 from clusters.permissions.table import Job
+from funding.actions import change
 from funding.models import CostLine, FundingRequest
 from funding.panel import actions
 from funding.panel.actions import choose
@@ -210,3 +211,19 @@ def test_one_email_says_that_nobody_is_left_to_decide_urgent_requests(money, cas
     actions.decline(last, by=last.person)
 
     assert warnings.count() == 1
+
+
+def test_a_refused_award_keeps_the_balance_from_those_who_may_not_see_the_fund(money, cast):
+    enter(money.budget.fund, pence=-950_000, text="Moved", by=cast.organiser)
+
+    with pytest.raises(ValidationError, match=r"^[^£]*enough[^£]*$"):
+        money.award(money.request(60_000), by=cast.of_cluster.vice_chair)
+
+
+def test_a_refused_cut_keeps_the_balance_from_those_who_may_not_see_the_fund(money, cast, sign_in):
+    enter(money.budget.fund, pence=-950_000, text="Moved", by=cast.organiser)
+    money.budget.amount_pence -= 60_000
+    assert sign_in(cast.officer).get(money.budget.fund.get_absolute_url()).status_code == 404
+
+    with pytest.raises(ValidationError, match=r"^[^£]*enough[^£]*$"):
+        change(money.budget, by=cast.officer)
