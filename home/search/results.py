@@ -26,8 +26,10 @@ SEEN_IN_A_GROUP = {
     "groups": Permission.GROUP_VIEW,
 }
 """Which permission opens what: everything else that one may see in a group, one may only with GROUP_VIEW."""
-ASKING = {"what", "when", "was", "did", "we", "about", "agree", "agreed", "decide", "decided", "decision", "minutes"}
+OPENS_A_QUESTION = {"what", "when", "was", "did"}
+ASKING = {*OPENS_A_QUESTION, "we", "about", "agree", "agreed", "decide", "decided", "decision", "minutes"}
 """Words of a question, which its answer needn't have."""
+WHOLE_WORD = re.compile(r"\w+(?:[-/.]\w+)*")
 MOST_SCHOOLS = 100
 """So many schools are found, however many have such a name."""
 START, END = "\ue000", "\ue001"
@@ -51,7 +53,7 @@ class Search:
         if not self.words and not group:
             return
         self.groups, self.may_open = _open_to(user)
-        self._find(typed, only, show)
+        self._find(_subject_of(typed), only, show)
         if self.numbers:
             return
         for words in self._other_words():
@@ -92,6 +94,14 @@ class Search:
         return [_closest(word, known) for word in words]
 
 
+def _subject_of(typed):
+    """ "spelling" for "What did we agree about spelling?". What isn't a question stays as it was typed."""
+    words = WHOLE_WORD.findall(typed)
+    if words and words[0].lower() in OPENS_A_QUESTION:
+        return " ".join(word for word in words if word.lower() not in ASKING) or typed
+    return typed
+
+
 def _closest(word, known):
     """The one of `known` that is most like `word`, or else `word`. An accent is compared apart from its letter, so that
     "mor" is close to "môr"."""
@@ -104,7 +114,7 @@ def _query(typed):
     """Every word must be there, or a longer one that begins like it. PostgreSQL keeps "2026/27" and "1.5" whole, and
     takes the dash of "INV-204" for a minus, so each is also asked for that way."""
     wanted = []
-    for whole in re.findall(r"\w+(?:[-/.]\w+)*", typed):
+    for whole in WHOLE_WORD.findall(typed):
         words = [f"({word}:* | -{word}:*)" if word[0].isdigit() else f"{word}:*" for word in re.findall(r"\w+", whole)]
         wanted.append(f"({' & '.join(words)} | {whole}:*)" if len(words) > 1 else words[0])
     return " & ".join(wanted)

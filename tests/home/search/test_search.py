@@ -226,3 +226,12 @@ def test_a_school_is_found_without_the_accents_of_its_name(cast, client):
 
     assert names(cast.member, "Glan y Mor") == [("Schools", school.name)]
     assert school.name in text(client.get("/find-a-school/", {"q": "Glan y Mor"}))
+
+
+@pytest.mark.parametrize("typed", ["What did we agree about spelling?", "when was spelling agreed?"])
+def test_a_question_finds_the_decision_although_the_minutes_have_its_very_words(cast, typed):
+    meeting_about(cast.cluster, cast.organiser, cast.brook_lane, "spelling")
+    Note.objects.update(text="We agreed how to mark spelling.")
+
+    assert names(cast.member, typed)[0] == ("Decisions", "We share spelling.")
+    assert Search(cast.member, typed).meant == ""
