@@ -64,7 +64,7 @@ def marked_as_paid(payments):
     """What the page says once `payments` are recorded."""
     said = []
     if new := sum(abs(each.amount_pence) for each in payments if each.is_new):
-        said.append(f"{pounds(new)} is marked as paid. We’ll ask someone else to confirm it.")
+        said.append(f"{pounds(new)} is marked as paid. It counts once someone else has confirmed it.")
     if known := sum(abs(each.amount_pence) for each in payments if not each.is_new):
         already = f"You’d already recorded {pounds(known)} with the same date and reference"
         said.append(f"{already}, so we haven’t added it again.")

@@ -32,7 +32,7 @@ def agree(request, share):
 
     def done(_):
         if form.cleaned_data["answer"] == "agree":
-            return f"{share.school}’s answer has been saved. You can change it until the recharges are issued."
+            return f"{share.school} has agreed its share. You can change your answer until the recharges are issued."
         managers = managers_of(invoice)
         if not managers:
             return f"Your question is saved, but nobody in {invoice.group} can answer it. Please contact the council."

@@ -90,4 +90,4 @@ def agree_the_fee(page, mail, cast):
     assert_fits(page)
     press(page, "Agree £300.00")
 
-    expect(page.get_by_role("main")).to_contain_text("East College’s answer has been saved.")
+    expect(page.get_by_role("main")).to_contain_text("East College has agreed its share.")

@@ -275,10 +275,10 @@ def test_those_who_manage_it_see_every_share_and_what_to_do_next_and_auditors_on
     for said in (managed, read):
         assert "School 107" in said
         assert said.count("No reply yet") == 6
-    assert "Withdraw it" in managed
+    assert "Withdraw the invoice" in managed
     assert "Remind 6 schools" in managed
     assert "Ask the schools to agree" not in managed
-    assert "Withdraw it" not in read
+    assert "Withdraw the invoice" not in read
     assert "Remind" not in read
     assert "Agree or ask a question" not in read
 

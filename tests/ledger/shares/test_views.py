@@ -25,7 +25,7 @@ def test_a_head_teacher_agrees_the_share_of_their_school(seven, sign_in):
     assert "Cost to your budget £178.58 (£35.72 VAT reclaimed)" in opened
     assert "If it goes ahead: Pay £178.58 to School 101 by journal." in opened
     assert response.redirect_chain == [(share.invoice.get_absolute_url(), 302)]
-    assert "School 102’s answer has been saved." in words(response)
+    assert "School 102 has agreed its share." in words(response)
     assert share_of(share.invoice, seven.schools[1]).agreement.is_agreed
 
 
@@ -70,7 +70,7 @@ def test_nobody_agrees_to_an_amount_that_they_have_not_seen(seven, sign_in):
     assert "This was changed since you opened the page." in words(refused)
     assert "Cost to your budget £625.00" in words(refused)
     assert not Agreement.objects.filter(share__school=seven.schools[1]).exists()
-    assert "has been saved" in words(client.post(button, hidden(refused) | {"answer": "agree"}, follow=True))
+    assert "has agreed its share" in words(client.post(button, hidden(refused) | {"answer": "agree"}, follow=True))
 
 
 def test_nobody_replaces_a_colleagues_question_that_they_have_not_read(seven, sign_in):
