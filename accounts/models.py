@@ -101,9 +101,6 @@ class InvitationQuerySet(models.QuerySet):
         """The invitation whose token has this hash, with the people it names, or None."""
         return self.select_related("user", "invited_by").filter(token_hash=token_hash).first()
 
-    def in_order(self):
-        return self.order_by("sent_at", "pk")
-
     def unanswered(self, about):
         """Those for the row `about` that were neither accepted nor withdrawn, even if they expired."""
         return self.filter(about=label_of(about), accepted_at__isnull=True, withdrawn_at__isnull=True)

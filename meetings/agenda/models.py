@@ -16,10 +16,6 @@ class AgendaItemQuerySet(ScopedQuerySet):
         """What the meeting will talk about, in order."""
         return self.filter(position__isnull=False).order_by("position")
 
-    def suggested(self):
-        """What members suggest and the organiser hasn't answered, the first first."""
-        return self.filter(position__isnull=True, put_off_at__isnull=True).order_by("pk")
-
     def put_off(self):
         """What waits until the group's next meeting is booked, the first first."""
         return self.filter(put_off_at__isnull=False).order_by("put_off_at", "pk")
