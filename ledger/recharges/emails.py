@@ -5,7 +5,7 @@ from django.db.models import Q
 from clusters import members
 from clusters.models import School
 from clusters.permissions.people import people_with
-from clusters.permissions.table import MONEY_MANAGERS, Role
+from clusters.permissions.table import MONEY_MANAGERS
 from common.money import pounds
 from ledger.models import PaidLine, Recharge, SharedInvoice
 from ledger.parties import is_member
@@ -33,9 +33,10 @@ def late(recharges, *, by):
 
 
 def group_pay_to_changed(terms, before, *, by):
-    """Its members and those who manage its money hear of it, and former members that still owe a fee."""
+    """Its members and those who manage its money hear of it, and former members that still owe a fee. Also
+    once the group has closed: a fee can still be issued then."""
     owed = Recharge.objects.of_group(terms.group).filter(creditor_fund__isnull=False, left_pence__gt=0)
-    to = people_with({Role.BUDGET_HOLDER, *MONEY_MANAGERS}, on=terms.group)
+    to = [*members.budget_holders(members.member_schools(terms.group)), *people_with(MONEY_MANAGERS, on=terms.group)]
     _pay_to_changed(terms.group, before, terms.pay_to, owed=owed, to=to, by=by)
 
 

@@ -14,6 +14,7 @@ from clusters.models import School
 from common import dates
 from common.money import pounds
 from config.celery import app
+from home.actions import close_group
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import OwnCode, Payment, PaymentTerms, Recharge
@@ -432,3 +433,13 @@ def test_finance_settings_that_were_left_open_keep_a_colleagues_codes(seven, sig
 
     assert "The settings are saved" in words(press(head, left_open, pay_to="Bank 1"))
     assert OwnCode.objects.get().code == "4310"
+
+
+def test_members_of_a_closed_group_hear_of_new_bank_details_before_its_last_fee(seven, emails_to):
+    fee = seven.agreed(into_fund=seven.fund(), vat_pence=0)
+    close_group(seven.cluster, reason="Merged", by=seven.organiser)
+
+    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
+
+    assert "Sort code 12-34-56" in on_paper(actions.issue(fee, by=seven.organiser).recharges.first())
+    assert "East cluster has changed how you pay it" in [each.subject for each in emails_to(seven.heads[1])]
