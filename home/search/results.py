@@ -53,7 +53,10 @@ class Search:
         if not self.words and not group:
             return
         self.groups, self.may_open = _open_to(user)
-        self._find(_subject_of(typed), only, show)
+        subject = _subject_of(typed)
+        self._find(subject, only, show)
+        if not self.numbers and subject != typed:  # of "When did we agree the minutes?" only "the" is left
+            self._find(typed, only, show)
         if self.numbers:
             return
         for words in self._other_words():

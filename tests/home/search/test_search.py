@@ -235,3 +235,10 @@ def test_a_question_finds_the_decision_although_the_minutes_have_its_very_words(
 
     assert names(cast.member, typed)[0] == ("Decisions", "We share spelling.")
     assert Search(cast.member, typed).meant == ""
+
+
+def test_a_question_without_another_subject_is_searched_as_it_was_typed(cast):
+    meeting_about(cast.cluster, cast.organiser, cast.brook_lane, "spelling")
+    Decision.objects.update(text="The minutes were agreed.")
+
+    assert ("Decisions", "The minutes were agreed.") in names(cast.member, "When did we agree the minutes?")
