@@ -143,7 +143,7 @@ def remark(request, *, text, by):
 def move_up(request):
     """Let the panel decide about `request` before the one above it."""
     Budget.objects.locked(request.budget)
-    ordering.move_up(request, request.round.requests.undecided().for_listing())
+    ordering.move_up(request, request.round.requests.sent().for_listing())
 
 
 # --- the decision --------------------------------------------------------------------------------------

@@ -252,3 +252,12 @@ def test_the_invitation_does_not_show_the_budget_to_someone_who_has_left(cast, m
     person_leaves(cast.member, cast.moss_bank)
 
     assert "It can award" not in text(sign_in(cast.member).get(url))
+
+
+def test_moving_a_request_up_leaves_decided_ones_in_their_place(money, cast, sign_in):
+    first, second, third = (money.request() for _ in range(3))
+    money.award(first, by=cast.organiser)
+
+    sign_in(cast.organiser).post(at("move_request", third))
+
+    assert list(money.round.requests.for_listing()) == [first, third, second]
