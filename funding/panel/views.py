@@ -111,8 +111,8 @@ def decide(request, asks):
 
 
 def _what_was_decided(asks):
-    asks.refresh_from_db(fields=["awarded_pence"])
-    saved = f"{pounds(asks.awarded_pence)} is awarded" if asks.awarded_pence else "Saved"
+    asks.refresh_from_db(fields=["awarded_pence", "decided_at"])
+    saved = f"{pounds(asks.awarded_pence)} is awarded" if asks.decided_at and asks.awarded_pence else "Saved"
     return f"{saved}. {asks.by_schools} will get an email."
 
 

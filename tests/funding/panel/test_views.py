@@ -261,3 +261,13 @@ def test_moving_a_request_up_leaves_decided_ones_in_their_place(money, cast, sig
     sign_in(cast.organiser).post(at("move_request", third))
 
     assert list(money.round.requests.for_listing()) == [first, third, second]
+
+
+def test_sending_back_what_is_decided_again_announces_no_award(money, cast, sign_in):
+    asks = money.award(money.request(), outcome="part", pence=5_000, by=cast.organiser)
+    submit(sign_in(cast.member), "funding:disagree", asks.pk, text="It isn’t enough")
+    results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=cast.of_cluster.chair)
+
+    done = submit(sign_in(cast.organiser), "funding:decide", asks.pk, outcome="back", reason="How many hours?")
+
+    assert "Saved. Moss Bank will get an email." in text(done)
