@@ -134,6 +134,9 @@ def form_page(
         except _PageChanged as changed:
             (page,), has_changed = changed.args, True
         except ValidationError as error:
+            if instead and "instead" in request.POST:  # the form wasn't read, so it's opened afresh
+                messages.error(request, error.messages[0])
+                return redirect(request.get_full_path())
             _refuse(form, error)
     elif answered := answered_before(request):
         return answered  # what the first press did is why the second would be refused

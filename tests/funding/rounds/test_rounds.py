@@ -138,3 +138,12 @@ def test_the_panel_is_told_to_read_if_its_meeting_moves_to_before_the_last_day_t
             tell_panels()
 
     assert told()[cast.lender.email] == ["2 requests to read before Monday 18 January"]
+
+
+def test_a_panel_with_requests_is_not_removed_and_its_dates_can_be_changed_instead(money, cast, sign_in):
+    money.request()
+
+    refused = text(send(sign_in(cast.organiser), f"/funding/panels/{money.round.pk}/", instead="yes"))
+
+    assert "Change the dates instead." in refused
+    assert 'name="closes_on_day"' in refused
