@@ -231,7 +231,8 @@ def be_away(absence, *, by):
         raise ValidationError({"last_day": f"Choose a day up to {dates.day(shared.last_day)}, when the sharing ends"})
     if not shared.charged_until <= absence.starts_on < absence.ends_on:
         runs = f"{dates.day(shared.charged_until)} to {dates.day(shared.last_day)}"
-        raise ValidationError({"starts_on": f"Choose days from {runs}. Earlier days have already been charged"})
+        why = ". Earlier days have already been charged" if shared.charged_until > shared.starts_on else ""
+        raise ValidationError({"starts_on": f"Choose days from {runs}{why}"})
     if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ABSENCE:
         problem = f"Enter up to 2 weeks of visits. For more, ask {shared.employer} to change the timetable, or leave"
         raise ValidationError({"last_day": problem})

@@ -318,3 +318,10 @@ def test_the_person_does_not_download_what_schools_pay_for_them(therapist, sign_
 
     assert row["job_title"] == "Speech therapist"
     assert "rate_pence" not in row
+
+
+def test_days_before_the_sharing_starts_are_not_called_charged(cast, therapist, sign_in):
+    refused = submit(sign_in(cast.lender), "resources:be_away", therapist.pk, **boxes("starts_on", "1 12 2026"))
+
+    assert "Choose days from Monday 4 January 2027" in text(refused)
+    assert "already been charged" not in text(refused)
