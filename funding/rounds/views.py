@@ -19,22 +19,27 @@ def plan_rounds(request, budget):
     def rounds(form):
         return suggested(budget, each_half_term=form.cleaned_data["often"] == "half")
 
+    def check(form):
+        if not (found := rounds(form)):
+            return None  # the action refuses, and says why
+        return {
+            "title": "Are these dates right?",
+            "lead": "You can change each of them afterwards.",
+            "rows": [
+                (f"Panel on {dates.near_day(each.panel_on)}", f"Schools ask by {dates.near_day(each.closes_on)}")
+                for each in found
+            ],
+            "happens": ["Everyone in the group will see the dates in their daily summary"],
+            "button": "Save these dates",
+        }
+
     return form_page(
         request,
         PlanForm(request.POST or None),
         lambda form: actions.plan(rounds(form), by=request.user),
         title="When does the panel meet?",
         lead="You’ll see all the dates before anything is saved.",
-        check=lambda form: {
-            "title": "Are these dates right?",
-            "lead": "You can change each of them afterwards.",
-            "rows": [
-                (f"Panel on {dates.near_day(each.panel_on)}", f"Schools ask by {dates.near_day(each.closes_on)}")
-                for each in rounds(form)
-            ],
-            "happens": ["Everyone in the group will see the dates in their daily summary"],
-            "button": "Save these dates",
-        },
+        check=check,
         done="The dates are saved. Invite people to each panel as you would to any meeting.",
         back=budget,
     )

@@ -147,3 +147,11 @@ def test_a_panel_with_requests_is_not_removed_and_its_dates_can_be_changed_inste
 
     assert "Change the dates instead." in refused
     assert 'name="closes_on_day"' in refused
+
+
+def test_nobody_is_asked_to_check_an_empty_list_of_dates(money, cast, sign_in):
+    actions.plan(suggested(money.budget, each_half_term=False), by=cast.organiser)
+
+    refused = send(sign_in(cast.organiser), f"/funding/{money.budget.pk}/panels/", often="term")
+
+    assert "We can’t suggest any more dates." in text(refused)
