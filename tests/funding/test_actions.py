@@ -127,3 +127,14 @@ def test_the_fund_takes_the_new_name_of_its_budget(money, cast):
     actions.change(money.budget, by=cast.officer)
 
     assert Budget.objects.get().fund.name == "Inclusion money"
+
+
+def test_neither_the_amount_nor_the_reserve_falls_below_what_was_awarded(money, cast):
+    money.sits(cast.organiser, cast.brook_lane, awards_reserve=True)
+    money.award(money.request(100_000), by=cast.organiser)
+    money.award(money.request(50_000, is_urgent=True), by=cast.organiser)
+
+    for amount, reserve, refusal in [(150_000, 49_999, "£500.00 of the reserve"), (149_999, 50_000, "be £1,500.00")]:
+        money.budget.amount_pence, money.budget.reserve_pence = amount, reserve
+        with pytest.raises(ValidationError, match=refusal):
+            actions.change(money.budget, by=cast.organiser)

@@ -405,3 +405,8 @@ def test_the_history_of_the_group_says_nothing_of_its_costs(seven):
 
     assert not HistoryLine.objects.of_group(seven.cluster).filter(about__startswith="ledger.invoice").exists()
     assert len(history_of(invoice)) == 7
+
+
+def test_a_fund_pays_no_more_than_the_invoice(seven):
+    with pytest.raises(ValidationError, match="can’t pay more than the invoice"):
+        seven.drafted(from_fund=seven.fund(), net_pence=100_000, subsidy_net_pence=100_001)

@@ -227,3 +227,18 @@ def test_a_refused_cut_keeps_the_balance_from_those_who_may_not_see_the_fund(mon
 
     with pytest.raises(ValidationError, match=r"^[^£]*enough[^£]*$"):
         change(money.budget, by=cast.officer)
+
+
+def test_a_request_is_decided_once_and_gets_no_more_than_it_asks(money, cast):
+    asks = money.request(100_000)
+    with pytest.raises(ValidationError, match="Enter less than £1,000"):
+        money.award(asks, outcome="part", pence=100_001, by=cast.organiser)
+
+    money.award(asks, by=cast.organiser)
+    money.award(asks, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="already recorded a decision"):
+        money.award(asks, outcome="no", by=cast.organiser)
+    with pytest.raises(ValidationError, match="This is decided"):
+        send_back(asks, question="How many hours?", by=cast.organiser)
+    assert asks.instalments.get().pence == 100_000

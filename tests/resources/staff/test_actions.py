@@ -500,3 +500,13 @@ def test_emails_about_a_leaver_are_only_on_behalf_of_those_who_may_know(cast, th
 
     assert Email.objects.sent_by(by).filter(subject__contains="shared").exists() is may_know
     assert "ended this" in Email.objects.to(cast.sbm).latest("pk").text
+
+
+def test_an_agreed_price_stays_and_a_month_is_charged_once(cast, therapist, add, agree, now):
+    add(cast.moss_bank)
+    agree()
+    refusal = refusal_of(actions.change_price, therapist, rate_pence=50_00, vat_percent=None, by=cast.lender)
+    now.move_to("2027-02-15")
+
+    assert refusal == actions.PRICE_IS_AGREED
+    assert [len(actions.charge(therapist)) for _ in range(2)] == [1, 0]

@@ -233,3 +233,14 @@ def test_who_accepts_a_swap_does_not_learn_whom_the_other_school_named(cast, ope
     assert swap.accepted_at
 
     assert "Tess Quill" not in words(client.get(reverse("outbox:sent")))
+
+
+def test_an_accepted_swap_is_neither_repeated_nor_withdrawn(cast, days, ours, theirs):
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+
+    actions.accept(swap, own=theirs, by=cast.organiser)
+    actions.accept(swap, own=theirs, by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="accepted this on"):
+        actions.end(swap, by=cast.sbm)
+    assert [fresh(place).session for place in (ours, theirs)] == days[::-1]
