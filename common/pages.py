@@ -142,9 +142,8 @@ def form_page(
         return answered  # what the first press did is why the second would be refused
     if has_changed:
         warning = shows[1] if shows else HAS_CHANGED
-        if "instead" in request.POST:  # the form wasn't read, so it's opened afresh
-            messages.warning(request, warning)
-            return redirect(request.get_full_path())
+        if "instead" in request.POST:
+            return _open_afresh(request, warning)
         page |= {"warnings": [warning, *page["warnings"]], "has_changed": True}
     if refusal and request.method == "POST":
         written = [field for field in form if isinstance(field.field.widget, Textarea)]
@@ -152,6 +151,12 @@ def form_page(
     if form.errors or has_changed:
         _ask_again_for_files(form)
     return render(request, page.get("template", template), page)
+
+
+def _open_afresh(request, warning):
+    """Say why the second button did nothing. It doesn't read the form, which can't be shown as it was sent."""
+    messages.warning(request, warning)
+    return redirect(request.get_full_path())
 
 
 def _summary_of(page):

@@ -160,3 +160,10 @@ def test_whoever_reads_that_a_plan_fell_through_can_open_its_link(county, sign_i
     }[what]()
 
     assert sign_in(reader).get(News.objects.filter(reader=reader).latest("pk").url, follow=True).status_code == 200
+
+
+def test_the_only_council_cannot_be_left_out_and_its_form_stays(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    shown = words(submit(sign_in(cast.officer), "change_council", plan.parts.get(is_own=False).pk, instead="yes"))
+    assert "A plan needs at least one other council" in shown
+    assert "List of schools" in shown
