@@ -59,7 +59,7 @@ def reorganisation(request, plan):
         refusal = "Add the first council next."
     elif not refusal and (ended := [part.authority for part in division.moving if part.authority.ended_on]):
         refusal = f"{ended[0]} no longer exists. Leave it out, and choose another council."
-    elif not refusal and plan.has_come:
+    elif not refusal and plan.has_come and waiting:
         refusal = "Not everyone agreed in time. Choose another day."
     elif not refusal and plan.asked_at and waiting:
         refusal = f"Waiting for {listed([str(part.authority) for part in waiting])} to agree."

@@ -167,3 +167,9 @@ def test_the_only_council_cannot_be_left_out_and_its_form_stays(cast, sign_in):
     shown = words(submit(sign_in(cast.officer), "change_council", plan.parts.get(is_own=False).pk, instead="yes"))
     assert "A plan needs at least one other council" in shown
     assert "List of schools" in shown
+
+
+def test_a_plan_that_only_waits_for_the_worker_is_still_agreed(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    Reorganisation.objects.update(takes_effect_on=timezone.localdate())
+    assert "Everyone has agreed" in text(sign_in(cast.officer).get(plan.get_absolute_url()))
