@@ -148,3 +148,9 @@ def test_one_stretch_of_several_days_reads_as_days_in_the_form(cast, session, si
     page = text(sign_in(cast.organiser).get(reverse("training:change_session", args=[session.pk])))
 
     assert "15 January 2027</textarea>" in page
+
+
+def test_whoever_leaves_passes_on_one_place(cast, going, sign_in):
+    name(going, person=cast.member, by=cast.sbm)
+    shown = text(sign_in(cast.member).get(reverse("end_post", args=[cast.member.posts.get().pk])))
+    assert shown.count("Your place on Managing safely") == 1
