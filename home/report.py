@@ -75,7 +75,7 @@ def _figures(group, during, year, user):
     elif number:
         yield number, f"meeting{'' if number == 1 else 's'}"
     if places := _places(group, during).count():
-        yield places, "places attended on courses and events"
+        yield places, f"place{'' if places == 1 else 's'} attended on courses and events"
     followups = Followup.objects.numbers_since(date(year, 9, 1), group=group, until=date(year + 1, 9, 1))
     if followups["actions"]:
         yield followups["done"], f"of {count(followups['actions'], 'action')} done"

@@ -154,3 +154,10 @@ def test_whoever_leaves_passes_on_one_place(cast, going, sign_in):
     name(going, person=cast.member, by=cast.sbm)
     shown = text(sign_in(cast.member).get(reverse("end_post", args=[cast.member.posts.get().pk])))
     assert shown.count("Your place on Managing safely") == 1
+
+
+def test_the_annual_report_counts_one_place(cast, weekly, going, now, sign_in):
+    now.move_to(weekly.ends_at)
+    record_everyone(weekly, by=cast.organiser)
+    report = sign_in(cast.member).get(reverse("report", args=[cast.cluster.slug]))
+    assert (1, "place attended on courses and events") in report.context["figures"]
