@@ -98,7 +98,11 @@ def remind(request, meeting):
         press(
             request,
             lambda: actions.remind_schools(meeting, by=request.user),
-            lambda people: f"We’re reminding {count(people, 'person', 'people')} now, unless we already have today.",
+            lambda people: (
+                f"We’re reminding {count(people, 'person', 'people')} now, unless we already have today."
+                if people
+                else "There’s nobody left to remind."
+            ),
         )
     return redirect(meeting)
 

@@ -174,5 +174,9 @@ def remind_poll(request, poll):
     if request.method == "POST":
         schools = in_number([school for school, _ in Grid(poll).waiting])
         said = f"We’re reminding {schools} now, unless we already have today."
-        press(request, lambda: actions.remind_schools(poll, by=request.user), said)
+        press(
+            request,
+            lambda: actions.remind_schools(poll, by=request.user),
+            lambda people: said if people else "There’s nobody left to remind.",
+        )
     return redirect(poll)

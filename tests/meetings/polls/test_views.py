@@ -336,3 +336,12 @@ def test_a_school_reads_that_another_has_suggested_its_time(cast, poll, sign_in)
     shown = press(client, client.get(page("answer_poll", poll)), date_day=21, date_month=1, date_year=2027, start="9am")
 
     assert "That time has already been suggested or offered" in words(shown)
+
+
+def test_nobody_is_reminded_once_all_have_answered(cast, poll, answer, sign_in):
+    answer(cast.moss_bank, "yes", "no", "no", by=cast.member)
+    answer(cast.ferndale, "yes", "no", "no", by=cast.third)
+    client = sign_in(cast.organiser)
+    assert "nobody left to remind" in text(client.post(page("remind_poll", poll), follow=True))
+    meeting = actions.choose(poll.dates.offered()[0], by=cast.organiser)
+    assert "nobody left to remind" in text(client.post(page("remind", meeting), follow=True))
