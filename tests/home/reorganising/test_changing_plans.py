@@ -173,3 +173,9 @@ def test_a_plan_that_only_waits_for_the_worker_is_still_agreed(cast, sign_in):
     plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
     Reorganisation.objects.update(takes_effect_on=timezone.localdate())
     assert "Everyone has agreed" in text(sign_in(cast.officer).get(plan.get_absolute_url()))
+
+
+def test_another_day_must_be_agreed_again(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    moved = submit(sign_in(cast.officer), "move_reorganisation", plan.pk, takes_effect_on_year=2027)
+    assert "Waiting for Elsewhere to agree" in text(moved)

@@ -320,3 +320,8 @@ def test_the_head_of_two_schools_is_not_asked_once_both_have_answered(cast, fern
         answer(each, **said, by=cast.organiser)
 
     assert not Email.objects.to(cast.organiser).due().exists()
+
+
+def test_help_that_is_not_offered_cannot_be_accepted(cast, offer, sign_in):
+    assert "isn’t offering help" in text(send(sign_in(cast.member), at("accept_help", offer)))
+    assert not HelpOffer.objects.get().accepted_at
