@@ -76,6 +76,8 @@ def form_page(
     button = button or ("Continue" if check else "Save")
     if instead and "instead" in request.POST:
         form, check, (_, act, done) = None, None, instead
+    elif "instead" in request.POST and not (check or refusal):  # that button has gone, and the main one would act
+        return answered_before(request) or _open_afresh(request, HAS_CHANGED)
     form = form or Form(request.POST if request.method == "POST" else None)
     page = {
         "form": None if refusal else form,
@@ -134,9 +136,8 @@ def form_page(
         except _PageChanged as changed:
             (page,), has_changed = changed.args, True
         except ValidationError as error:
-            if instead and "instead" in request.POST:  # the form wasn't read, so it's opened afresh
-                messages.error(request, error.messages[0])
-                return redirect(request.get_full_path())
+            if "instead" in request.POST:
+                return _open_afresh(request, error.messages[0])
             _refuse(form, error)
     elif answered := answered_before(request):
         return answered  # what the first press did is why the second would be refused

@@ -163,3 +163,16 @@ def test_without_a_key_there_are_no_texts(sign_in, reader, send):
 
 def test_a_number_may_have_the_invisible_marks_of_an_iphones_contacts():
     assert MobileForm({"number": "\u202d07700 900123\u202c"}).is_valid()
+
+
+def test_stopping_the_texts_on_a_page_left_open_does_not_save_the_number_again(taken, reader, sign_in):
+    account = sign_in(reader)
+    press(account, account.get(MOBILE), number="07700 900123")
+    first, left_open = account.get(MOBILE), account.get(MOBILE)
+
+    for _ in range(2):
+        assert "You won’t get any more texts." in text(press(account, first, instead="yes"))
+    late = press(account, left_open, instead="yes")
+
+    assert not Mobile.objects.exists()
+    assert "nothing was done" in text(late)
