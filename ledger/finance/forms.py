@@ -48,7 +48,9 @@ class FinanceForm(SharedForm, PayToForm):
             cfr, code, centre = ([part.strip() for part in line.split(",", 2)] + ["", ""])[:3]
             cfr = cfr.capitalize()
             if cfr not in CfrCode.values:
-                raise forms.ValidationError(f"“{cfr}” isn’t a CFR code. Begin each line with one, such as E09")
+                raise forms.ValidationError(
+                    f"“{cfr}” isn’t a CFR code. Begin each line with one and a comma: E09, 4310"
+                )
             if max(len(code), len(centre)) > LONGEST_CODE:
                 raise forms.ValidationError(f"The codes for {cfr} must be {LONGEST_CODE} characters or fewer")
             if cfr in found:

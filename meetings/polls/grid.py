@@ -139,7 +139,7 @@ class Grid:
         if not self.best or not self.best.suits[0]:
             return ""
         if self.best.no or self.best.maybe:
-            return f"{self.best.date.day} suits most: {self.best.summary}"
+            return f"{self.best.date.day} suits best: {self.best.summary}"
         return f"{self.best.date.day} suits {'them all' if self.all_answered else 'everyone who has answered'}"
 
 

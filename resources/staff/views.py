@@ -157,7 +157,7 @@ def ask_to_share(request, shared):
         request,
         None,
         lambda _: actions.ask(shared, by=request.user),
-        title=f"Ask {count(len(schools), 'school')} to agree",
+        title=f"Ask {count(len(schools), 'school') if schools else 'the schools'} to agree",
         rows=[("Schools", "\n".join(map(str, schools)))],
         warnings=[
             *members.not_signed_up(leaders),
