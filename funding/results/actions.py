@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
-from common import constraints, dates
+from common import constraints, dates, ordering
 from funding.models import Disagreement, FundingRequest
 from funding.panel.seats import OWN_SCHOOL, why_not_answered_by
 from funding.results import emails
@@ -79,7 +79,7 @@ def answer(disagreement, *, text, is_decided_again, by):
     constraints.save(disagreement)
     if is_decided_again:
         if request.round:
-            request.round = request.budget.rounds.open().first()
+            request.round, request.position = request.budget.rounds.open().first(), ordering.LAST
             if request.round is None:
                 raise ValidationError("There’s no panel planned that could reconsider it. Plan one first.")
         request.outcome, request.decided_at, request.decided_by = "", None, None

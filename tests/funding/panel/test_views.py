@@ -271,3 +271,17 @@ def test_sending_back_what_is_decided_again_announces_no_award(money, cast, sign
     done = submit(sign_in(cast.organiser), "funding:decide", asks.pk, outcome="back", reason="How many hours?")
 
     assert "Saved. Moss Bank will get an email." in text(done)
+
+
+def test_what_is_decided_again_takes_no_place_from_the_order_of_its_first_panel(money, cast):
+    again = money.award(money.request(), outcome="no", by=cast.organiser)
+    panel.move_up([money.request() for _ in range(2)][1])
+    later = money.budget.rounds.create(closes_on="2027-03-01", panel_on="2027-03-08")
+    money.budget.rounds.exclude(pk=later.pk).update(closes_on="2026-11-20")
+    second, first = money.request(), money.request()
+    panel.move_up(first)
+
+    results.disagree(again, text="We need it", by=cast.member)
+    results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=cast.of_cluster.chair)
+
+    assert list(later.requests.for_listing()) == [first, second, again]
