@@ -161,3 +161,11 @@ def test_the_annual_report_counts_one_place(cast, weekly, going, now, sign_in):
     record_everyone(weekly, by=cast.organiser)
     report = sign_in(cast.member).get(reverse("report", args=[cast.cluster.slug]))
     assert (1, "place attended on courses and events") in report.context["figures"]
+
+
+def test_whoever_leaves_passes_on_places_on_two_courses_of_one_title(cast, going, opened, on, sign_in):
+    (other,) = places.reserve(opened(on(15)), cast.moss_bank, number=1, by=cast.sbm)
+    for place in going, other:
+        name(place, person=cast.member, by=cast.sbm)
+    shown = text(sign_in(cast.member).get(reverse("end_post", args=[cast.member.posts.get().pk])))
+    assert shown.count("Your place on Managing safely") == 2
