@@ -6,7 +6,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from clusters.forms import LEAVE_OUT
-from clusters.lists.forms import ListForm
+from clusters.lists.forms import ListForm, list_says
 from clusters.models import Post
 from clusters.people.forms import NameField
 from clusters.permissions.table import SOLE, Job, job_name
@@ -45,13 +45,13 @@ class InvitationsForm(ListForm):
         except ValidationError as error:
             self.fields[f"name-{person.number}"] = NameField(
                 label=f"What is the name of {person.email or 'this person'}?",
-                help_text=f"Your list says “{person.name}”. {error.messages[0]}",
+                help_text=f"{list_says(person.name)}. {error.messages[0]}",
                 error_messages={"required": f"Enter a name in place of “{person.name}”, or delete that row"},
             )
         if not person.job:
             self.fields[f"job-{person.number}"] = forms.ChoiceField(
                 label=f"What is {person.called}’s role?",
-                help_text=f"Your list says “{person.said['job'][:100]}”",
+                help_text=list_says(person.said["job"]),
                 choices=[("", "Choose a role"), *self._jobs, (LEAVE_OUT, "Leave them out")],
                 error_messages={"required": f"Choose {person.called}’s role, or leave them out"},
             )
@@ -59,7 +59,7 @@ class InvitationsForm(ListForm):
             self.fields[f"email-{person.number}"] = EmailField(
                 label=f"What is {person.called}’s email address?",
                 required=False,
-                help_text=f"Your list says “{person.email}”. Leave it empty to leave them out",
+                help_text=f"{list_says(person.email)}. Leave it empty to leave them out",
             )
 
     def others_accounts(self):

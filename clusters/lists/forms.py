@@ -105,7 +105,7 @@ class ListForm(forms.Form):
             choices = [(str(each.pk), Choice(str(each), each.postcode)) for each in line.candidates]
             self.fields[f"school-{person.number}"] = forms.ChoiceField(
                 label=f"Which school is {person.called} at?",
-                help_text=f"Your list says “{line.text[:100]}”. {line.problem}",
+                help_text=f"{list_says(line.text)}. {line.problem}",
                 choices=[*choices, (LEAVE_OUT, "Leave them out")],
                 widget=forms.RadioSelect,
                 error_messages={"required": f"Choose {person.called}’s school, or leave them out"},
@@ -153,3 +153,8 @@ def _rows(data, files):
         data["text"] = "\n".join(lines)
     rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(cell.strip() for cell in row)]
     return data, rows
+
+
+def list_says(text):
+    """How the hint of a question quotes a cell of the list."""
+    return f"Your list says “{text[:100]}”" if text else "Your list doesn’t say"

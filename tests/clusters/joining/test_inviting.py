@@ -83,6 +83,7 @@ def test_a_question_about_a_file_keeps_its_rows(cast, schools, page, sign_in):
     asked = text(press(client, client.get(page), file=file))
 
     assert "What is L. Baxter’s email address?" in asked
+    assert "Your list doesn’t say. Leave it empty" in asked
     assert "Choose the file again" not in asked
 
 
