@@ -155,7 +155,7 @@ def form_page(
 
 
 def _open_afresh(request, warning):
-    """Say why the second button did nothing. It doesn't read the form, which can't be shown as it was sent."""
+    """Say why the second button did nothing, and open the page again: that button doesn't read the form."""
     messages.warning(request, warning)
     return redirect(request.get_full_path())
 

@@ -31,8 +31,8 @@ FOR_READERS = {
     SharedPerson: ({"rate_pence", "rate_unit", "vat_percent"}, "pk", SharedPerson, Permission.STAFF_ANSWER),
     View: ({"item"}, "item__meeting", Meeting, Permission.MEETING_VIEW),
 }
-"""{model: (columns, path to a row, its model, permission on it)}: what others write and can still change, so only its
-readers get it."""
+"""{model: (columns, path to a related row, its model, permission)}. Others fill in these columns, so the person gets
+them only while they have that permission on the related row."""
 WRITTEN = (models.CharField, models.TextField, models.JSONField, models.FileField, models.GeneratedField, ArrayField)
 
 

@@ -55,7 +55,7 @@ class Search:
         self.groups, self.may_open = _open_to(user)
         subject = _subject_of(typed)
         self._find(subject, only, show)
-        if not self.numbers and subject != typed:  # of "When did we agree the minutes?" only "the" is left
+        if not self.numbers and subject != typed:  # "When did we agree the minutes?" has no other subject
             self._find(typed, only, show)
         if self.numbers:
             return

@@ -208,4 +208,5 @@ def test_the_partner_of_another_council_that_was_chosen_is_invited_though_the_ow
 def test_a_governor_group_offers_to_invite_representatives_only_of_schools(cast, sign_in):
     membership = factories.membership(cast.governors, cast.college)
     shown = text(sign_in(cast.officer).get(cast.governors.get_absolute_url()))
+    assert "Invite representatives" in shown
     assert reverse("clusters:invite_representatives", args=[membership.pk]) not in shown

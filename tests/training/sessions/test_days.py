@@ -150,12 +150,6 @@ def test_one_stretch_of_several_days_reads_as_days_in_the_form(cast, session, si
     assert "15 January 2027</textarea>" in page
 
 
-def test_whoever_leaves_passes_on_one_place(cast, going, sign_in):
-    name(going, person=cast.member, by=cast.sbm)
-    shown = text(sign_in(cast.member).get(reverse("end_post", args=[cast.member.posts.get().pk])))
-    assert shown.count("Your place on Managing safely") == 1
-
-
 def test_the_annual_report_counts_one_place(cast, weekly, going, now, sign_in):
     now.move_to(weekly.ends_at)
     record_everyone(weekly, by=cast.organiser)
@@ -163,7 +157,7 @@ def test_the_annual_report_counts_one_place(cast, weekly, going, now, sign_in):
     assert (1, "place attended on courses and events") in report.context["figures"]
 
 
-def test_whoever_leaves_passes_on_places_on_two_courses_of_one_title(cast, going, opened, on, sign_in):
+def test_whoever_leaves_passes_on_each_place_once_whatever_its_days_and_title(cast, going, opened, on, sign_in):
     (other,) = places.reserve(opened(on(15)), cast.moss_bank, number=1, by=cast.sbm)
     for place in going, other:
         name(place, person=cast.member, by=cast.sbm)
