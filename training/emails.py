@@ -97,7 +97,8 @@ def cancelled(course, *, by):
     """The schools with places or waiting, those who run the course, and the people who were to come."""
     places = course.places.not_cancelled().for_listing()
     to = [*_who_books_for(places), *_not_invited(course, places), *course.organisers()]
-    if course.group.is_closed and course.commissioned_by in members.budget_holders(members.schools_in([course.group])):
+    group = course.group
+    if group.is_closed and course.commissioned_by in members.budget_holders(members.member_schools(group)):
         to.append(course.commissioned_by)  # they no longer run it, but may have booked the trainer
     _send("cancelled", course, to, by=by, attachments=_notes(course, places, why=course.cancel_reason))
     cancelled_since_shared(course, by=by)

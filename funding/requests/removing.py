@@ -16,7 +16,7 @@ def remove(text, *, group, by):
     how many places it stood, apart from drafts: only their school may know what they say."""
     requests = FundingRequest.objects.filter(budget__group=group)
     requests.filter(~Q(not_names=[])).update(not_names=[])
-    sent = list(requests.sent().values_list("pk", flat=True))  # so that one that is sent meanwhile isn't missed
+    sent = list(requests.sent().values_list("pk", flat=True))  # read once: a draft may be sent meanwhile
     number = _remove_from(requests.filter(pk__in=sent), text)
     _remove_from(requests.exclude(pk__in=sent), text)
     outbox.replace(text, INSTEAD, pattern_of=pattern_of, about=requests)

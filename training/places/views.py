@@ -61,12 +61,14 @@ def reserve(request, course):
 
 def _terms_shown(request, course):
     """The `shows` of a page that offers a place or the waiting list. Whoever asked to wait is asked again if a place
-    has come free: they wouldn't have the days to turn it down. Whoever asked for a place may still end up waiting."""
-    with_room, when_full = course.price_and_terms, f"{course.price_and_terms} full"
-    seen = request.POST.get("shown")
-    if course.left:
-        return with_room, CAME_FREE if seen == when_full else NEW_TERMS
-    return with_room if seen == with_room else when_full, NEW_TERMS
+    has come free: they would have no time to turn it down. Whoever asked for a place may still end up waiting."""
+    terms, seen = course.price_and_terms, request.POST.get("shown")
+    when_full = f"{terms} full"
+    if course.left and seen == when_full:
+        return terms, CAME_FREE
+    if course.left or seen == terms:
+        return terms, NEW_TERMS
+    return when_full, NEW_TERMS
 
 
 def _what_came_of_it(school, places):

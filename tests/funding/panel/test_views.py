@@ -273,7 +273,7 @@ def test_sending_back_what_is_decided_again_announces_no_award(money, cast, sign
     assert "Saved. Moss Bank will get an email." in text(done)
 
 
-def test_what_is_decided_again_takes_no_place_from_the_order_of_its_first_panel(money, cast):
+def test_a_reconsidered_request_comes_last_at_its_next_panel(money, cast):
     again = money.award(money.request(), outcome="no", by=cast.organiser)
     panel.move_up([money.request() for _ in range(2)][1])
     later = money.budget.rounds.create(closes_on="2027-03-01", panel_on="2027-03-08")
