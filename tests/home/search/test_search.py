@@ -237,6 +237,13 @@ def test_a_question_finds_the_decision_although_the_minutes_have_its_very_words(
     assert Search(cast.member, typed).meant == ""
 
 
+def test_the_subject_of_a_question_is_searched_once(cast, django_assert_max_num_queries):
+    with django_assert_max_num_queries(12) as asked:
+        Search(cast.member, "What did we agree about spelling?")
+
+    assert len({query["sql"] for query in asked}) == len(asked)
+
+
 def test_a_question_without_another_subject_is_searched_as_it_was_typed(cast):
     meeting_about(cast.cluster, cast.organiser, cast.brook_lane, "spelling")
     Decision.objects.update(text="The minutes were agreed.")
