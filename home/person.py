@@ -78,7 +78,7 @@ def _member(user, areas):
             name: next((group for group in groups if user.has_perm(permission, group)), None)
             for name, permission in STARTS.items()
         },
-        "change_of_term": _weeks_ahead(user).next_change,
+        "change_of_term": _weeks_ahead(user).next_change(_schools_with_terms(user)),
         "decisions": decisions[:DECISIONS],
         "groups": groups[:GROUPS],
         "has_more_groups": len(groups) > GROUPS,
@@ -115,10 +115,13 @@ def still_on(days, school, user):
 
 
 def _weeks_ahead(user, diary=()):
-    places = members.schools_of(user)
-    schools = [each for each in places if not each.is_partner]  # someone at a college meets schools too
+    places = members.schools_of(user)  # someone at a college meets schools too
     authorities = {*roles_of(user).authority, *(each.authority_id for each in places)}
-    return month.ahead(diary, schools=schools, authorities=authorities)
+    return month.ahead(diary, schools=_schools_with_terms(user), authorities=authorities)
+
+
+def _schools_with_terms(user):
+    return [each for each in members.schools_of(user) if not each.is_partner]
 
 
 def greeting(user):

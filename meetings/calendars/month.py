@@ -9,6 +9,7 @@ from django.utils.functional import cached_property
 
 from common.dates import day_in, in_london, midnight, near_day
 from common.school_days import next_weekday, weekdays
+from common.wording import listed
 from meetings.models import Meeting
 from meetings.terms import closures
 
@@ -63,15 +64,18 @@ class Month:
                 days, month = [*days, day], day.month
         return days
 
-    @property
-    def next_change(self):
-        """ "Term ends tomorrow" or "Term starts on Tuesday", a few days before, and in the holidays when they end; else
-        empty."""
-        today = timezone.localdate()
+    def next_change(self, schools):
+        """ "Term ends tomorrow" or "Term starts on Tuesday, except at Moss Bank", a few days before, and in the
+        holidays when they end; else empty. `schools` are those that the month was made for."""
         day = next((day for week in self.weeks for day in week.days if day.note and not day.is_past), None)
-        if day and (days := (day.on - today).days) < 5:
-            return f"{day.note.capitalize()} {['today', 'tomorrow', *[f'on {day.on:%A}'] * 3][days]}"
-        return f"Term starts on {near_day(day.on)}" if day and day.note == "term starts" else ""
+        if day and (days := (day.on - timezone.localdate()).days) < 5:
+            when = {0: "today", 1: "tomorrow"}.get(days, f"on {day.on:%A}")
+        elif day and day.note == "term starts":
+            when = f"on {near_day(day.on)}"
+        else:
+            return ""
+        closed = [school.short_name for school in schools if school.pk in day.closed]
+        return f"{day.note.capitalize()} {when}" + (f", except at {listed(closed)}" if closed else "")
 
     @property
     def weekdays(self):

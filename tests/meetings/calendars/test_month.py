@@ -10,6 +10,8 @@ from meetings.models import Meeting
 from meetings.terms import actions as terms_actions
 from meetings.terms import closures
 from meetings.terms.reading import TermDates
+from tests import factories
+from tests.pages import words
 
 DATES = "2 November to 18 December 2026\n4 January to 12 February 2027\n22 February to 25 March 2027"
 
@@ -74,7 +76,7 @@ def test_the_weeks_ahead_say_when_term_ends_and_starts(cast, terms, now, day, ch
 
     ahead = month.ahead([], schools=[cast.moss_bank])
 
-    assert ahead.next_change == change
+    assert ahead.next_change([cast.moss_bank]) == change
     assert ahead == month.ahead([], schools=[], authorities=[cast.ashworth.pk])
 
 
@@ -88,4 +90,12 @@ def test_a_closed_day_in_the_holidays_does_not_end_a_term(cast, terms, now):
     now.move_to(datetime(2026, 12, 31, 9, tzinfo=UTC))
     cast.moss_bank.closed_days.create(day="2026-12-31", reason="site closed")
 
-    assert month.ahead([], schools=[cast.moss_bank]).next_change == "Term starts on Monday"
+    assert month.ahead([], schools=[cast.moss_bank]).next_change([cast.moss_bank]) == "Term starts on Monday"
+
+
+def test_someone_at_two_schools_reads_where_term_starts_later(cast, terms, now, sign_in):
+    factories.post(cast.organiser, cast.moss_bank, "sbm")
+    cast.brook_lane.closed_days.create(day="2027-01-04", reason="INSET day")
+    now.move_to(datetime(2026, 12, 31, 9, tzinfo=UTC))
+
+    assert "Term starts on Monday, except at Brook Lane." in words(sign_in(cast.organiser).get("/"))
