@@ -68,7 +68,7 @@ def _to_issue(user):
         yield ToDo(text, str(invoice.group), "See who", url, invoice.answer_by, invoice.group)
     for invoice in agreed[:AT_MOST]:
         text, url = f"{invoice}: issue the recharges", reverse("ledger:issue", args=[invoice.pk])
-        yield ToDo(text, str(invoice.group), "Check", url, invoice.answer_by, invoice.group)
+        yield ToDo(text, str(invoice.group), "Issue", url, invoice.answer_by, invoice.group)
 
 
 def _to_pay(user):

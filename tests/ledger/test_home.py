@@ -43,6 +43,7 @@ def test_those_who_issue_the_recharges_answer_questions_first(seven):
     agree(share, by=seven.heads[1])
 
     assert waiting(seven.organiser) == [("IOSH Managing Safely: issue the recharges", "East cluster")]
+    assert home.waiting_for(seven.organiser)[0].button == "Issue"
 
 
 def test_nobody_answers_the_question_of_their_own_school(seven):

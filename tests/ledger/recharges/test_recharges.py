@@ -443,3 +443,13 @@ def test_members_of_a_closed_group_hear_of_new_bank_details_before_its_last_fee(
 
     assert "Sort code 12-34-56" in on_paper(actions.issue(fee, by=seven.organiser).recharges.first())
     assert "East cluster has changed how you pay it" in [each.subject for each in emails_to(seven.heads[1])]
+
+
+def test_a_recharge_says_who_owes_whom_until_nothing_is_left(seven, sign_in):
+    invoice = seven.issued()
+    client, url = sign_in(seven.heads[1]), invoice.recharges.get(debtor_school=seven.schools[1]).get_absolute_url()
+    assert "School 102 owes School 101" in words(client.get(url))
+
+    actions.cancel(invoice, reason="Entered twice", by=seven.organiser)
+
+    assert "School 102 to School 101" in words(client.get(url))
