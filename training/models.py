@@ -354,10 +354,19 @@ class Course(models.Model):
     @property
     def terms_of_cancelling(self):
         """What happens if a place that is reserved today is cancelled."""
+        is_late = timezone.localdate() > self.free_until
+        if not self.net_pence:
+            when = "even if you cancel" if is_late else f"for a place cancelled after {dates.day(self.free_until)}"
+            return f"No cost is expected. If there is one, your school pays {when}, unless another takes the place"
         pays = "your school pays, unless another school takes the place"
-        if timezone.localdate() > self.free_until:
+        if is_late:
             return f"It’s too late to cancel for free: {pays}"
         return f"You can cancel for free until {dates.day(self.free_until)}. After that {pays}"
+
+    @property
+    def only_if_it_costs(self):
+        """Ends a sentence about who pays. A free course can still get a price or a shared invoice."""
+        return "" if self.net_pence else ", but only if the course turns out to have a cost"
 
     @property
     def why_closed(self):

@@ -67,7 +67,7 @@ def cancelled(before, what, *, still_pays, is_taken, by):
     to = members.budget_holders([school])
     if before.is_held and not is_taken:
         to = [*to, *course.organisers()]
-    pays = ", and still pays for it until another school takes it" if still_pays else ""
+    pays = f", and still pays for it until another school takes it{course.only_if_it_costs}" if still_pays else ""
     outbox.tell(f"{school} {what}{pays}", to=to, about=course, by=by)
     if course.confirmed_at:
         uninvite(before, why="your school cancelled the place" if by else f"{school} has closed", by=by)
@@ -76,6 +76,7 @@ def cancelled(before, what, *, still_pays, is_taken, by):
 def pays_again(place):
     """The leaders of the school that cancelled `place` too late, in their summary."""
     line = f"The place that {place.school} cancelled was turned down, so it pays for it until another school takes it"
+    line += place.course.only_if_it_costs
     outbox.tell(line, to=members.budget_holders([place.school]), about=place.course, must_act=True)
 
 

@@ -170,18 +170,22 @@ def cancel(request, place):
     """Cancel a place or leave the waiting list, once one has seen what follows."""
     title = "Leave the waiting list" if place.is_waiting else "Cancel the place"
     pays = f"{place.school.short_name} pays" if place.school else "You pay"
+    only_if = place.course.only_if_it_costs
+    still_pays = f"{pays} for it until another school takes it{only_if}."
     if place.is_waiting:
         follows = "You’ll lose your place in the queue"
     elif invoice_of(place.course):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
     elif place.course.queue().exists():
-        follows = "The first school on the waiting list gets it and pays for it"
+        follows = "The first school on the waiting list gets it" + (
+            " and pays for it" if place.course.net_pence else ""
+        )
         if not place.is_free_to_cancel:
-            follows += f". {pays} if everyone on the list turns it down"
+            follows += f". {pays} if everyone on the list turns it down{only_if}"
     elif place.is_free_to_cancel:
         follows = f"It costs nothing until {dates.day(place.free_until)}"
     else:
-        follows = f"{pays} for it until another school takes it. Someone else can go instead"
+        follows = f"{still_pays} Someone else can go instead"
     done = "You’re no longer on the waiting list." if place.is_waiting else "The place is cancelled."
     return form_page(
         request,
@@ -193,6 +197,6 @@ def cancel(request, place):
         button=title,
         stops=True,
         refusal=place.why_closed,
-        done=lambda place: f"{done} {pays} for it until another school takes it." if place.still_pays else done,
+        done=lambda place: f"{done} {still_pays}" if place.still_pays else done,
         back=place.course,
     )

@@ -338,3 +338,18 @@ def test_a_school_joins_the_waiting_list_if_others_were_quicker(cast, course, re
     press(client, old, number=1)
 
     assert numbers(course) == (3, 1)
+
+
+def test_cancelling_a_free_course_late_costs_only_if_it_gets_a_cost(cast, opened, on, sign_in, now, news_to):
+    course = opened(on(), net_pence=0, vat_pence=0)
+    (place,) = actions.reserve(course, cast.moss_bank, by=cast.sbm)
+    assert "If there is one, your school pays for a place cancelled after Friday 11" in course.terms_of_cancelling
+    now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
+    client = sign_in(cast.sbm)
+
+    asked = client.get(page("cancel_place", place))
+    done = press(client, asked)
+
+    assert "No cost is expected. If there is one, your school pays even if you cancel" in words(done)
+    for said in words(asked), words(done), news_to(cast.member)[-1]:
+        assert "takes it, but only if the course turns out to have a cost" in said
