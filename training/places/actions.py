@@ -24,20 +24,24 @@ from training.places.models import Place, last_day_to_cancel
 from training.places.schools import school_that_sends, schools_that_send
 
 HAS_BEGUN = "Every session of this course has begun, so no more places can be reserved."
+CAME_FREE = "A place has just come free, so you haven’t joined the waiting list. You can take the place now."
 WAITS = "The school is on the waiting list. You can name someone once it has the place."
 
 
 @transaction.atomic
-def reserve(course, school, *, number=1, session=None, by):
+def reserve(course, school, *, number=1, session=None, only_waits=False, by):
     """Reserve `number` places on `course` for `school`, as many as are left; for the others it joins the waiting list.
     Return the new places, those that it has first.
 
     They go into `session`; without one into the only session there is, or into none yet. Raises ValidationError for a
-    school from outside the group, more places than a school may have, and a session without so much room.
+    school from outside the group, more places than a school may have, and a session without so much room. Also
+    if it `only_waits` and a place has come free: it would have no time to turn that down.
     """
     course = Course.objects.locked(course)
     _refuse_unless_reservable(course, school, number)
     now, held = timezone.now(), min(number, _left(course))
+    if held and only_waits:
+        raise ValidationError(CAME_FREE)
     session = _with_room(session, held) if session and held else _only_session(course, held)
     places = [Place(course=course, school=school, asked_at=now, asked_by=by) for _ in range(number)]
     for place in places[:held]:
@@ -55,7 +59,7 @@ def reserve(course, school, *, number=1, session=None, by):
 
 
 @transaction.atomic
-def take(course, *, by):
+def take(course, *, only_waits=False, by):
     """Reserve a place on `course` for `by`, who sits in its group for a school; return it. A second press does nothing.
 
     Whoever waited and has a place now takes it by asking again. Raises ValidationError as `reserve` and `name` do.
@@ -63,7 +67,7 @@ def take(course, *, by):
     course = Course.objects.locked(course)
     place = course.places.not_cancelled().asked_for_themselves(by, schools_that_send(by, course)).first()
     if place is None:
-        place = reserve(course, school_that_sends(by, course), by=by)[0]
+        place = reserve(course, school_that_sends(by, course), only_waits=only_waits, by=by)[0]
     if place.is_waiting or place.person == by:
         return place
     place.person = by

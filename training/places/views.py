@@ -15,7 +15,6 @@ from training.places.models import Place
 from training.places.schools import own_schools, school_that_sends, schools_of
 
 NEW_TERMS = "The course’s price, numbers or dates have just changed. Please check that first."
-CAME_FREE = "A place has just come free, so you haven’t joined the waiting list. You can take the place now."
 BEING_PREPARED = "This course is being prepared. You can reserve places once it is open."
 
 
@@ -42,7 +41,9 @@ def reserve(request, course):
     return form_page(
         request,
         ReserveForm(request.POST or None, course=course, allowed=row.allowed),
-        lambda form: actions.reserve(course, row.school, **form.cleaned_data, by=request.user),
+        lambda form: actions.reserve(
+            course, row.school, **form.cleaned_data, only_waits=not course.left, by=request.user
+        ),
         title="Reserve places",
         lead=f"For {row.school}. You can say who’s going later.",
         about="training/_numbers.html",
@@ -65,7 +66,7 @@ def _terms_shown(request, course):
     terms, seen = course.price_and_terms, request.POST.get("shown")
     when_full = f"{terms} full"
     if course.left and seen == when_full:
-        return terms, CAME_FREE
+        return terms, actions.CAME_FREE
     if course.left or seen == terms:
         return terms, NEW_TERMS
     return when_full, NEW_TERMS
@@ -131,7 +132,7 @@ def take(request, course):
     return form_page(
         request,
         None,
-        lambda _: actions.take(course, by=request.user),
+        lambda _: actions.take(course, only_waits=not course.left, by=request.user),
         title=f"Book your place on {course}",
         about="training/_numbers.html",
         happens=[

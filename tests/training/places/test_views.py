@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 import time_machine
+from django.db import connection
 from django.urls import reverse
 
 from clusters.permissions.table import Job
@@ -353,3 +354,21 @@ def test_cancelling_a_free_course_late_costs_only_if_it_gets_a_cost(cast, opened
     assert "No cost is expected. If there is one, your school pays even if you cancel" in words(done)
     for said in words(asked), words(done), news_to(cast.member)[-1]:
         assert "takes it, but only if the course turns out to have a cost" in said
+
+
+@pytest.mark.parametrize(("view", "who"), [("reserve", "sbm"), ("take", "governor")])
+def test_joining_the_waiting_list_takes_no_place_that_comes_free_at_that_moment(cast, opened, on, sign_in, view, who):
+    course = opened(on(), group=cast.governors if view == "take" else cast.cluster, by=cast.officer, maximum=2)
+    place, _ = actions.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    client, to_cancel = sign_in(getattr(cast, who)), [place]
+
+    def cancel_before_the_lock(execute, sql, *args):
+        if to_cancel and "training_course" in sql and "UPDATE" in sql:
+            actions.cancel(to_cancel.pop(), by=cast.organiser)
+        return execute(sql, *args)
+
+    with connection.execute_wrapper(cancel_before_the_lock):
+        again = press(client, client.get(page(view, course)), number=1)
+
+    assert not course.places.of_school(cast.moss_bank).exists()
+    assert "A place has just come free" in words(again)
