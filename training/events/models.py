@@ -20,7 +20,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Permission, job_name
 from clusters.schools.models import school_names
 from common import dates
-from common.wording import listed, lower_first
+from common.wording import count, listed, lower_first
 
 
 class EventQuerySet(ScopedQuerySet):
@@ -231,7 +231,7 @@ class ProgrammeItem(models.Model):
     @property
     def line(self):
         """As it is typed."""
-        places = f" ({self.capacity} places)" if self.capacity else ""
+        places = f" ({count(self.capacity, 'place')})" if self.capacity else ""
         return f"{dates.clock(self.at)} {', '.join(filter(None, [self.title, self.detail]))}{places}"
 
     @property

@@ -372,3 +372,9 @@ def test_joining_the_waiting_list_takes_no_place_that_comes_free_at_that_moment(
 
     assert not course.places.of_school(cast.moss_bank).exists()
     assert "A place has just come free" in words(again)
+
+
+def test_a_course_for_one_person_has_1_place(cast, opened, on, sign_in):
+    course = opened(on(), minimum=1, maximum=1, places_per_school=1)
+
+    assert "0 of 1 place taken" in words(sign_in(cast.sbm).get(course.get_absolute_url()))
