@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from common import constraints
+from common import constraints, ordering
 from funding.models import CostLine, FundingRequest, Question
 from funding.requests import emails
 from outbox import actions as outbox
@@ -126,9 +126,9 @@ def _choose_round(request, *, is_urgent):
     if request.pk and request.instalments.exists():
         is_urgent = request.from_reserve
     if is_urgent:
-        request.round = None
+        request.round, request.position = None, ordering.LAST
     elif request.sent_at is None or request.round is None:
-        request.round = request.budget.rounds.open().first()
+        request.round, request.position = request.budget.rounds.open().first(), ordering.LAST
         if request.round is None:
             raise ValidationError("No panel is planned yet. Save this for later, and ask the group’s organiser.")
     request.sent_at = request.sent_at or timezone.now()

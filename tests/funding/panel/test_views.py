@@ -10,6 +10,7 @@ from funding.panel import actions as panel
 from funding.panel.actions import vote
 from funding.panel.forms import PanelForm
 from funding.payments.actions import move, pay
+from funding.requests.actions import save, send_back
 from funding.results import actions as results
 from tests import factories
 from tests.leaving import person_leaves
@@ -285,3 +286,13 @@ def test_a_reconsidered_request_comes_last_at_its_next_panel(money, cast):
     results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=cast.of_cluster.chair)
 
     assert list(later.requests.for_listing()) == [first, second, again]
+
+
+def test_a_request_that_was_sent_back_comes_last_when_it_is_sent_again(money, cast):
+    other, again = money.request(), money.request()
+    panel.move_up(again)
+    again = send_back(again, question="How many hours?", by=cast.organiser)
+
+    save(again, lines=list(again.lines.all()), sends=True, by=cast.member)
+
+    assert list(other.round.requests.for_listing()) == [other, again]
