@@ -59,6 +59,8 @@ def reorganisation(request, plan):
         refusal = "Add the first council next."
     elif not refusal and (ended := [part.authority for part in division.moving if part.authority.ended_on]):
         refusal = f"{ended[0]} no longer exists. Leave it out, and choose another council."
+    elif not refusal and plan.has_come and not plan.asked_at:
+        refusal = "The councils weren’t asked in time. Choose another day."
     elif not refusal and plan.has_come and waiting:
         refusal = "Not everyone agreed in time. Choose another day."
     elif not refusal and plan.asked_at and waiting:

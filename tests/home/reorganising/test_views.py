@@ -211,3 +211,12 @@ def test_a_filtered_list_of_schools_gets_a_warning(county, officer, plan):
 
     assert "hidden or filtered rows" in text(warned)
     assert "3 schools" in text(press(officer, warned))
+
+
+def test_a_plan_whose_day_has_come_says_whether_the_councils_were_asked(officer, plan):
+    press(officer, add(officer, **new_council("East Wood", "991", areas=EAST)))
+    url = Reorganisation.objects.get().get_absolute_url()
+
+    for asked_at, said in (None, "The councils weren’t asked in time"), (timezone.now(), "Not everyone agreed in time"):
+        Reorganisation.objects.update(takes_effect_on=timezone.localdate(), asked_at=asked_at)
+        assert said in text(officer.get(url))
