@@ -184,9 +184,11 @@ def ask(invoice, *, by, answer_by=None):
     earliest = asking.earliest_answer_day(invoice)
     if answer_by and answer_by < earliest:
         raise ValidationError(f"Schools have at least 10 school days to answer. Choose {dates.day(earliest)} or later.")
-    recharges = new_recharges(invoice)
-    _refuse(asking.who_cannot_agree(invoice.shares.by_member(), recharges))
+    shares = list(invoice.shares.by_member())
+    recharges = new_recharges(invoice, shares)
+    _refuse(asking.who_cannot_agree(shares, recharges))
     promise(invoice)
+    asking.keep_what_is_asked(shares, recharges)
     invoice.asked_at, invoice.answer_by = timezone.now(), answer_by or earliest
     invoice.save(update_fields=["asked_at", "answer_by"])
     others = asking.agree_own(invoice.shares.needing_agreement().by_member(), by=by)
@@ -216,6 +218,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     with_silence(shares)
     _refuse(why_not_issued(invoice, shares))
     _refuse(asking.who_cannot_agree(shares, recharges, but=[share.school for share in shares if share.answer]))
+    _refuse(why_ask_again(invoice, shares, recharges))
     _refuse(why_not_alone(invoice, shares, recharges, by=by))
     outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url())
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
@@ -253,6 +256,17 @@ def why_not_issued(invoice, shares):
     if closed := [share.school for share in missing if is_deserted(share.school)]:
         return f"{closed[0]} has closed, so nobody there can agree. Change the shared invoice, and leave it out."
     return f"Wait until {wording.listed(str(share.school) for share in missing)} agreed."
+
+
+def why_ask_again(invoice, shares, recharges):
+    """Why schools must be asked again before `recharges` are issued; empty if they needn't be."""
+    schools = [str(school) for school in asking.who_pays_more_than_asked(shares, recharges)]
+    if not schools:
+        return ""
+    why = f"{wording.listed(schools)} would now pay VAT, because a school’s council or type has changed."
+    if invoice.corrects_id:
+        return f"{why} Withdraw this correction, then make it again."
+    return f"{why} To ask again, go back, choose “Change the invoice” and save it as it is."
 
 
 def why_not_alone(invoice, shares, recharges, *, by):

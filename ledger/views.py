@@ -299,7 +299,8 @@ def issue(request, invoice):
     refusal, lead, recharges = actions.why_not_issued(invoice, shares), "", []
     if not refusal:
         recharges, lead = new_recharges(invoice, shares), "Every school has agreed."
-        refusal = actions.why_not_alone(invoice, shares, recharges, by=request.user)
+        refusal = actions.why_ask_again(invoice, shares, recharges)
+        refusal = refusal or actions.why_not_alone(invoice, shares, recharges, by=request.user)
         if silent := [str(share.school) for share in shares if share.needs_agreement and not share.answer]:
             day = dates.day(invoice.answer_by)
             lead = f"{listed(silent)} didn’t answer by {day}, which counts as agreement."

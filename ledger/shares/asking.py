@@ -12,7 +12,7 @@ from common import wording
 from common.money import pounds
 from ledger import emails
 from ledger.funds.models import Fund
-from ledger.models import Agreement
+from ledger.models import Agreement, Share
 from ledger.parties import speaks_for, works_at
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.emails import no_longer_agreed
@@ -67,6 +67,23 @@ def send_question(invoice, only, recharges, **how):
     emails.asked(invoice, shares, recharges, only=only, **how)
 
 
+def keep_what_is_asked(shares, recharges):
+    """Save what the school of each of `shares` would pay by `recharges`."""
+    for share in shares:
+        share.asked_pence = _to_pay(share, recharges)
+    Share.objects.bulk_update(shares, ["asked_pence"])
+
+
+def who_pays_more_than_asked(shares, recharges):
+    """A journal becomes an invoice with VAT if either school changes council, though the shares stay the same."""
+    asked = [share for share in shares if share.asked_pence is not None]
+    return [share.school for share in asked if _to_pay(share, recharges) > share.asked_pence]
+
+
+def _to_pay(share, recharges):
+    return sum(abs(each.payable_pence) for each in recharges if each.payer == share.school)
+
+
 def to_ask_again(shares, recharges, before, recharges_before, *, by):
     """Those of the new `shares` and `recharges` that cost their school more than those before, or make it pay more to
     someone. All of them if a fund would pay anyone more, or get less from a school of `by`: that is their money too."""
@@ -79,6 +96,7 @@ def to_ask_again(shares, recharges, before, recharges_before, *, by):
     is_for_all = is_let_off or any(isinstance(payer, Fund) for payer in more)
     more |= {share.school for share in shares if share.gross_pence > gross.get(share.school, 0)}
     more |= {share.school for share in shares if cost_of(share) > cost.get(share.school, 0)}  # less VAT to reclaim
+    more.update(who_pays_more_than_asked(before, recharges))
     return [share for share in shares if share.needs_agreement and (is_for_all or share.school in more)]
 
 
@@ -93,6 +111,7 @@ def keep_answers(invoice, before, recharges_before, *, by):
     shares = list(invoice.shares.by_member())
     recharges = new_recharges(invoice, shares)
     again = to_ask_again(shares, recharges, before.values(), recharges_before, by=by)
+    keep_what_is_asked(shares, recharges)
     questions = {school for school, old in before.items() if old.answer and old.answer.queried_at}
     kept = [share for share in to_ask(again, by=by) if share.school in questions]
     gone = [share for share in shares if (share in again and share not in kept) or not share.needs_agreement]

@@ -14,6 +14,7 @@ from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
 from ledger.models import FinanceSettings, Payment, Recharge, SharedInvoice, with_status
 from ledger.payments.actions import confirm_several, record, undo
+from ledger.shares.actions import agree
 from tests import factories
 from tests.ledger.pages import of, row_of
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
@@ -263,3 +264,21 @@ def test_another_groups_recharge_is_a_link_only_for_those_who_may_open_it(seven,
         assert theirs.reference in shown
         assert link not in shown
         assert link in text(sign_in(seven.heads[1]).get(own.get_absolute_url()))
+
+
+@pytest.mark.parametrize("moves", [0, 1], ids=["the school that is paid", "the school that pays"])
+def test_a_school_is_asked_again_if_a_change_of_council_adds_vat(seven, sign_in, emails_to, moves):
+    invoice = seven.agreed(net_pence=100_00, vat_pence=20_00, parts={seven.schools[1]: 1})
+    School.objects.filter(pk=seven.schools[moves].pk).update(authority=factories.authority("803", "Another council"))
+    client = sign_in(seven.organiser)
+
+    with pytest.raises(ValidationError, match="School 102 would now pay VAT"):
+        actions.issue(invoice, by=seven.organiser)
+    assert "would now pay VAT" in text(client.get(reverse("ledger:issue", args=[invoice.pk])))
+    submit(client, "ledger:change", invoice.pk, step="save")
+
+    assert "£120.00" in emails_to(seven.heads[1])[-1].text
+    with pytest.raises(ValidationError, match="Wait until"):
+        actions.issue(invoice, by=seven.organiser)
+    agree(SharedInvoice.objects.get().shares.get(), by=seven.heads[1])
+    assert actions.issue(invoice, by=seven.organiser).recharges.get().left_pence == 120_00
