@@ -1,6 +1,6 @@
 """Pages of a group's supply and specialist staff."""
 
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.urls import reverse
 
 from clusters.models import Group
@@ -94,7 +94,9 @@ def _no_longer_listed(request, entry):
 
 @requires(Permission.SUPPLY_REMOVE, on=SupplyPerson)
 def remove_supply_person(request, entry):
-    """Take someone of one's school off the list."""
+    """Take someone of one's school off the list. People leave it on their own page: they may not see the list."""
+    if entry.person == request.user:
+        return redirect("resources:supply_person", entry.pk)
     return form_page(
         request,
         None,
