@@ -1,10 +1,12 @@
 """Everyone opens every page of the matrix, and meets what it says."""
 
+import re
 from operator import attrgetter
 
 import pytest
-from django.urls import NoReverseMatch, reverse
+from django.urls import NoReverseMatch, resolve, reverse
 
+from clusters.permissions.table import WHO_MAY
 from tests.matrix import (
     clusters,
     documents,
@@ -39,6 +41,7 @@ APPS = (
     training,
 )
 PAGES = {name.partition("@")[0] for app in APPS for name in app.PAGES}
+LINK = re.compile(r'(?:<a [^>]*href|hx-get)="(/[^"#?]*)')
 
 
 def address(name, stage):
@@ -75,20 +78,37 @@ def outcome(response):
     return {403: NO, 404: HIDDEN, 200: YES, 301: YES, 302: YES, 405: YES}[response.status_code]
 
 
+def links_on(response):
+    """What a page links to or fetches that needs a permission. Nothing for a page with a token, whose links are for
+    whoever got the email."""
+    is_page = response.status_code == 200 and "text/html" in response["Content-Type"]
+    if not is_page or "token" in response.resolver_match.kwargs:
+        return []
+    return [url for url in LINK.findall(response.text) if getattr(resolve(url).func, "guard", None) in WHO_MAY]
+
+
+def surprises_of(who, client, pages, stage):
+    """Where `who` meets something other than the matrix says, or is offered a link that they can't open."""
+    met, linked_from = {}, {}
+    for page, row in pages.items():
+        url = address(page, stage)
+        response = client.get(url)
+        met[url] = outcome(response)
+        linked_from |= dict.fromkeys(links_on(response), page)
+        if met[url] != row[who]:
+            yield f"{who} {met[url]} at {page}, where the matrix says: {row[who]}"
+    for url, page in linked_from.items():
+        if (met.get(url) or outcome(client.get(url))) in (NO, HIDDEN):
+            yield f"{who} can't open {url}, which {page} links to"
+
+
 @pytest.mark.parametrize("app", APPS, ids=lambda app: app.__name__.rpartition(".")[2])
-def test_each_page_opens_for_those_the_matrix_names(cast, sign_in, client, app):
+def test_each_page_opens_for_those_the_matrix_names_and_so_do_its_links(cast, sign_in, client, app):
     """The stage is set once for all pages of an app, because opening a page changes nothing."""
     stage, people = app.stage(cast), next(iter(app.PAGES.values()))
     clients = {who: client if who == "nobody" else sign_in(attrgetter(who)(cast)) for who in people}
 
-    surprises = [
-        f"{who} {met} at {page}, where the matrix says: {expected}"
-        for page, row in app.PAGES.items()
-        for who, expected in row.items()
-        if (met := outcome(clients[who].get(address(page, stage)))) != expected
-    ]
-
-    assert surprises == []
+    assert [each for who in people for each in surprises_of(who, clients[who], app.PAGES, stage)] == []
 
 
 def test_every_page_is_in_the_matrix():
