@@ -1,6 +1,6 @@
 """Pages of a group's supply and specialist staff."""
 
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 
 from clusters.models import Group
@@ -94,9 +94,8 @@ def _no_longer_listed(request, entry):
 
 @requires(Permission.SUPPLY_REMOVE, on=SupplyPerson)
 def remove_supply_person(request, entry):
-    """Take someone of one's school off the list. People leave it on their own page: they may not see the list."""
-    if entry.person == request.user:
-        return redirect("resources:supply_person", entry.pk)
+    """Take someone of one's school off the list, or oneself."""
+    sees_list = request.user.has_perm(Permission.COVER_ASK, entry.group)
     return form_page(
         request,
         None,
@@ -106,6 +105,6 @@ def remove_supply_person(request, entry):
         button="Remove from the list",
         stops=True,
         done=f"{entry.person} isn’t on the list any more.",
-        back=reverse("resources:supply", args=[entry.group.slug]),
-        back_name="Supply and specialist staff",
+        back=reverse("resources:supply", args=[entry.group.slug]) if sees_list else "home",
+        back_name="Supply and specialist staff" if sees_list else "Home",
     )
