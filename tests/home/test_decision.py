@@ -1,14 +1,18 @@
 """The page of a decision: everything that followed from it, as far as one may see it."""
 
+from operator import attrgetter
+
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
-from resources.models import Resource
+from resources.bookings.actions import book
+from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import text
+from tests.resources.helpers import at
 from training.models import Course
 
 
@@ -19,7 +23,7 @@ def decision(cast):
 
 @pytest.fixture
 def followed(cast, decision):
-    """A course and a shared invoice that come from it."""
+    """A course, a shared invoice and a booking of Moss Bank that come from it."""
     today = timezone.localdate()
     days, numbers = dict.fromkeys(["decide_on", "free_until"], today), dict.fromkeys(["minimum", "maximum"], 2)
     course = Course(group=cast.cluster, title="Speech in class", provider="Speakers", decision=decision, **days)
@@ -28,13 +32,23 @@ def followed(cast, decision):
     course.save()
     invoice = SharedInvoice(group=cast.cluster, title="Therapist", net_pence=2000, split="equal", decision=decision)
     parts = dict.fromkeys([cast.moss_bank, cast.brook_lane], 1)
-    return course, ledger.draft(invoice, parts=parts, payers={cast.moss_bank: (2000, 0)}, by=cast.organiser)
+    hall = Resource.objects.create(owner=cast.brook_lane, kind="room", name="Hall", offered_by=cast.organiser)
+    hall.shared_with.add(cast.cluster)
+    times = {"starts_at": at(14, 10), "ends_at": at(14, 12)}
+    booking = book(
+        Booking(resource=hall, school=cast.moss_bank, purpose="Talk", decision=decision, **times), by=cast.sbm
+    )
+    return course, ledger.draft(invoice, parts=parts, payers={cast.moss_bank: (2000, 0)}, by=cast.organiser), booking
 
 
-@pytest.mark.parametrize(("who", "seen"), [("member", [True, True]), ("deputy", [True, False])])
+@pytest.mark.parametrize(
+    ("who", "seen"),
+    [("member", [True, True, True]), ("deputy", [True, False, False]), ("of_cluster.reader", [False, False, False])],
+)
 def test_everyone_finds_what_they_may_see(cast, sign_in, decision, followed, who, seen):
-    page = text(sign_in(getattr(cast, who)).get(decision.get_absolute_url()))
+    page = text(sign_in(attrgetter(who)(cast)).get(decision.get_absolute_url()))
 
+    assert decision.text in page
     assert [f'href="{each.get_absolute_url()}"' in page for each in followed] == seen
 
 

@@ -85,7 +85,7 @@ def test_a_payment_into_a_fund_is_confirmed_by_those_who_manage_it_but_not_by_th
 
 
 def test_outsiders_have_nothing_to_do(seven, cast):
-    seven.asked()
+    query(share_of(seven.asked(), seven.schools[1]), reason="Why?", by=seven.heads[1])
     seven.issued()
 
     assert waiting(cast.outsider) == waiting(factories.person()) == []

@@ -68,3 +68,5 @@ def test_a_school_that_left_opens_and_cancels_what_it_paid_for_others(seven, sig
     assert "Cancel and credit it" in words(head.get(page("cancel", invoice)))
     assert str(invoice) in words(head.get(reverse("ledger:list")))
     assert head.get(page("trail", invoice)).status_code == 403
+    assert "Posting date" not in words(head.get(page("cancel", invoice)))
+    assert "Posting date" in words(sign_in(seven.organiser).get(page("cancel", invoice)))

@@ -252,3 +252,8 @@ def test_emptying_the_price_makes_it_free(cast, share, sign_in):
 
     bus.refresh_from_db()
     assert (bus.rate_pence, bus.rate_unit, bus.vat_percent) == (None, "", None)
+
+
+def test_the_page_of_a_school_shows_what_it_lends_only_to_those_it_lends_to(cast, minibus, sign_in):
+    for person, sees in [(cast.member, True), (cast.outsider, False)]:
+        assert ("Minibus" in text(sign_in(person).get(cast.brook_lane.get_absolute_url()))) == sees

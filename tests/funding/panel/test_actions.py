@@ -51,6 +51,17 @@ def test_whoever_works_at_a_school_that_asks_neither_votes_nor_decides(money, ca
         actions.decide(request, outcome="all", reason="Good", by=cast.organiser)
 
 
+def test_a_member_of_the_panel_neither_votes_for_another_nor_decides(money, cast):
+    request = money.request(school=cast.brook_lane, by=cast.organiser)
+    money.sits(cast.member)
+    money.sits(cast.sbm)
+
+    with pytest.raises(ValidationError, match="You can only answer for yourself"):
+        actions.vote(request, person=cast.sbm, is_for=True, by=cast.member)
+    with pytest.raises(ValidationError, match="The chair or an organiser of the group records"):
+        money.award(request, by=cast.member)
+
+
 def test_a_declared_interest_ends_a_vote(money, cast):
     request, chair = money.request(), cast.of_cluster.chair
     money.sits(cast.organiser, cast.brook_lane)

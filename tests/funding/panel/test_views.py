@@ -244,6 +244,7 @@ def test_whoever_runs_the_panel_must_choose_who_has_the_interest(cast, money, si
     said = submit(sign_in(cast.organiser), "funding:declare", request.pk, interest="Her sister runs it")
 
     assert "Choose who has the interest" in words(said)
+    assert "Only the people deciding it" in words(sign_in(cast.member).get(at("declare", request)))
 
 
 def test_the_invitation_does_not_show_the_budget_to_someone_who_has_left(cast, money, sign_in):
@@ -272,6 +273,14 @@ def test_sending_back_what_is_decided_again_announces_no_award(money, cast, sign
     done = submit(sign_in(cast.organiser), "funding:decide", asks.pk, outcome="back", reason="How many hours?")
 
     assert "Saved. Moss Bank will get an email." in text(done)
+
+
+def test_other_schools_do_not_read_why_a_school_disagrees(money, cast, sign_in):
+    asks = money.award(money.request(), outcome="no", by=cast.organiser)
+    results.disagree(asks, text="It isn’t fair", by=cast.member)
+
+    for person, reads in [(cast.organiser, True), (cast.lender, False)]:
+        assert ("It isn’t fair" in text(sign_in(person).get(asks.get_absolute_url()))) == reads
 
 
 def test_a_reconsidered_request_comes_last_at_its_next_panel(money, cast):

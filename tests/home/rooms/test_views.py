@@ -99,10 +99,12 @@ def test_a_room_at_another_school_moves_the_meeting_there(cast, sign_in, meeting
 def test_only_rooms_that_are_free_then_are_offered(cast, sign_in, meeting):
     client, hall = sign_in(cast.organiser), room(cast)
     room(cast, "Gym", closes_at="09:00")
+    room(cast, "Studio", cast.moss_bank).shared_with.set([cast.foreign_cluster])
     page = reverse("hold_room", args=[meeting.pk])
     offered = words(client.get(page))
     assert "Hall" in offered
     assert "Gym" not in offered
+    assert "Studio" not in offered
 
     other = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-14")
     hold(client, other, hall)

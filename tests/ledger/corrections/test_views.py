@@ -73,6 +73,18 @@ def test_a_corrected_invoice_shows_what_each_school_shares_now(seven, sign_in, i
     assert "The whole invoice, without VAT £1,000.00" in words(shown)
 
 
+def test_a_school_that_left_reads_of_no_correction_between_other_schools(seven, sign_in):
+    first, second, gone = seven.schools[1:4]
+    invoice = seven.issued(parts={first: 1, second: 2, gone: 1})
+    correct(invoice, parts={first: 2, second: 1, gone: 1}, reason="Swapped a place", by=seven.organiser)
+    gone.memberships.update(ends_on=timezone.localdate())
+
+    shown = words(sign_in(seven.heads[3]).get(invoice.get_absolute_url()))
+
+    assert str(invoice) in shown
+    assert "Swapped a place" not in shown
+
+
 def test_what_is_refused_keeps_all_that_was_typed(seven, sign_in, invoice, typed):
     client = sign_in(seven.organiser)
     typed |= {"figure_school_103": "5"}

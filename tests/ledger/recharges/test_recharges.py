@@ -426,6 +426,15 @@ def test_no_other_sum_is_marked_as_paid_than_the_list_showed(seven, sign_in):
     assert Payment.objects.count() == 1
 
 
+def test_a_third_school_marks_nothing_as_paid_in_the_list_of_the_group(seven, sign_in):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    url = reverse("ledger:group_owed", args=[seven.cluster.slug])
+
+    for head, payments in [(seven.heads[2], 0), (seven.heads[1], 1)]:
+        sign_in(head).post(url, {"recharge": recharge.pk, **PAID})
+        assert Payment.objects.count() == payments
+
+
 def test_finance_settings_that_were_left_open_keep_a_colleagues_codes(seven, sign_in):
     url, head, sbm = page("finance", seven.schools[0]), sign_in(seven.heads[0]), sign_in(seven.organiser)
     left_open = head.get(url)

@@ -281,6 +281,7 @@ EMAILS = {
 @pytest.mark.parametrize("email", EMAILS)
 def test_silence_counts_only_if_the_email_arrived_by_the_last_day(seven, invoice, time_machine, sign_in, email):
     EMAILS[email]()
+    assert "our email didn’t reach" not in text(sign_in(seven.organiser).get(invoice.get_absolute_url()))
 
     time_machine.move_to(timezone.now() + timedelta(days=20))
 

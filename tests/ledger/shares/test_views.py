@@ -41,6 +41,7 @@ def test_a_question_reaches_those_who_manage_the_shared_invoice_and_is_answered(
     assert "Enter your question, so that it can be answered" in words(refused)
     assert "(optional)" not in words(refused)
     assert f"{seven.organiser} will hear of your question by the next school day." in words(sent)
+    assert "Send the answer" not in words(sent)
     manager = sign_in(seven.organiser)
     shown = words(manager.get(share.invoice.get_absolute_url()))
     assert shown.index("Only one of us came") < shown.index("Who pays what")

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from ledger.models import Share, SharedInvoice
-from resources import tasks
+from resources import home, tasks
 from resources.contracts import actions
 from resources.models import Contract
 from tests.pages import confirm, day_in, press, submit, words
@@ -81,6 +81,14 @@ def test_a_school_that_joins_in_may_is_invoiced_from_may(cast, contract, member,
     invoice = SharedInvoice.objects.get(number=2)
     assert invoice.delivered_on == date(2027, 5, 4)
     assert "4 May 2027 to 31 August 2027" in invoice.title
+
+
+def test_notice_and_the_yearly_invoice_wait_only_for_those_who_manage_the_groups_money(cast, contract, member):
+    Contract.objects.update(payer=cast.brook_lane, notice_on=date(2026, 12, 1))
+    tasks.invoice_contracts()
+
+    assert sorted(thing.button for thing in home.waiting_for(cast.organiser)) == ["Check", "See"]
+    assert home.waiting_for(cast.outsider) == []
 
 
 def test_cutting_a_contract_short_says_that_it_was_invoiced_for_longer(cast, sign_in, draft, join, news_to):

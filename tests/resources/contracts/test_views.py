@@ -140,6 +140,8 @@ def test_a_contract_says_which_of_its_invoices_were_withdrawn(cast, draft, join,
     submit(client, "ledger:withdraw", SharedInvoice.objects.get().pk)
     said = words(client.get(contract.get_absolute_url())).partition("Shared invoices")[2][:120]
     assert "Withdrawn" in said
+    cast.moss_bank.memberships.update(ends_on="2026-11-01")
+    assert SharedInvoice.objects.get().get_absolute_url() not in text(sign_in(cast.sbm).get(page("contract", contract)))
 
 
 def test_an_earlier_last_day_is_checked_first_and_the_schools_are_told(cast, contract, member, sign_in, news_to):

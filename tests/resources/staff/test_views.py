@@ -138,6 +138,7 @@ def test_other_schools_of_the_group_read_what_is_shared_but_not_whom(cast, thera
 
     assert "Speech therapist" in shown
     assert "Bronwen" not in shown
+    assert therapist.get_absolute_url() not in shown
 
 
 @pytest.mark.parametrize("count", [1, 5])

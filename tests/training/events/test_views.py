@@ -209,6 +209,7 @@ def test_other_groups_are_invited_and_their_people_told(cast, event, sign_in, to
     other = factories.cluster("South cluster", school)
     send(client, reverse("training:publish_event", args=[event.pk]))
     told()
+    assert "Far cluster" not in text(client.get(reverse("training:invite_groups", args=[event.pk])))
 
     send(client, reverse("training:invite_groups", args=[event.pk]), groups=[str(other.pk)])
 

@@ -57,11 +57,13 @@ def test_the_head_asks_and_the_business_manager_agrees(cast, ferndale, manager, 
     (asked,) = home.waiting_for(again(manager))
     assert asked.text == "Book training for Ferndale?"
     assert asked.due_at  # so that it stands among what has a last day
+    assert home.waiting_for(cast.outsider) == []
     client = sign_in(manager)
     send(client, asked.url)
     assert again(manager).has_perm(Permission.PLACE_RESERVE, cast.ferndale)
     assert "You book training for" in text(client.get("/training/"))
     assert home.waiting_for(again(manager)) == []
+    assert "You book training for" not in text(sign_in(cast.outsider).get("/training/"))
 
 
 def test_nobody_helps_a_school_that_did_not_ask(cast, ferndale, manager, sign_in):
