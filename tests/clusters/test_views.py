@@ -214,6 +214,7 @@ def test_whoever_may_answer_for_the_school_finds_the_invitation_and_accepts(cast
     factories.post(head, cast.far_away)
     client = sign_in(head)
     assert "Join North cluster?" in text(client.get("/"))
+    assert not SchoolInvitation.objects.waiting_for(cast.officer)
 
     page = send(client, invitation.get_absolute_url())
 

@@ -94,6 +94,8 @@ def test_a_head_teacher_says_who_represents_the_school_in_a_governor_group(cast,
     assert head.count("Say who it is") == head.count("Nobody represents it yet") == 1
     assert "Say who it is" not in officer + outsider
     assert "Invite representatives" in officer
+    assert str(cast.governor) in officer
+    assert str(cast.governor) not in head + outsider
 
 
 def test_a_group_with_one_organiser_says_what_to_do(cast, sign_in):

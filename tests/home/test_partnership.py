@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from partnerships import years
@@ -96,9 +97,25 @@ def test_members_find_first_what_waits_for_them(cast, sign_in, partnership):
     assert party.name in shown
     assert "Candour" not in shown
     assert "Candour" in text(member.get(f"{partnership.get_absolute_url()}?public"))
+    assert "Reading in year 3" not in text(sign_in(cast.outsider).get(partnership.get_absolute_url()))
 
     audits.answer(audit, cast.moss_bank, themes=[audit.themes.first()], by=cast.member)
     assert "What does your school need most?" not in text(member.get(partnership.get_absolute_url()))
+
+
+def test_a_business_manager_sees_no_meetings_documents_or_people_of_a_statutory_board(cast, sign_in):
+    board = factories.partnership("Board", cast.moss_bank, cast.brook_lane, profile="statutory")
+    factories.meeting(board, cast.officer, cast.moss_bank)
+    factories.document(board, cast.officer, "Minutes of May")
+    urls = board.get_absolute_url(), reverse("partnerships:membership", args=[board.slug])
+
+    head, sbm = ("".join(text(client.get(url)) for url in urls) for client in map(sign_in, (cast.member, cast.sbm)))
+
+    for words in ("Spring meeting", "Minutes of May", str(cast.organiser)):
+        assert words in head
+        assert words not in sbm
+    assert "Nobody represents it yet" not in sbm
+    assert reverse("book_meeting", args=[board.slug]) not in sbm
 
 
 def test_a_closed_or_empty_partnership_says_so(client, partnership):

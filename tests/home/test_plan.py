@@ -6,9 +6,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from outbox.models import label_of
 from partnerships import years
 from partnerships.models import Measure, NeedsAudit, Priority
 from partnerships.plans.needs import Needs
+from tests.ledger.conftest import assemble
 from tests.pages import follow, press, queries, text
 from training.models import Course, Feedback
 
@@ -89,6 +91,10 @@ def test_one_line_leads_from_need_to_impact(cast, sign_in, page, priority):
         "Our work is one of several things that affect this",
     ):
         assert said in shown
+
+    assemble().issued(about=label_of(course))
+    assert "They cost £1,250.00" in text(sign_in(cast.member).get(page))
+    assert "They cost" not in text(sign_in(cast.officer).get(page))
 
 
 def test_figures_from_before_a_priority_are_not_its_result(cast, sign_in, page, priority):

@@ -69,6 +69,14 @@ def test_a_fee_is_not_something_bought(db, sign_in):
     assert "£1,250.00" in shown
 
 
+def test_what_was_bought_is_only_for_those_who_see_the_accounts(db):
+    seven = assemble()
+    seven.issued()
+    clerk = factories.post(factories.person(), seven.cluster, "clerk").user
+
+    assert page_of(seven.cluster, clerk)["figures"] == []
+
+
 def test_last_year_stays_as_it_was(cast, sign_in, page, met):
     last = f"{page}?year={year_of() - 1}"
 

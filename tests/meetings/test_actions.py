@@ -358,6 +358,16 @@ def test_a_newcomer_is_not_invited_on_behalf_of_someone_who_has_left(cast, meeti
     assert [email.sender for email in emails_to(newcomer)] == [None]
 
 
+def test_a_booker_who_has_left_is_not_told_of_changes(cast, emails_to):
+    meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane)
+    cast.member.posts.update(ends_on=timezone.localdate())
+
+    actions.cancel(meeting, reason="Snow", by=cast.officer)
+
+    assert emails_to(cast.organiser)
+    assert not emails_to(cast.member)
+
+
 @pytest.mark.django_db(transaction=True)
 def test_two_workers_at_once_invite_a_newcomer_once(cast, meeting, emails_to):
     newcomer = factories.person()

@@ -43,6 +43,7 @@ def test_a_fact_that_is_added_to_meetings_goes_to_the_other_groups(cast, monkeyp
 
 def test_there_may_be_no_other_group(cast, sign_in):
     meeting = factories.meeting(cast.governors, cast.officer, cast.moss_bank)
+    factories.governor_group("Far governors", cast.far_away, area=cast.elsewhere)
     page = reverse("meetings:invite", args=[meeting.pk])
 
     assert "There are no other groups you can invite" in text(sign_in(cast.officer).get(page))

@@ -115,6 +115,7 @@ def test_an_officer_chooses_the_clusters_of_the_authority(cast, officer, page):
     send(officer, page("clusters"), clusters=[cast.foreign_cluster.pk])
 
     assert not cast.partnership.manages.exists()
+    assert page("describe") not in text(officer.get(cast.partnership.get_absolute_url()))
 
 
 def test_the_lead_starts_a_working_party(cast, lead, page):
@@ -124,6 +125,7 @@ def test_the_lead_starts_a_working_party(cast, lead, page):
 
     assert "Reading network has been set up, and you’re its organiser." in shown
     assert "Reading network" in text(lead.get(cast.partnership.get_absolute_url()))
+    assert page("clusters") not in text(lead.get(cast.partnership.get_absolute_url()))
 
 
 def test_who_only_manages_a_working_party_gets_no_link_that_is_closed_to_them(cast, lead):

@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from resources.bookings import actions as bookings
-from resources.models import Booking, SharedPerson
+from resources.models import Booking, Contract, SharedPerson
 from tests import factories
 from tests.funding.conftest import give_money
 from tests.leaving import school_leaves
@@ -17,16 +17,16 @@ def links_to(client, page, row):
     return f'href="{row.get_absolute_url()}"' in text(client.get(page))
 
 
-def test_a_school_that_has_left_finds_its_shared_staff_and_its_requests_for_money(cast, sign_in):
+def test_a_school_that_has_left_finds_its_shared_staff_contracts_and_requests_for_money(cast, sign_in):
     resources.stage(cast)
-    shared, request = SharedPerson.objects.get(), give_money(cast).request()
+    shared, contract, request = SharedPerson.objects.get(), Contract.objects.get(), give_money(cast).request()
     shared.schools.update(agreed_at=timezone.now(), agreed_by=cast.member)
 
     school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
 
     for user, finds in ((cast.member, True), (cast.officer, False)):
-        found = [links_to(sign_in(user), cast.moss_bank.get_absolute_url(), row) for row in (shared, request)]
-        assert found == [finds, finds]
+        found = [links_to(sign_in(user), cast.moss_bank.get_absolute_url(), row) for row in (shared, contract, request)]
+        assert found == [finds, finds, finds]
 
 
 @pytest.mark.parametrize("number", [1, 5])

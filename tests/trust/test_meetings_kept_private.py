@@ -72,6 +72,25 @@ def test_who_chairs_a_governor_group(cast, sign_in):
         assert str(cast.governor) not in shown
 
 
+def test_a_decision_in_the_report_of_the_year(cast, sign_in, decision):
+    url = reverse("report", args=[cast.governors.slug])
+
+    assert PRIVATE in text(sign_in(cast.governor).get(url))
+    assert PRIVATE not in text(sign_in(cast.member).get(url))
+
+
+def test_a_governor_group_on_the_page_for_a_new_head(cast, sign_in, decision):
+    clerk = factories.post(factories.person(), cast.governors, Job.CLERK).user
+    factories.document(cast.governors, clerk, PRIVATE)
+    url, head = reverse("handover", args=[cast.moss_bank.pk]), sign_in(cast.member)
+    assert clerk.email not in text(head.get(url))
+
+    factories.post(cast.member, cast.ashworth, Job.ADVISER)  # sees who is in the group, but no more
+
+    assert clerk.email in (shown := text(head.get(url)))
+    assert PRIVATE not in shown
+
+
 def test_the_upgrade_takes_titles_out_of_earlier_bookings(cast, sign_in, hall):
     factories.post(cast.governor, cast.governors, Job.CHAIR)
     for day in ("2027-01-14", "2027-01-21", "2027-01-28"):

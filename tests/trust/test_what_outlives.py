@@ -189,6 +189,14 @@ def test_a_former_officer_who_may_still_invite_others_appoints_no_leader(cast, w
         accept(offered)
 
 
+def test_a_former_organiser_appoints_no_clerk(cast):
+    offered = people.offer(cast.cluster, job=Job.CLERK, email=cast.sbm.email, name="A Friend", by=cast.organiser)
+    cast.cluster.posts.filter(user=cast.organiser).update(ends_on=date(2026, 11, 23))
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        accept(offered)
+
+
 @pytest.fixture
 def leaver(cast):
     """The post of a second officer."""

@@ -53,6 +53,14 @@ def test_a_partner_joins_once_its_own_leader_accepts(cast, add, told):
     assert groups.accept(invitation, by=leader).accepted_at
 
 
+def test_a_former_organiser_appoints_no_leader_of_a_partner(cast, add):
+    (college,) = add(leader=("A Friend", cast.sbm.email)).invited
+    cast.lead.posts.update(ends_on=timezone.localdate())
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        posts.accept(college.posts.get(), by=cast.sbm)
+
+
 def test_an_officer_invites_a_partner_that_has_a_leader(cast, add):
     cast.principal.posts.get().school.memberships.all().delete()
 

@@ -159,6 +159,12 @@ def test_the_representatives_of_a_school_are_invited_together(cast, sign_in):
     ]
 
 
+def test_an_officer_invites_no_representatives_of_another_councils_school(cast, sign_in):
+    membership = factories.membership(cast.governors, cast.far_away)
+
+    assert sign_in(cast.officer).get(at("invite_representatives", membership)).status_code == 403
+
+
 # --- inviting again, handing over, ending ------------------------------------------------------------
 
 

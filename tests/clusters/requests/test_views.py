@@ -92,7 +92,7 @@ def test_an_officer_writes_and_the_member_answers_on_the_page(cast, sign_in, ask
     send(sign_in(cast.officer), asked.get_absolute_url(), text="Which schools support it?")
     email = Email.objects.filter(recipient=cast.member).latest("pk")
 
-    send(sign_in(cast.member), asked.get_absolute_url(), text="All of them")
+    answered = send(sign_in(cast.member), asked.get_absolute_url(), text="All of them")
 
     assert email.reply_to == ""
     assert asked.get_absolute_url() in email.text
@@ -100,6 +100,7 @@ def test_an_officer_writes_and_the_member_answers_on_the_page(cast, sign_in, ask
     assert latest.subject == "Head teacher, Moss Bank writes about South cluster"
     assert [message.is_from_asker for message in asked.messages.all()] == [False, True]
     assert "mailto:" not in text(sign_in(cast.member).get(asked.get_absolute_url()))
+    assert "Your message goes to the governance officers" in text(answered)
 
 
 def test_an_officer_declines_with_a_reason(cast, sign_in, ask):

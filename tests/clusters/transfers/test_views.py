@@ -26,6 +26,7 @@ def test_the_officers_are_asked_once_and_agree(cast, sign_in, transfer, news_to)
     assert Email.objects.get().recipient == cast.officer
     client = sign_in(cast.officer)
     assert transfer.get_absolute_url() in text(client.get(reverse("to_do")))
+    assert transfer.get_absolute_url() not in text(sign_in(cast.outsider).get(reverse("to_do")))
 
     page = send(client, transfer.get_absolute_url())
 

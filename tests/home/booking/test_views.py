@@ -259,6 +259,12 @@ def test_who_has_no_school_chooses_the_group_first(cast, sign_in, booking):
 
     assert "Choose a group" in text(press(client, asked, "save"))
     assert press(client, asked, "save", group=cast.cluster.slug).redirect_chain == [(booking, 302)]
+    assert str(cast.foreign_cluster) not in text(asked)
+    assert reverse("start_booking") not in text(sign_in(cast.sbm).get(reverse("meetings:list")))
+
+
+def test_nobody_books_for_a_group_that_is_not_offered(cast, sign_in, booking):
+    assert sign_in(cast.member).post(booking, {"group": cast.governors.slug}).status_code == 403
 
 
 def test_neither_a_college_nor_a_school_at_which_nobody_would_know_is_proposed_as_host(cast, sign_in, booking):

@@ -46,6 +46,7 @@ def test_a_member_suggests_an_item_with_a_paper_and_an_organiser_accepts_it(cast
     assert all(each in text(shown) for each in ("To decide: who pays", "20 min", "Bus times</a> <small>PDF"))
     paper = organiser.get(page("paper", item.papers.get()))
     assert paper["Content-Disposition"] == 'attachment; filename="Bus times.pdf"'
+    assert "place" not in sign_in(cast.member).get(page("change_item", item)).context["form"].fields
 
 
 def test_the_page_says_when_the_items_take_longer_than_the_meeting(cast, sign_in, meeting):

@@ -78,7 +78,7 @@ def test_who_has_left_can_give_it_back_but_does_not_learn_who_is_in_the_group(ca
 
     head = sign_in(cast.member)
     assert newcomer not in text(head.get(page))
-    send(head, page, owner=cast.organiser.pk)
+    assert send(head, page, owner=cast.organiser.pk).status_code == 200
     followup.refresh_from_db()
     assert followup.owner == cast.organiser
 

@@ -58,6 +58,14 @@ def test_they_write_and_send_out_these_minutes_and_no_others(cast, sign_in, begu
     assert client.get(address("write_minutes", other)).status_code == 403
 
 
+def test_they_hold_over_nothing_that_was_only_suggested(cast, sign_in, begun):
+    name_note_taker(begun, cast.member, by=cast.organiser)
+    begun.agenda.create(text="Buses", brought_by=cast.sbm)
+
+    assert "Buses" in text(sign_in(cast.organiser).get(address("send_minutes", begun)))
+    assert "Buses" not in text(sign_in(cast.member).get(address("send_minutes", begun)))
+
+
 def test_only_who_is_invited_can_be_asked(cast, meeting):
     for stranger in (cast.outsider, cast.governor):
         with pytest.raises(ValidationError, match="isn’t invited"):

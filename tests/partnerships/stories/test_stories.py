@@ -143,4 +143,6 @@ def test_a_school_that_left_withdraws_a_public_story_about_it(cast, sign_in):
 
     assert page("withdraw_story", story) in shown
     assert page("change_story", story) not in shown
+    assert str(cast.member) not in shown
+    assert page("stories", cast.partnership) not in text(client.get(page("withdraw_story", story)))
     assert "“Ours” is withdrawn" in text(send(client, page("withdraw_story", story)))

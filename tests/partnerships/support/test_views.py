@@ -52,6 +52,7 @@ def test_two_schools_work_together_and_write_what_changed(cast, offer, sign_in):
     assert offered.request["PATH_INFO"] == at("support", cast.cluster)
     assert "Change the offer" in text(helper.get(at("help_offer", offer)))
     assert "Brook Lane can help with behaviour" in text(asker.get("/to-do/"))
+    assert not list(waiting_for(cast.sbm))
     assert "Come and see our playground." in text(asker.get(at("support", cast.cluster)))
     press(asker, asker.get(at("accept_help", offer)))
 
@@ -80,6 +81,12 @@ def test_what_a_school_asks_is_known_to_nobody_else(cast, offer, ferndale, sign_
     assert "Behaviour" not in text(other.get("/to-do/"))
     assert other.get(at("help_offer", offer)).status_code == 404
     assert [email.recipient for email in Email.objects.all()] == [cast.organiser]
+
+
+def test_the_school_that_asks_cant_offer_for_the_other(cast, offer, sign_in):
+    send(sign_in(cast.member), at("help_offer", offer), text="We’d love to.")
+
+    assert not HelpOffer.objects.get().offered_at
 
 
 def test_a_school_that_changes_the_text_asks_the_other_again(cast, offer, sign_in):
