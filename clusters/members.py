@@ -204,12 +204,18 @@ def may_invite(person, place, job):
 
 
 def _brings_in_first_leader(person, offer):
-    """Whether `offer` is to lead a partner where nobody has joined, which `person` may bring into a group."""
+    """Whether `offer` is to lead a partner where nobody has joined, which `person` may bring into its only group."""
     partner = offer.school
     if offer.job != Job.HEAD or not partner.is_partner or partner.posts.accepted().exists():
         return False
     has_it = Q(memberships__school=partner) | Q(school_invitations__school=partner)
-    return Group.objects.where(person, may=Permission.GROUP_INVITE_SCHOOLS).filter(has_it).exists()
+    groups = Group.objects.where(person, may=Permission.GROUP_INVITE_SCHOOLS).filter(has_it).distinct()
+    return any(not is_known_outside(partner, group) for group in groups)
+
+
+def is_known_outside(partner, group):
+    """Whether `partner` is or was in any group but `group` and its parts."""
+    return partner.memberships.exclude(group=group).exclude(group__in=parts_of(group)).exists()
 
 
 def _who_appoints_officers(authority):

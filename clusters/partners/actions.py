@@ -56,7 +56,7 @@ def why_not_led(partner, group, *, by):
     if by.has_perm(Permission.LEADER_INVITE, partner):
         return ""
     has_people = partner.posts.exclude(accepted_at=None, offered_by=by).exists()
-    if has_people or partner.memberships.exclude(group=group).exclude(group__in=members.parts_of(group)).exists():
+    if has_people or members.is_known_outside(partner, group):
         return f"{partner} is already known here. Ask a governance officer at {partner.authority} to invite its leader."
     return ""
 

@@ -61,6 +61,16 @@ def test_a_former_organiser_appoints_no_leader_of_a_partner(cast, add):
         posts.accept(college.posts.get(), by=cast.sbm)
 
 
+def test_a_former_officer_who_organises_one_of_its_groups_appoints_no_leader_of_a_partner(cast):
+    office = factories.post(cast.lead, cast.ashworth)
+    offered = actions.invite_leader(cast.college, cast.partnership, "A Friend", cast.sbm.email, by=cast.lead)
+
+    posts.end(office, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        posts.accept(offered, by=cast.sbm)
+
+
 def test_an_officer_invites_a_partner_that_has_a_leader(cast, add):
     cast.principal.posts.get().school.memberships.all().delete()
 
