@@ -30,6 +30,7 @@ def form_page(
     *,
     title,
     back,
+    may_go_back=True,
     lead="",
     about="",
     warnings=(),
@@ -62,7 +63,7 @@ def form_page(
     - `button`, which is plum where it `stops` something: cancels, closes or removes. Its `kind` is "secondary" where
       `about` has the page's green button
     - `back`: where people came from, a row with a page of its own or whatever `redirect()` takes; that page is called
-      `back_name`
+      `back_name`. Unless they `may_go_back`, as after leaving the group, it's the home page
     - `refusal`: why this can't be done (any more), in place of the form
     - `done`: a sentence, or a function of what `act` returned
     - `adds`: what the form makes, such as "a payment". Whoever goes back to it and sends it again is stopped once
@@ -74,6 +75,8 @@ def form_page(
     - `template`: one that extends "kit/form.html" where the fields themselves need markup of their own
     """
     button = button or ("Continue" if check else "Save")
+    if not may_go_back:
+        back, more["back_name"] = "home", "Home"
     if instead and "instead" in request.POST:
         form, check, (_, act, done) = None, None, instead
     elif "instead" in request.POST and not (check or refusal):  # that button has gone, and the main one would act

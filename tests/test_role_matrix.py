@@ -5,7 +5,9 @@ from operator import attrgetter
 
 import pytest
 from django.urls import NoReverseMatch, resolve, reverse
+from django.utils import timezone
 
+from clusters.models import Membership
 from clusters.permissions.table import WHO_MAY
 from tests.matrix import (
     clusters,
@@ -22,7 +24,7 @@ from tests.matrix import (
     resources,
     training,
 )
-from tests.matrix.outcomes import HIDDEN, NO, SIGN_IN, YES
+from tests.matrix.outcomes import EXPIRED, HIDDEN, NO, SIGN_IN, YES
 from tests.test_every_view_is_guarded import every_view
 
 APPS = (
@@ -75,7 +77,7 @@ def outcome(response):
     """What the person met, in the matrix's words."""
     if response.status_code == 302 and response.url.startswith(reverse("account_login")):
         return SIGN_IN
-    return {403: NO, 404: HIDDEN, 200: YES, 301: YES, 302: YES, 405: YES}[response.status_code]
+    return {403: NO, 404: HIDDEN, 410: EXPIRED, 200: YES, 301: YES, 302: YES, 405: YES}[response.status_code]
 
 
 def links_on(response):
@@ -87,28 +89,49 @@ def links_on(response):
     return [url for url in LINK.findall(response.text) if getattr(resolve(url).func, "guard", None) in WHO_MAY]
 
 
-def surprises_of(who, client, pages, stage):
-    """Where `who` meets something other than the matrix says, or is offered a link that they can't open."""
-    met, linked_from = {}, {}
-    for page, row in pages.items():
-        url = address(page, stage)
-        response = client.get(url)
-        met[url] = outcome(response)
-        linked_from |= dict.fromkeys(links_on(response), page)
-        if met[url] != row[who]:
-            yield f"{who} {met[url]} at {page}, where the matrix says: {row[who]}"
-    for url, page in linked_from.items():
-        if (met.get(url) or outcome(client.get(url))) in (NO, HIDDEN):
-            yield f"{who} can't open {url}, which {page} links to"
+def visit(client, pages, stage):
+    """{page: what the person meets there}, and the links on those pages that they can't open."""
+    responses = {page: client.get(address(page, stage)) for page in pages}
+    opened = {each.wsgi_request.path: each for each in responses.values()}
+    links = {url: page for page, response in responses.items() for url in links_on(response)}
+    refused = [url for url in links if outcome(opened.get(url) or client.get(url)) in (NO, HIDDEN)]
+    return {page: outcome(each) for page, each in responses.items()}, [f"{url} on {links[url]}" for url in refused]
 
 
-@pytest.mark.parametrize("app", APPS, ids=lambda app: app.__name__.rpartition(".")[2])
+def name_of(app):
+    return app.__name__.rpartition(".")[2]
+
+
+@pytest.mark.parametrize("app", APPS, ids=name_of)
 def test_each_page_opens_for_those_the_matrix_names_and_so_do_its_links(cast, sign_in, client, app):
     """The stage is set once for all pages of an app, because opening a page changes nothing."""
     stage, people = app.stage(cast), next(iter(app.PAGES.values()))
     clients = {who: client if who == "nobody" else sign_in(attrgetter(who)(cast)) for who in people}
 
-    assert [each for who in people for each in surprises_of(who, clients[who], app.PAGES, stage)] == []
+    surprises = []
+    for who in people:
+        met, refused = visit(clients[who], app.PAGES, stage)
+        surprises += [f"{who} can't open {link}" for link in refused]
+        surprises += [
+            f"{who} {met[page]} at {page}, where the matrix says: {row[who]}"
+            for page, row in app.PAGES.items()
+            if met[page] != row[who]
+        ]
+
+    assert surprises == []
+
+
+@pytest.mark.parametrize("app", [funding, ledger, partnerships, resources, training], ids=name_of)
+def test_what_a_school_keeps_when_it_leaves_has_no_links_into_the_group(cast, sign_in, app):
+    stage, today = app.stage(cast), timezone.localdate()
+    Membership.objects.filter(starts_on__lt=today).update(ends_on=today)
+
+    for who in ("member", "lender"):
+        pages = [page for page, row in app.PAGES.items() if row[who] == YES]
+        met, refused = visit(sign_in(getattr(cast, who)), pages, stage)
+
+        assert HIDDEN in met.values()
+        assert refused == []
 
 
 def test_every_page_is_in_the_matrix():

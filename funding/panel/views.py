@@ -200,7 +200,8 @@ def choose_panel(request, budget):
 def answer_panel(request, member):
     """Accept or decline to be on a panel."""
     budget = member.budget
-    amount = f" It can award {budget.amount}." if request.user.has_perm(Permission.FUNDING_VIEW, budget) else ""
+    sees_budget = request.user.has_perm(Permission.FUNDING_VIEW, budget)
+    amount = f" It can award {budget.amount}." if sees_budget else ""
     return form_page(
         request,
         None,
@@ -216,4 +217,5 @@ def answer_panel(request, member):
         instead=("Decline", lambda _: actions.decline(member, by=request.user), "You’re not on the panel."),
         done="You’re on the panel.",
         back=budget,
+        may_go_back=sees_budget,
     )

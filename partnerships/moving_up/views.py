@@ -71,6 +71,7 @@ def move(request, move):
         ],
         move=move,
         back=reverse("partnerships:moves", args=[move.group.slug]),
+        may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, move.group),
         back_name="Moving up",
     )
 
@@ -88,5 +89,6 @@ def remove_move(request, move):
         stops=True,
         done="It’s been removed.",
         back=reverse("partnerships:moves", args=[move.group.slug]),
+        may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, move.group),
         back_name="Moving up",
     )

@@ -49,7 +49,8 @@ def for_readers(view):
 def story(request, story):
     user = request.user
     is_member = user.has_perm(Permission.PARTNERSHIP_VIEW, story)
-    tried, own = list(story.tried_by.all()), members.schools_spoken_for(user, story.group) if is_member else []
+    tried = list(story.tried_by.all()) if is_member else []  # they told the group, not the public
+    own = members.schools_spoken_for(user, story.group) if is_member else []
     context = {
         "story": story,
         "may_change": is_member and user.has_perm(Permission.STORY_CHANGE, story),
@@ -129,7 +130,6 @@ def change_story(request, story):
 @requires(Permission.STORY_WITHDRAW, on=Story, may_see=Permission.STORY_WITHDRAW)
 def withdraw_story(request, story):
     """The school that a story is about can withdraw it even after it has left the group."""
-    is_member = request.user.has_perm(Permission.PARTNERSHIP_VIEW, story)
     return form_page(
         request,
         None,
@@ -144,8 +144,9 @@ def withdraw_story(request, story):
         button="Withdraw it",
         stops=True,
         done=f"“{story}” is withdrawn.",
-        back=reverse("partnerships:stories", args=[story.group.slug]) if is_member else "home",
-        back_name="Stories" if is_member else "Home",
+        back=reverse("partnerships:stories", args=[story.group.slug]),
+        may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, story),
+        back_name="Stories",
     )
 
 

@@ -101,6 +101,7 @@ def close_help_request(request, asked):
         refusal="You’ve stopped asking for help with this." if asked.closed_at else "",
         done="We’re telling the schools that haven’t answered.",
         back=asked,
+        may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, asked.group),
     )
 
 
@@ -138,6 +139,7 @@ def help_offer(request, offer):
         ),
         done=f"We’re telling {asked.school.short_name}.",
         back=reverse("partnerships:support", args=[asked.group.slug]),
+        may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, asked.group),
         back_name="Schools helping schools",
     )
 

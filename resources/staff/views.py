@@ -255,7 +255,8 @@ def end_weekly_time(request, time):
 @requires(Permission.STAFF_RUN, on=SharedPerson)
 def stop_sharing(request, shared):
     """End the whole timetable."""
-    back = reverse("resources:shared_staff", args=[shared.group.slug])
+    is_in_group = request.user.has_perm(Permission.STAFF_SHARE, shared.group)
+    back = reverse("resources:shared_staff", args=[shared.group.slug]) if is_in_group else "home"
     return _end_page(request, shared, f"Stop sharing {shared.name}", lambda day: actions.stop(shared, **day), back=back)
 
 

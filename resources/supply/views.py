@@ -94,8 +94,7 @@ def _no_longer_listed(request, entry):
 
 @requires(Permission.SUPPLY_REMOVE, on=SupplyPerson)
 def remove_supply_person(request, entry):
-    """Take someone of one's school off the list, or oneself."""
-    sees_list = request.user.has_perm(Permission.COVER_ASK, entry.group)
+    """Take someone of one's school off the list."""
     return form_page(
         request,
         None,
@@ -105,6 +104,7 @@ def remove_supply_person(request, entry):
         button="Remove from the list",
         stops=True,
         done=f"{entry.person} isn’t on the list any more.",
-        back=reverse("resources:supply", args=[entry.group.slug]) if sees_list else "home",
-        back_name="Supply and specialist staff" if sees_list else "Home",
+        back=reverse("resources:supply", args=[entry.group.slug]),
+        may_go_back=request.user.has_perm(Permission.COVER_ASK, entry.group),
+        back_name="Supply and specialist staff",
     )

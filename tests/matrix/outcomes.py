@@ -2,6 +2,7 @@
 
 SIGN_IN = "is sent to sign in"
 HIDDEN = "is told there is no such page"
+EXPIRED = "is told the link no longer works"
 NO = "is refused"
 YES = "may"
 

@@ -66,6 +66,7 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
 def swap(request, swap):
     """The school that was asked accepts or declines; the other one can take its offer back."""
     course, place = swap.place.course, swap.place
+    back = course if request.user.has_perm(Permission.COURSE_VIEW, course) else "home"
     if not request.user.has_perm(Permission.PLACE_RESERVE, swap.to_school):
         return form_page(
             request,
@@ -76,7 +77,7 @@ def swap(request, swap):
             button="Withdraw it",
             refusal=swap.why_closed,
             done="The offer has been withdrawn.",
-            back=course,
+            back=back,
         )
     if swap.session and not swap.why_closed and not swap.places_in_return().exists():
         return form_page(
@@ -87,7 +88,7 @@ def swap(request, swap):
             lead=f"{swap.to_school} no longer has a place on {dates.near_day(swap.session.starts_at)}.",
             button="Decline",
             done="You declined.",
-            back=course,
+            back=back,
         )
     form, happens = None, [f"{swap.to_school} says who goes", _who_pays(place, swap.from_school, swap.to_school)]
     if swap.session and not swap.why_closed:
@@ -111,7 +112,7 @@ def swap(request, swap):
         instead=("Decline", lambda _: actions.end(swap, by=request.user), "You declined."),
         refusal=swap.why_closed,
         done="Done. We’re telling both schools.",
-        back=course,
+        back=back,
     )
 
 

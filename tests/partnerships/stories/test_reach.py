@@ -40,6 +40,7 @@ def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page,
 
     shown = head.get(page("story", story))
     assert f"{cast.brook_lane} tried it too." in text(shown)
+    assert "tried it too" not in text(sign_in(cast.outsider).get(page("story", story)))
     assert page("change_story", story) not in text(sign_in(cast.sbm).get(page("story", story)))
     assert news_to(cast.member) == [f"One minibus: {cast.brook_lane} tried it too"]
     head.post(page("try_story", story), {"school": cast.brook_lane.pk})
