@@ -66,7 +66,8 @@ def corrected(decision, before, schools, *, by):
         before=before,
     )
     others = [person for person in invited.people if person not in asked]
-    outbox.tell(f"{by} corrected this decision. It said: {before}", to=others, about=decision, by=by)
+    url = meeting.group.get_absolute_url() if meeting.group.is_closed else ""  # its schools can't open the decision
+    outbox.tell(f"{by} corrected this decision. It said: {before}", to=others, about=decision, url=url, by=by)
 
 
 def was_there(meeting, school, *, by):

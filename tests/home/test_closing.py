@@ -17,6 +17,7 @@ from meetings import actions
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions as decisions
 from meetings.models import Meeting
+from outbox.models import News
 from tests import factories
 from tests.pages import queries, send, submit, text, words
 from tests.together import at_once
@@ -87,6 +88,7 @@ def test_minutes_sent_after_closing_have_no_links_that_schools_cannot_open(cast,
 
     decisions.change(meeting.decisions.get(), text="We merge", by=cast.organiser)
     assert emails_to(cast.member)[-1] == email
+    assert sign_in(cast.member).get(News.objects.get(reader=cast.member, title="We merge").url).status_code == 200
 
 
 def test_the_page_asks_for_the_reason(cast, sign_in, page):
