@@ -74,7 +74,7 @@ class Month:
             when = f"on {near_day(day.on)}"
         else:
             return ""
-        closed = [school.short_name for school in schools if school.pk in day.closed]
+        closed = [school.short_name for school in schools if school.pk in day.closed and not day.why_closed]
         return f"{day.note.capitalize()} {when}" + (f", except at {listed(closed)}" if closed else "")
 
     @property
