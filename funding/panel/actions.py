@@ -61,7 +61,9 @@ def why_not_joined(member):
 
 @transaction.atomic
 def accept(member):
-    """Join the panel. Raises ValidationError if `why_not_joined` says so."""
+    """Join the panel. Raises ValidationError if they or their school have left, and if `why_not_joined` says so."""
+    if not member.budget.panel.still_there().filter(pk=member.pk).exists():
+        raise ValidationError(f"You can’t join this panel: you no longer represent {member.school} in the group.")
     if refusal := why_not_joined(member):
         raise ValidationError(refusal)
     member.accepted_at = member.accepted_at or timezone.now()

@@ -305,3 +305,11 @@ def test_a_request_that_was_sent_back_comes_last_when_it_is_sent_again(money, ca
     save(again, lines=list(again.lines.all()), sends=True, by=cast.member)
 
     assert list(other.round.requests.for_listing()) == [other, again]
+
+
+def test_nobody_joins_the_panel_for_a_school_that_has_left_the_group(money, cast, sign_in):
+    member = money.sits(cast.member, accepted_at=None)
+    Membership.objects.filter(school=cast.moss_bank).delete()
+
+    assert "You can’t join this panel" in words(sign_in(cast.member).post(member.get_absolute_url(), follow=True))
+    assert money.budget.panel.get().accepted_at is None
