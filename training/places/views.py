@@ -178,9 +178,9 @@ def cancel(request, place):
     elif invoice_of(place.course):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
     elif place.course.queue().exists():
-        follows = "The first school on the waiting list gets it" + (
-            " and pays for it" if place.course.net_pence else ""
-        )
+        follows = "The first school on the waiting list gets it"
+        if place.course.net_pence:
+            follows += " and pays for it"
         if not place.is_free_to_cancel:
             follows += f". {pays} if everyone on the list turns it down{only_if}"
     elif place.is_free_to_cancel:
