@@ -63,7 +63,8 @@ def form_page(
     - `button`, which is plum where it `stops` something: cancels, closes or removes. Its `kind` is "secondary" where
       `about` has the page's green button
     - `back`: where people came from, a row with a page of its own or whatever `redirect()` takes; that page is called
-      `back_name`. Unless they `may_go_back`, as after leaving the group, it's the home page
+      `back_name`
+    - `may_go_back`: False if the person can't open `back`, for example after leaving the group. They go home instead
     - `refusal`: why this can't be done (any more), in place of the form
     - `done`: a sentence, or a function of what `act` returned
     - `adds`: what the form makes, such as "a payment". Whoever goes back to it and sends it again is stopped once

@@ -69,7 +69,7 @@ class Search:
         """What else may have been meant: the subject of a question, two words as one, and another spelling."""
         typed = self.words
         subject = [word for word in typed if word.lower() not in ASKING] or typed
-        if subject != typed and typed[0].lower() not in OPENS_A_QUESTION:  # else it was tried first
+        if subject != typed and typed[0].lower() not in OPENS_A_QUESTION:  # a question's subject came first
             yield subject
         if len(subject) == 2:
             yield ["".join(subject)]

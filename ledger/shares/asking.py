@@ -75,7 +75,8 @@ def keep_what_is_asked(shares, recharges):
 
 
 def who_pays_more_than_asked(shares, recharges):
-    """A journal becomes an invoice with VAT if either school changes council, though the shares stay the same."""
+    """The schools that `recharges` charge more than they were asked to pay. That happens when a school changes council
+    or type, so that a journal becomes an invoice with VAT."""
     asked = [share for share in shares if share.asked_pence is not None]
     return [share.school for share in asked if _to_pay(share, recharges) > share.asked_pence]
 
