@@ -7,6 +7,8 @@ LAST = 32_767
 def move_up(row, rows):
     """Exchange `row` with the one above it among `rows`, which are in order. The caller locks what they belong to."""
     rows = list(rows)
+    if row not in rows:  # someone has just taken it away
+        return
     at = rows.index(row)
     if at:
         rows[at - 1], rows[at] = rows[at], rows[at - 1]

@@ -2,14 +2,16 @@
 
 from functools import wraps
 
-from django.core.exceptions import PermissionDenied
+from django.core.exceptions import ObjectDoesNotExist, PermissionDenied
+from django.db import IntegrityError
 from django.db.models import QuerySet
 from django.http import Http404
-from django.shortcuts import get_object_or_404
+from django.shortcuts import render
 
 from clusters.models import LocalAuthority
 from clusters.reorganisations.followers import lead_on
 from common.pages import answered_before
+from common.typed import what_was_typed
 
 
 def requires(permission, *, on, may_see=None):
@@ -24,24 +26,37 @@ def requires(permission, *, on, may_see=None):
         @wraps(view)
         def guarded(request, **lookup):
             ((field, value),) = lookup.items()
+            rows = on if isinstance(on, QuerySet) else on.objects.for_guard()
             try:
-                row = get_object_or_404(on if isinstance(on, QuerySet) else on.objects.for_guard(), **{field: value})
-            except Http404:
-                if answer := answered_before(request):
-                    return answer
-                raise
+                row = rows.get(**{field: value})
+            except rows.model.DoesNotExist:
+                return _not_found(request)
             if isinstance(row, LocalAuthority) and row.ended_on:
                 return lead_on(request, row)
             needed = may_see or row.MAY_SEE
             if not request.user.has_perm(needed or permission, row):
                 if needed is None:
                     raise PermissionDenied
-                raise Http404
+                return _not_found(request)
             if not request.user.has_perm(permission, row):
                 raise PermissionDenied
-            return view(request, row)
+            try:
+                return view(request, row)
+            except (ObjectDoesNotExist, IntegrityError):
+                if rows.filter(**{field: value}).exists():
+                    raise
+                return _not_found(request)  # someone deleted it while the view was working
 
         guarded.guard = permission
         return guarded
 
     return decorate
+
+
+def _not_found(request):
+    """The same answer for a row that is gone and a hidden one. Whoever sent a form can copy what they typed."""
+    if answer := answered_before(request):
+        return answer
+    if typed := what_was_typed(request):
+        return render(request, "404.html", {"typed": typed}, status=404)
+    raise Http404
