@@ -3,7 +3,7 @@
 import threading
 
 from django.core.exceptions import ValidationError
-from django.db import connection
+from django.db import connection, transaction
 
 
 def at_once(*jobs):
@@ -29,3 +29,34 @@ def at_once(*jobs):
         if isinstance(outcome, Exception) and not isinstance(outcome, ValidationError):
             raise outcome
     return outcomes
+
+
+def overlapping(first, second):
+    """Begin `second` when `first` has done its work and hasn't committed it. Unlike `at_once`, this leaves nothing
+    to chance. Returns what `at_once` does."""
+    has_worked, has_ended = threading.Event(), threading.Event()
+
+    def commit_late():
+        with transaction.atomic():
+            try:
+                result = first()
+            finally:
+                has_worked.set()
+            while not (has_ended.wait(0.01) or _someone_waits_for_us()):
+                pass
+        return result
+
+    def begin_late():
+        has_worked.wait()
+        try:
+            return second()
+        finally:
+            has_ended.set()
+
+    return at_once(commit_late, begin_late)
+
+
+def _someone_waits_for_us():
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY(pg_blocking_pids(pid))")
+        return cursor.fetchone() is not None

@@ -18,6 +18,8 @@ from funding.requests.names import refuse_identifiers
 from ledger.funds.actions import NOT_ENOUGH, left_in
 from outbox import actions as outbox
 
+SENT_BACK = "This request has just been sent back to the school."
+
 # --- who is on the panel -------------------------------------------------------------------------------
 
 
@@ -62,6 +64,7 @@ def why_not_joined(member):
 @transaction.atomic
 def accept(member):
     """Join the panel. Raises ValidationError if they or their school have left, and if `why_not_joined` says so."""
+    Budget.objects.locked(member.budget)
     if not member.budget.panel.still_there().filter(pk=member.pk).exists():
         raise ValidationError(f"You can’t join this panel: you no longer represent {member.school} in the group.")
     if refusal := why_not_joined(member):
@@ -74,9 +77,10 @@ def accept(member):
 @transaction.atomic
 def decline(member, *, by):
     """Don't join it, or leave it."""
-    budget = member.budget
+    budget = Budget.objects.locked(member.budget)
+    if not budget.panel.filter(pk=member.pk).delete()[0]:
+        return  # a second press
     outbox.withdraw(about=member)
-    member.delete()
     emails.left_panel(budget, by=by)
     if member.awards_reserve and member.accepted_at:
         emails.stood_aside(budget.requests.undecided().for_guard())
@@ -163,6 +167,8 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
         if (request.outcome, request.decided_by) == (outcome, by):
             return request  # a second press
         raise ValidationError("Someone has already recorded a decision.")
+    if not request.sent_at:
+        raise ValidationError(SENT_BACK)
     if refusal := why_not_decided_by(by, request):
         raise ValidationError(refusal)
     if seen and seen != request.fingerprint():
@@ -228,4 +234,6 @@ def _locked_undecided(request):
     request = FundingRequest.objects.locked(request)
     if request.decided_at:
         raise ValidationError("This has already been decided.")
+    if not request.sent_at:
+        raise ValidationError(SENT_BACK)
     return request

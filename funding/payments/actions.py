@@ -98,6 +98,8 @@ def move(request, *, school, by):
     if request.votes.filter(person=by).exclude(interest__in=["", OWN_SCHOOL]).exists():
         raise ValidationError("You have an interest in this request, so someone else must record this.")
     before = school_paid_for(request)
+    if school == before:
+        return request  # someone else just did
     if school:
         if school.pk in roles_of(by).jobs:
             problem = f"You work at {school}, which would get the money, so someone else must record this."

@@ -18,9 +18,9 @@ def add(question, *, by):
 @transaction.atomic
 def remove(question, *, by):
     """Ask it no longer. Answers that schools gave stay with their requests."""
-    text = f"removed a question for schools that ask for money: {question}"
-    history.record(text, by=by, authority=question.authority)
-    question.delete()
+    if Question.objects.filter(pk=question.pk).delete()[0]:
+        text = f"removed a question for schools that ask for money: {question}"
+        history.record(text, by=by, authority=question.authority)
 
 
 def copy_questions(authority, *, to):

@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from clusters import history
+from clusters.models import School
 from common import constraints
 from ledger.finance.models import FinanceSettings, OwnCode
 from ledger.recharges import emails
@@ -12,6 +13,7 @@ from ledger.recharges import emails
 def save_settings(settings, codes, *, by):
     """Save the FinanceSettings of a school, and its own `codes` in place of the former ones. Those who
     pay it are told of new bank details."""
+    School.objects.select_for_update(no_key=True).get(pk=settings.school_id)
     before = FinanceSettings.of_school(settings.school).pay_to
     constraints.save(settings)
     OwnCode.objects.filter(school=settings.school).delete()

@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from clusters import history
+from clusters.models import Group
 from common import constraints, dates
 from ledger.models import PaymentTerms
 from ledger.recharges import emails
@@ -11,6 +12,7 @@ from ledger.recharges import emails
 @transaction.atomic
 def set_terms(terms, *, by):
     """Save the PaymentTerms of a group."""
+    Group.objects.locked().get(pk=terms.group_id)
     before = PaymentTerms.of_group(terms.group)
     constraints.save(terms)
     history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)

@@ -166,6 +166,8 @@ def remove(item, *, by):
     """Delete `item` with its papers. Raises ValidationError where a school has given its view on it, and once the
     meeting has begun."""
     meeting = _locked(item.meeting)
+    if not AgendaItem.objects.filter(pk=item.pk).exists():
+        return  # someone else just did
     if why_kept := why_kept_of(item):
         raise ValidationError(why_kept)
     _forget_files(item.papers.all())
@@ -191,9 +193,9 @@ def remove_paper(paper, *, by):
     meeting = Meeting.objects.locked(paper.item.meeting)
     if refusal := why_paper_stays(meeting, by=by):
         raise ValidationError(refusal)
-    _forget_files([paper])
-    Paper.objects.filter(pk=paper.pk).delete()
-    _record(f"removed a paper from “{paper.item}”", meeting, by=by)
+    if Paper.objects.filter(pk=paper.pk).delete()[0]:
+        _forget_files([paper])
+        _record(f"removed a paper from “{paper.item}”", meeting, by=by)
 
 
 def why_paper_stays(meeting, *, by):

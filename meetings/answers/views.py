@@ -103,6 +103,8 @@ def answer_by_email(request, token):
             return redirect("meetings:answered", token)
         except ValidationError as error:
             question, refusal = read_link(token), error.messages[0]
+            if question is None:
+                return closed(request, question)
     chosen = next((option for option in question.options if option[0] == request.GET.get("answer")), None)
     context = {
         "question": question,

@@ -5,7 +5,7 @@ from django.db import transaction
 
 from clusters import history
 from common import constraints, editing
-from partnerships.measures.models import Comparator, Figure
+from partnerships.measures.models import Comparator, Figure, Measure
 
 MOST_LINES = 8
 """In a chart nobody can tell more lines apart."""
@@ -64,8 +64,8 @@ def enter(measure, figures, *, seen, by):
 @transaction.atomic
 def remove(measure, *, by):
     """Delete `measure` and its figures."""
-    _record("stopped measuring", measure, by=by)
-    measure.delete()
+    if Measure.objects.filter(pk=measure.pk).delete()[0]:
+        _record("stopped measuring", measure, by=by)
 
 
 def _save_lines(measure, ours, others):

@@ -8,7 +8,7 @@ from clusters.permissions.table import Job
 from common import constraints
 from common.wording import count
 from outbox import actions as outbox
-from partnerships.moving_up.models import STEPS, Tick
+from partnerships.moving_up.models import STEPS, Move, Tick
 
 
 @transaction.atomic
@@ -39,6 +39,6 @@ def tick(move, steps, *, sides, by):
 @transaction.atomic
 def remove(move, *, by):
     Group.objects.lock_open(move.group)
-    history.record(f"removed the list: {move}", by=by, group=move.group, about=move)
-    outbox.withdraw(about=move)
-    move.delete()
+    if Move.objects.filter(pk=move.pk).delete()[0]:
+        history.record(f"removed the list: {move}", by=by, group=move.group, about=move)
+        outbox.withdraw(about=move)

@@ -5,6 +5,7 @@ from django.db import transaction
 from clusters import history
 from clusters.models import Group
 from common import constraints, editing, ordering
+from partnerships.priorities.models import Priority
 
 
 @transaction.atomic
@@ -32,8 +33,8 @@ def move_up(priority):
 
 @transaction.atomic
 def remove(priority, *, by):
-    _record("removed", priority, by=by)
-    priority.delete()
+    if Priority.objects.filter(pk=priority.pk).delete()[0]:
+        _record("removed", priority, by=by)
 
 
 def _record(verb, priority, *, by):

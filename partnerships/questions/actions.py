@@ -5,6 +5,7 @@ from django.db import transaction
 from clusters import history
 from clusters.models import Group
 from common import constraints, editing, ordering
+from partnerships.questions.models import Question
 
 
 @transaction.atomic
@@ -32,8 +33,8 @@ def move_up(question):
 
 @transaction.atomic
 def remove(question, *, by):
-    _record("removed", question, by=by)
-    question.delete()
+    if Question.objects.filter(pk=question.pk).delete()[0]:
+        _record("removed", question, by=by)
 
 
 def _record(verb, question, *, by):

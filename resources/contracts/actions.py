@@ -193,6 +193,7 @@ def ask_trained_user(entry, *, by):
 @transaction.atomic
 def agree_to_help(entry, *, by):
     """List `by`, whom `entry` is about, for the group's schools."""
+    entry = TrainedUser.objects.select_for_update().get(pk=entry.pk)
     if not entry.agreed_at:
         entry.agreed_at = timezone.now()
         entry.save()

@@ -34,6 +34,7 @@ def ask(entry, *, by):
 @transaction.atomic
 def agree(entry, *, skills, days, by):
     """Put `by`, whom `entry` is about, on the list, with these `skills` and `days`; or change these."""
+    entry = SupplyPerson.objects.select_for_update().get(pk=entry.pk)
     is_new = not entry.agreed_at
     entry.skills, entry.days, entry.agreed_at = skills, days, entry.agreed_at or timezone.now()
     constraints.save(entry)

@@ -1,5 +1,8 @@
 """One person alone moves no money to themselves without somebody else hearing of it."""
 
+from copy import copy
+from functools import partial
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
@@ -15,11 +18,13 @@ from ledger import actions as ledger
 from ledger.corrections import actions as corrections
 from ledger.finance.actions import save_settings
 from ledger.funds.actions import enter, open_fund
-from ledger.models import FinanceSettings, Fund, Share, SharedInvoice
+from ledger.models import FinanceSettings, Fund, PaymentTerms, Share, SharedInvoice
+from ledger.payment_terms.actions import set_terms
 from ledger.shares import actions as shares
 from tests import factories
 from tests.funding.conftest import give_money
 from tests.pages import press, submit, words
+from tests.together import overlapping
 from tests.trust.costs import Costs
 
 
@@ -187,3 +192,16 @@ def test_a_school_does_not_delete_a_refusal_by_withdrawing(cast):
 
     with pytest.raises(ValidationError, match="its record stays"):
         requests.withdraw(request, by=cast.member)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_bank_details_that_are_put_back_at_the_same_moment_leave_a_trace(cast):
+    of_school = FinanceSettings.objects.create(school=cast.brook_lane, pay_to="Old account")
+    of_group = PaymentTerms.objects.create(group=cast.cluster, pay_to="Old account")
+
+    for save, old in (partial(save_settings, codes=[]), of_school), (set_terms, of_group):
+        new = copy(old)
+        new.pay_to = "New account"
+        overlapping(partial(save, new, by=cast.lender), partial(save, old, by=cast.organiser))
+
+    assert HistoryLine.objects.filter(text__endswith="to “Old account”").count() == 2

@@ -149,6 +149,8 @@ def keep(qualification, file=None, *, school, by):
     qualification.name = " ".join(qualification.name.split())
     if qualification.user == by or (qualification.name and comparable(qualification.name) == comparable(str(by))):
         raise ValidationError(OWN)
+    if qualification.pk:  # saving would bring back one that someone has just deleted
+        Qualification.objects.select_for_update(no_key=True).get(pk=qualification.pk)
     _remind_afresh(qualification.pk, qualification.renew_by)
     qualifications.record(qualification, school=school, by=by)
     if file:
@@ -159,8 +161,10 @@ def keep(qualification, file=None, *, school, by):
 @transaction.atomic
 def remove(qualification, *, school, by):
     """Delete a qualification that `school` entered."""
-    history.record(f"deleted a qualification of {qualification.holder}", by=by, school=school)
-    delete(Qualification.objects.filter(pk=qualification.pk))
+    same = Qualification.objects.filter(pk=qualification.pk)
+    if same.select_for_update().exists():
+        history.record(f"deleted a qualification of {qualification.holder}", by=by, school=school)
+        delete(same)
 
 
 def attach(file, qualification, *, by):

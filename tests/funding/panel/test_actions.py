@@ -18,6 +18,7 @@ from ledger.funds.actions import enter
 from outbox.models import Email
 from tests import factories
 from tests.pages import hidden, text
+from tests.together import overlapping
 
 
 def test_nobody_puts_themselves_on_a_panel_and_others_are_asked_first(money, cast, emails_to):
@@ -253,3 +254,26 @@ def test_a_request_is_decided_once_and_gets_no_more_than_it_asks(money, cast):
     with pytest.raises(ValidationError, match="This is decided"):
         send_back(asks, question="How many hours?", by=cast.organiser)
     assert asks.instalments.get().pence == 100_000
+
+
+def test_what_was_just_sent_back_gets_no_vote_and_no_decision(money, cast):
+    request = money.request()
+    money.sits(cast.organiser, cast.brook_lane)
+    send_back(request, question="For how long?", by=cast.organiser)
+
+    with pytest.raises(ValidationError, match="just been sent back"):
+        actions.vote(request, person=cast.organiser, is_for=True, by=cast.organiser)
+    with pytest.raises(ValidationError, match="just been sent back"):
+        actions.decide(request, outcome=request.Outcome.ALL, reason="It’s needed", by=cast.organiser)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_whoever_leaves_while_the_panel_is_being_saved_stays_off_it(money, cast):
+    member = money.sits(cast.member)
+
+    overlapping(
+        lambda: actions.decline(member, by=cast.member),
+        lambda: choose(money.budget, [cast.member.posts.get()], by=cast.organiser),
+    )
+
+    assert not money.budget.panel.accepted().exists()

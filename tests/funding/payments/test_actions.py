@@ -179,3 +179,13 @@ def test_an_award_is_not_taken_away_by_a_form_on_which_nothing_was_chosen(cast, 
 
     submit(client, "funding:move_award", asks.pk, school="none")
     assert FundingRequest.objects.get().awarded_pence == 0
+
+
+def test_an_award_that_two_people_move_to_one_school_is_moved_once(money, cast, told):
+    request = money.award(money.request(), by=cast.organiser)
+    actions.move(request, school=cast.brook_lane, by=cast.of_cluster.chair)
+    told()
+
+    actions.move(request, school=cast.brook_lane, by=cast.of_cluster.chair)
+
+    assert told() == {}

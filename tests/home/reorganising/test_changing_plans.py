@@ -179,3 +179,13 @@ def test_another_day_must_be_agreed_again(cast, sign_in):
     plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
     moved = submit(sign_in(cast.officer), "move_reorganisation", plan.pk, takes_effect_on_year=2027)
     assert "Waiting for Elsewhere to agree" in text(moved)
+
+
+def test_a_council_that_two_officers_leave_out_is_left_out_once(county, told):
+    part = split(county, date(2027, 4, 1)).parts.get(authority__name="East Wood")
+    actions.leave_out(part, by=county.officer)
+    told()
+
+    actions.leave_out(part, by=county.officer)
+
+    assert told() == {}

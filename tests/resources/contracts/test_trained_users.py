@@ -92,3 +92,12 @@ def test_whoever_named_a_trained_user_and_left_hears_no_more(cast, add, site_man
     actions.agree_to_help(TrainedUser.objects.get(), by=site_manager)
 
     assert not news_to(cast.lender)
+
+
+def test_agreeing_does_not_bring_back_someone_whom_the_school_just_took_off(add, site_manager):
+    add(site_manager)
+    entry = TrainedUser.objects.get()
+    actions.remove_trained_user(TrainedUser.objects.get())
+
+    with pytest.raises(TrainedUser.DoesNotExist):
+        actions.agree_to_help(entry, by=site_manager)

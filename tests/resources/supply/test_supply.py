@@ -151,3 +151,12 @@ def test_history_does_not_name_who_was_on_the_list_of_supply_staff(cast, ask, si
 
     assert "supply staff" in history
     assert not HistoryLine.objects.filter(actor=site_manager, text__contains="supply staff").exists()
+
+
+def test_agreeing_does_not_bring_back_someone_whom_the_school_just_took_off(cast, ask, site_manager):
+    ask()
+    entry = SupplyPerson.objects.get()
+    actions.remove(entry, by=cast.lender)
+
+    with pytest.raises(SupplyPerson.DoesNotExist):
+        actions.agree(entry, skills="Boilers", days=[3], by=site_manager)
