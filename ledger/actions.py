@@ -266,7 +266,7 @@ def why_ask_again(invoice, shares, recharges):
     why = f"{wording.listed(schools)} would now pay VAT, because a school’s council or type has changed."
     if invoice.corrects_id:
         return f"{why} Withdraw this correction, then make it again."
-    return f"{why} To ask again, go back, choose “Change the invoice” and save it as it is."
+    return f"{why} Go back and choose “Change the invoice”. There you can ask again without changing anything."
 
 
 def why_not_alone(invoice, shares, recharges, *, by):

@@ -298,9 +298,10 @@ def issue(request, invoice):
     shares = with_silence(invoice.shares.all())
     refusal, lead, recharges = actions.why_not_issued(invoice, shares), "", []
     if not refusal:
-        recharges, lead = new_recharges(invoice, shares), "Every school has agreed."
+        recharges = new_recharges(invoice, shares)
         refusal = actions.why_ask_again(invoice, shares, recharges)
-        refusal = refusal or actions.why_not_alone(invoice, shares, recharges, by=request.user)
+    if not refusal:
+        refusal, lead = actions.why_not_alone(invoice, shares, recharges, by=request.user), "Every school has agreed."
         if silent := [str(share.school) for share in shares if share.needs_agreement and not share.answer]:
             day = dates.day(invoice.answer_by)
             lead = f"{listed(silent)} didn’t answer by {day}, which counts as agreement."

@@ -274,7 +274,9 @@ def test_a_school_is_asked_again_if_a_change_of_council_adds_vat(seven, sign_in,
 
     with pytest.raises(ValidationError, match="School 102 would now pay VAT"):
         actions.issue(invoice, by=seven.organiser)
-    assert "would now pay VAT" in text(client.get(reverse("ledger:issue", args=[invoice.pk])))
+    refused = text(client.get(reverse("ledger:issue", args=[invoice.pk])))
+    assert "would now pay VAT" in refused
+    assert "has agreed" not in refused
     submit(client, "ledger:change", invoice.pk, step="save")
 
     assert "£120.00" in emails_to(seven.heads[1])[-1].text
