@@ -208,7 +208,8 @@ def _brings_in_first_leader(person, offer):
     partner = offer.school
     if offer.job != Job.HEAD or not partner.is_partner or partner.posts.accepted().exists():
         return False
-    has_it = Q(memberships__school=partner) | Q(school_invitations__school=partner)
+    invites_it = Q(school_invitations__school=partner, school_invitations__withdrawn_at=None)
+    has_it = Q(memberships__school=partner) | invites_it
     groups = Group.objects.where(person, may=Permission.GROUP_INVITE_SCHOOLS).filter(has_it).distinct()
     return any(not is_known_outside(partner, group) for group in groups)
 

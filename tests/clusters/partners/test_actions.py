@@ -61,6 +61,14 @@ def test_a_former_organiser_appoints_no_leader_of_a_partner(cast, add):
         posts.accept(college.posts.get(), by=cast.sbm)
 
 
+def test_whoever_withdraws_a_partners_invitation_no_longer_appoints_its_leader(cast, add):
+    (college,) = add(leader=("A Friend", cast.sbm.email)).invited
+    groups.withdraw(SchoolInvitation.objects.get(), by=cast.lead)
+
+    with pytest.raises(ValidationError, match="can no longer give this role"):
+        posts.accept(college.posts.get(), by=cast.sbm)
+
+
 def test_a_former_officer_who_organises_one_of_its_groups_appoints_no_leader_of_a_partner(cast):
     office = factories.post(cast.lead, cast.ashworth)
     offered = actions.invite_leader(cast.college, cast.partnership, "A Friend", cast.sbm.email, by=cast.lead)
