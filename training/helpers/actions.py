@@ -23,6 +23,7 @@ def ask(membership, *, by):
     managers = [person for person in emails.managers(membership.group) if person != by]
     if not managers:
         raise ValidationError(f"{membership.group} has no business manager. Ask its organisers.")
+    Membership.objects.select_for_update(no_key=True).get(pk=membership.pk)
     if Membership.objects.asking_for_training_help().filter(pk=membership.pk).exists():
         return
     waiting = Membership.objects.current().filter(pk=membership.pk, training_help_accepted_at=None)

@@ -1,19 +1,21 @@
 """A cluster's business manager books training for a small school, and may do nothing else there."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
-from clusters.models import Qualification
+from clusters.models import HistoryLine, Qualification
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import WHO_MAY, Permission, Role
 from outbox.models import Email
 from tests import factories
 from tests.pages import press, send, text
+from tests.together import overlapping
 from tests.training.changing import fresh
 from training import home
 from training.helpers import actions
@@ -186,3 +188,12 @@ def test_a_business_manager_who_declined_by_mistake_is_asked_again(cast, emails_
     actions.end(membership, by=manager)
     actions.ask(membership, by=cast.member)
     assert len(emails_to(manager)) == 2
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_who_ask_at_once_ask_once(cast, ferndale, manager, emails_to):
+    ask = partial(actions.ask, ferndale, by=cast.third)
+
+    overlapping(ask, ask)
+
+    assert HistoryLine.objects.count() == len(emails_to(manager)) == 1
