@@ -66,13 +66,13 @@ def stage(cast):
     outbox.send("outbox/emails/foot", to=[cast.member], by=cast.organiser, about=cast.cluster)
     answer = _token_of(answer_link(Meeting.objects.get(pk=stage["meetings"]), cast.moss_bank, cast.member))
     poll = Poll.objects.get(pk=stage["meetings:poll"])
-    reply = _token_of(reply_link(Decision.objects.get(), cast.moss_bank, cast.member))
+    reply = _token_of(reply_link(Decision.objects.get(meeting__group=cast.cluster), cast.moss_bank, cast.member))
     return stage | {
         "school": cast.moss_bank.pk,
         "code": cast.ashworth.code,
         "provider_id": "council",
         "clusters:open_invitation": "never-written",
-        "outbox": Email.objects.get().pk,
+        "outbox": Email.objects.to(cast.member).get().pk,
         "outbox:confirm_mobile": "never-written",
         "outbox:unsubscribe": _token_of(delivery.unsubscribe_url(cast.member)),
         "meetings:answer_by_email": answer,
