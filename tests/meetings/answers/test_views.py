@@ -11,7 +11,6 @@ from clusters.permissions.table import Profile
 from home.actions import close_group
 from meetings import actions
 from meetings.agenda.actions import give_views
-from meetings.answers import actions
 from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting
 from outbox.models import Email
@@ -333,12 +332,10 @@ def test_an_invitation_on_the_home_page_names_its_group(cast, meeting, sign_in):
 
 
 def test_the_link_says_it_is_over_when_the_group_closes_while_one_answers(cast, client, link, monkeypatch):
-    answer = actions.answer
-
     def too_late(*args, **kwargs):
         close_group(cast.cluster, reason="Merged", by=cast.officer)
         return answer(*args, **kwargs)
 
-    monkeypatch.setattr(actions, "answer", too_late)
+    monkeypatch.setattr("meetings.answers.actions.answer", too_late)
 
     assert client.post(link, {"answer": "coming"}).status_code == 410
