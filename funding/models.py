@@ -89,7 +89,8 @@ class BudgetQuerySet(ScopedQuerySet):
 
     def locked(self, budget):
         """`budget` as it is now, locked until the transaction ends: whoever awards its money waits for each other."""
-        return self.select_related("group__authority", "fund").select_for_update(of=["self"]).get(pk=budget.pk)
+        rows = self.select_related("group__authority", "fund")
+        return rows.select_for_update(no_key=True, of=["self"]).get(pk=budget.pk)
 
     def for_guard(self):
         return super().for_guard().select_related("group__authority", "holder", "fund")

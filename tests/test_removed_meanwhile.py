@@ -5,15 +5,23 @@ from datetime import date
 from functools import partial
 
 import pytest
+from django.core.exceptions import ValidationError
+from django.db import connection, transaction
+from django.http import QueryDict
 from django.urls import reverse
 
 from clusters.models import HistoryLine, Qualification
+from funding.models import Budget, Disagreement
 from funding.models import Question as FundingQuestion
 from funding.questions import actions as funding_questions
+from funding.results import actions as results
 from funding.rounds import actions as rounds
 from meetings.agenda import actions as agenda
+from meetings.decisions import actions as decisions
+from meetings.minutes.writing import line_of
+from partnerships.fees import actions as fees
 from partnerships.measures import actions as measures
-from partnerships.models import Measure, Move, Priority, Question
+from partnerships.models import FeeScheme, Figure, Measure, Move, Priority, Question
 from partnerships.moving_up import actions as moving_up
 from partnerships.priorities import actions
 from partnerships.questions import actions as questions
@@ -21,7 +29,7 @@ from tests import factories
 from tests.funding.conftest import give_money
 from tests.matrix.partnerships import stage
 from tests.pages import press, text
-from tests.together import overlapping
+from tests.together import at_once, overlapping
 from training.qualifications import actions as qualifications
 
 
@@ -130,3 +138,87 @@ def test_a_panel_stays_when_a_school_is_just_sending_it_a_request(cast):
     _, refusal = overlapping(money.request, lambda: rounds.remove(money.round, by=cast.organiser))
 
     assert "Schools have already sent requests" in refusal.message
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_panel_stays_when_it_is_just_asked_to_decide_again(cast):
+    money = give_money(cast)
+    results.disagree(money.award(money.request(), by=cast.organiser), text="Too little", by=cast.member)
+    sooner = money.budget.rounds.create(closes_on=date(2026, 11, 24), panel_on=date(2026, 11, 30))
+
+    _, refusal = overlapping(
+        lambda: results.answer(Disagreement.objects.get(), text="Yes", is_decided_again=True, by=cast.of_cluster.chair),
+        lambda: rounds.remove(sooner, by=cast.organiser),
+    )
+
+    assert "Schools have already sent requests" in refusal.message
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_new_request_does_not_wait_for_the_budget_while_it_holds_the_round(cast):
+    money = give_money(cast)
+
+    def send():
+        connection.cursor().execute("SET lock_timeout = '2s'")
+        return money.request()
+
+    with transaction.atomic():
+        Budget.objects.locked(money.budget)
+        assert at_once(send)[0].round == money.round
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_correction_of_a_qualification_that_is_being_deleted_can_be_copied(cast, sign_in):
+    qualification, client = first_aid(cast), sign_in(cast.organiser)
+    page = client.get(reverse("training:correct_qualification", args=[qualification.pk]))
+    save = partial(press, client, page, title="Fire warden")
+
+    _, at_that_moment = overlapping(
+        lambda: qualifications.remove(qualification, school=cast.brook_lane, by=cast.lender), save
+    )
+
+    for answer in at_that_moment, save():
+        assert answer.status_code == 404
+        assert "Fire warden" in text(answer)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_measure_is_removed_with_the_figures_that_are_just_being_entered(cast):
+    measure = Measure.objects.create(group=cast.partnership, title="Attendance", source="The register")
+    figures = {(measure.comparators.create(name="Ours", is_ours=True).pk, 2025): Figure(value=95)}
+
+    overlapping(
+        lambda: measures.enter(measure, figures, seen=1, by=cast.lead), lambda: measures.remove(measure, by=cast.lead)
+    )
+
+    assert not Measure.objects.exists()
+
+
+def test_a_fee_that_was_just_stopped_is_not_changed(cast):
+    scheme = FeeScheme.objects.create(group=cast.partnership, school_pence=15_000)
+    fees.stop_charging(cast.partnership, by=cast.lead)
+
+    with pytest.raises(ValidationError, match="just stopped"):
+        fees.set_scheme(scheme, seen=1, by=cast.lead)
+
+
+@pytest.mark.parametrize("arrange", [agenda.accept, agenda.put_off])
+def test_a_suggestion_that_was_just_removed_is_not_arranged(cast, arrange):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
+    item = meeting.agenda.create(text="Buses", brought_by=cast.member)
+    agenda.remove(item, by=cast.member)
+
+    with pytest.raises(ValidationError, match="just removed"):
+        arrange(item, by=cast.organiser)
+
+
+def test_a_decision_that_was_just_taken_out_stays_in_its_box(cast, time_machine):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
+    item = meeting.agenda.create(text="Buses", position=9)
+    time_machine.move_to(meeting.starts_at)
+    decision = decisions.record(meeting, text="Hire one", item=item, by=cast.organiser)
+    line = line_of(meeting, f"decision-{item.pk}-{decision.pk}", QueryDict("line-text=Hire+two"))
+    decisions.remove(decision, by=cast.organiser)
+
+    assert not line.save(by=cast.organiser)
+    assert "just removed" in line.form.non_field_errors()[0]

@@ -30,14 +30,14 @@ def requires(permission, *, on, may_see=None):
             try:
                 row = rows.get(**{field: value})
             except rows.model.DoesNotExist:
-                return _not_found(request)
+                return gone_or_hidden(request)
             if isinstance(row, LocalAuthority) and row.ended_on:
                 return lead_on(request, row)
             needed = may_see or row.MAY_SEE
             if not request.user.has_perm(needed or permission, row):
                 if needed is None:
                     raise PermissionDenied
-                return _not_found(request)
+                return gone_or_hidden(request)
             if not request.user.has_perm(permission, row):
                 raise PermissionDenied
             try:
@@ -45,7 +45,7 @@ def requires(permission, *, on, may_see=None):
             except (ObjectDoesNotExist, IntegrityError):
                 if rows.filter(**{field: value}).exists():
                     raise
-                return _not_found(request)  # someone deleted it while the view was working
+                return gone_or_hidden(request)  # someone deleted it while the view was working
 
         guarded.guard = permission
         return guarded
@@ -53,7 +53,7 @@ def requires(permission, *, on, may_see=None):
     return decorate
 
 
-def _not_found(request):
+def gone_or_hidden(request):
     """The same answer for a row that is gone and a hidden one. Whoever sent a form can copy what they typed."""
     if answer := answered_before(request):
         return answer

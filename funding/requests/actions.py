@@ -128,8 +128,7 @@ def _choose_round(request, *, is_urgent):
     if is_urgent:
         request.round, request.position = None, ordering.LAST
     elif request.sent_at is None or request.round is None:
-        rounds = request.budget.rounds.open().select_for_update(no_key=True, of=["self"])  # so that nobody removes it
-        request.round, request.position = rounds.first(), ordering.LAST
+        request.round, request.position = request.budget.rounds.lock_next(), ordering.LAST
         if request.round is None:
             raise ValidationError("No panel is planned yet. Save this for later, and ask the group’s organiser.")
     request.sent_at = request.sent_at or timezone.now()

@@ -79,7 +79,7 @@ def answer(disagreement, *, text, is_decided_again, by):
     constraints.save(disagreement)
     if is_decided_again:
         if request.round:
-            request.round, request.position = request.budget.rounds.open().first(), ordering.LAST
+            request.round, request.position = request.budget.rounds.lock_next(), ordering.LAST
             if request.round is None:
                 raise ValidationError("There’s no panel planned that could reconsider it. Plan one first.")
         request.outcome, request.decided_at, request.decided_by = "", None, None

@@ -25,6 +25,10 @@ class RoundQuerySet(ScopedQuerySet):
         """Those for which schools can still send requests, the next first."""
         return self.to_meet().filter(closes_on__gte=timezone.localdate()).order_by(MEETS_ON, "pk")
 
+    def lock_next(self):
+        """The next open one, which nobody can remove until the transaction ends; None if there is none."""
+        return self.open().select_for_update(no_key=True, of=["self"]).first()
+
     def to_meet(self):
         """Without those whose meeting is over: it may have moved to before the last day to ask."""
         called_off = Q(meeting__cancelled_at__lt=F("meeting__starts_at"))

@@ -81,7 +81,7 @@ def add(item, *, paper=None, by):
 def accept(item, *, by):
     """Put a suggested `item` at the end of the agenda, and tell who suggested it."""
     meeting = _locked(item.meeting)
-    item = AgendaItem.objects.get(pk=item.pk)
+    item = _read_again(item)
     if item.is_accepted or item.meeting_id != meeting.pk:
         return  # a second press
     _put_last(item, meeting)
@@ -95,7 +95,7 @@ def put_off(item, *, by):
     is booked, the item waits for it."""
     Group.objects.locked().get(pk=item.meeting.group_id)  # so that nobody books or puts off meanwhile
     meeting = _locked(item.meeting)
-    item = AgendaItem.objects.get(pk=item.pk)
+    item = _read_again(item)
     if item.put_off_at or item.meeting_id != meeting.pk:
         return None  # a second press
     return _put_off(item, meeting, by=by)
@@ -241,6 +241,12 @@ def _locked(meeting):
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
     return meeting
+
+
+def _read_again(item):
+    if item := AgendaItem.objects.filter(pk=item.pk).first():
+        return item
+    raise ValidationError("Someone has just removed this item.")
 
 
 def _put_last(item, meeting):

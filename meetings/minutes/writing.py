@@ -80,6 +80,8 @@ class DraftLine:
                 self.row = self._actions.record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
         except ValidationError as refusal:
             self.form.add_error(None, refusal)
+        except (Decision.DoesNotExist, Followup.DoesNotExist):
+            self.form.add_error(None, "Someone has just removed this. To bring it back, save it again.")
         return self.form.is_valid()
 
     def remove(self, *, by):

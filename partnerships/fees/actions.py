@@ -23,6 +23,8 @@ def set_scheme(scheme, *, seen, by):
     """Save what members pay from now on. Raises common.editing.Overtaken if it was changed after version `seen`."""
     Group.objects.locked().get(pk=scheme.group_id)
     if scheme.pk:
+        if not FeeScheme.objects.filter(pk=scheme.pk).exists():
+            raise ValidationError("Someone has just stopped this fee. To charge it after all, save again.")
         editing.claim(scheme, seen=seen)
     elif other := FeeScheme.objects.of_partnership(scheme.group):
         raise editing.Overtaken(other)

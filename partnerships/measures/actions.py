@@ -64,7 +64,9 @@ def enter(measure, figures, *, seen, by):
 @transaction.atomic
 def remove(measure, *, by):
     """Delete `measure` and its figures."""
-    if Measure.objects.filter(pk=measure.pk).delete()[0]:
+    same = Measure.objects.filter(pk=measure.pk)
+    if same.select_for_update().exists():  # before its figures, as `enter` does
+        same.delete()
         _record("stopped measuring", measure, by=by)
 
 

@@ -126,7 +126,7 @@ def enter(session, entered, *, by):
             place.save()
             award_or_withdraw(place, by=by)
             emails.failed(place, by=by)
-        awarded[place] = Qualification.objects.filter(source=label_of(place)).first()
+        awarded[place] = Qualification.objects.select_for_update(no_key=True).filter(source=label_of(place)).first()
         if new.get("number") or new.get("file"):
             if awarded[place] is None:
                 raise ValidationError(f"{place.who} hasn’t passed, so there is no certificate yet.")

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from clusters import members
 from clusters.models import Group, Qualification, School
-from clusters.permissions.guard import requires
+from clusters.permissions.guard import gone_or_hidden, requires
 from clusters.permissions.table import Permission
 from common.exports import csv_response
 from common.guards import signed_in
@@ -71,10 +71,16 @@ def record_qualification(request, school):
 def correct_qualification(request, pk):
     """Correct or delete what a school entered, for those who may enter it there. One from a course can only be deleted,
     and only if its holder has no account: nothing else says that they have left."""
-    entered = get_object_or_404(Qualification.objects.kept_by_schools().select_related("user", "school"), pk=pk)
+    try:
+        return _correct(request, Qualification.objects.kept_by_schools().select_related("user", "school").get(pk=pk))
+    except Qualification.DoesNotExist:  # also if someone deletes it while it is being saved
+        return gone_or_hidden(request)
+
+
+def _correct(request, entered):
     schools = [each for each in entered.corrected_by() if request.user.has_perm(Permission.QUALIFICATION_RECORD, each)]
     if not schools:
-        raise Http404
+        return gone_or_hidden(request)
 
     def delete(_):
         actions.remove(entered, school=schools[0], by=request.user)

@@ -8,10 +8,12 @@ from django.urls import reverse
 from clusters.models import Qualification
 from outbox.models import News
 from tests.pages import press, send, text
+from tests.together import overlapping
 from tests.training.changing import change, fresh, name
 from training import home
 from training.attendance.actions import record_everyone
 from training.models import Certificate, Course, Place
+from training.qualifications import actions
 from training.qualifications.actions import correct_name
 
 
@@ -173,3 +175,15 @@ def test_who_commissioned_it_reads_certificates_while_they_can_open_it(cast, att
 
     assert sign_in(person).get(file).status_code == status
     assert (person in Course.objects.get().organisers()) == (status == 200)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_number_does_not_bring_back_a_qualification_that_is_being_deleted(cast, session, attended):
+    actions.enter(session, {attended[1]: {"result": 80}}, by=cast.organiser)
+
+    overlapping(
+        lambda: actions.remove(Qualification.objects.get(), school=cast.moss_bank, by=cast.sbm),
+        lambda: actions.enter(session, {attended[1]: {"number": "C-2"}}, by=cast.organiser),
+    )
+
+    assert not Qualification.objects.exists()
