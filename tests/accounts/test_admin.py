@@ -132,6 +132,16 @@ def test_two_step_verification_is_turned_off_and_the_person_told(sign_in, superu
     assert [email.to for email in mail.outbox] == [[head.email]]
 
 
+def test_others_keep_their_two_step_verification_and_stay_signed_in(head, client):
+    client.post("/account/login/", {"login": head.email, "password": PASSWORD})
+    TOTP.activate(head, generate_totp_secret())
+
+    actions.turn_off_two_step(factories.person())
+
+    assert Authenticator.objects.get().user == head
+    assert client.get("/account/settings/").status_code == 200
+
+
 def test_keys_and_sessions_are_not_shown(sign_in, superuser):
     browser = sign_in(superuser)
 

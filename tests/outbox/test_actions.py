@@ -136,6 +136,26 @@ def test_what_many_did_in_a_day_arrives_as_one_summary(reader, cast):
     assert not News.objects.exists()
 
 
+def test_a_summary_leaves_the_news_of_others_for_them(reader, cast):
+    outbox.tell("Mine", to=[reader], about=cast.cluster)
+    outbox.tell("Theirs", to=[cast.member], about=cast.cluster)
+
+    outbox.summarise(reader, until=timezone.now() + timedelta(minutes=1))
+
+    assert "Theirs" not in Email.objects.get().text
+    assert News.objects.get().line == "Theirs"
+
+
+def test_news_about_something_else_is_neither_renamed_nor_taken_back(reader, cast):
+    for about in (cast.cluster, cast.governors):
+        outbox.tell("A school joined", to=[reader], about=about)
+
+    outbox.retitle(about=cast.cluster)
+    outbox.take_back("A school joined", about=cast.cluster)
+
+    assert News.objects.get().title == "North governors"
+
+
 def test_whoever_stopped_the_summary_gets_one_email_with_what_they_must_act_on(reader, cast):
     outbox.choose_summary(reader.pk, is_wanted=False)
     outbox.tell("A story was shared", to=[reader], about=cast.cluster)
@@ -162,6 +182,16 @@ def test_whoever_wants_no_summary_gets_none(reader, cast):
     outbox.tell("Again", to=[reader], about=cast.cluster)
 
     assert News.objects.get().line == "Again"
+
+
+def test_a_choice_about_the_summary_is_ones_own(reader, cast):
+    outbox.tell("Before", to=[reader], about=cast.cluster)
+
+    outbox.choose_summary(cast.member.pk, is_wanted=False)
+    outbox.choose_summary(reader.pk, is_wanted=True)
+
+    assert News.objects.get().reader == reader
+    assert not outbox.wants_summary(cast.member)
 
 
 @pytest.mark.parametrize(

@@ -150,6 +150,15 @@ def test_an_email_is_tried_for_two_days_then_its_sender_can_send_it_again(send, 
         outbox.send_again(email)
 
 
+def test_only_the_chosen_email_is_sent_again(send):
+    chosen, other = send("one@schools.example"), send("other@schools.example")
+    Email.objects.update(state="failed")
+
+    outbox.send_again(chosen)
+
+    assert Email.objects.failed().get() == other
+
+
 def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_late(send, reader, settings):
     settings.EMAIL_BACKEND, settings.EMAIL_PORT = "django.core.mail.backends.smtp.EmailBackend", 1
     email = send([reader])

@@ -83,6 +83,13 @@ def test_who_governs_at_two_schools_answers_once(cast):
     assert {each.school for each in Declaration.objects.all()} == {cast.moss_bank, cast.brook_lane}
 
 
+def test_two_people_who_declare_the_same_are_both_recorded(cast):
+    for person in (cast.governor, cast.member):
+        actions.declare([FIRM], by=person)
+
+    assert {each.user for each in Declaration.objects.all()} == {cast.governor, cast.member}
+
+
 def test_only_those_who_govern_a_school_declare(cast, sign_in):
     with pytest.raises(ValidationError, match="Only governors"):
         actions.declare([], by=cast.sbm)

@@ -308,8 +308,9 @@ def test_a_request_that_was_sent_back_comes_last_when_it_is_sent_again(money, ca
 
 
 def test_nobody_joins_the_panel_for_a_school_that_has_left_the_group(money, cast, sign_in):
+    money.sits(cast.organiser, cast.brook_lane)
     member = money.sits(cast.member, accepted_at=None)
     Membership.objects.filter(school=cast.moss_bank).delete()
 
     assert "You can’t join this panel" in words(sign_in(cast.member).post(member.get_absolute_url(), follow=True))
-    assert money.budget.panel.get().accepted_at is None
+    assert money.budget.panel.get(person=cast.member).accepted_at is None

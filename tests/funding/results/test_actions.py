@@ -56,6 +56,16 @@ def test_two_years_later_nothing_is_left_of_what_was_written_about_pupils(money,
     assert request.title == "Talking groups for reception"
 
 
+def test_what_is_removed_from_other_requests_stays_in_this_one(money, cast):
+    request = money.award(money.request(), outcome="no", by=cast.organiser)
+    actions.disagree(request, text="It can’t wait until June", by=cast.member)
+
+    removing.forget(money.request(title="Reading groups"))
+    removing.remove("June", group=cast.foreign_cluster, by=cast.outsider)
+
+    assert Disagreement.objects.get().text == "It can’t wait until June"
+
+
 def test_after_ten_school_days_a_decision_stands(money, cast):
     request = money.award(money.request(), outcome="no", by=cast.organiser)
 

@@ -17,7 +17,7 @@ from config.celery import app
 from home.actions import close_group
 from ledger import actions
 from ledger.corrections.actions import correct
-from ledger.models import OwnCode, Payment, PaymentTerms, Recharge
+from ledger.models import FinanceSettings, OwnCode, Payment, PaymentTerms, Recharge
 from ledger.payment_terms.actions import set_terms
 from ledger.payments.actions import confirm as confirm_payment
 from ledger.payments.actions import record
@@ -285,6 +285,19 @@ def test_others_do_not_read_a_schools_own_codes(seven, sign_in):
     assert b"178.58" in other
 
 
+def test_a_school_neither_gets_nor_changes_the_finance_settings_of_another(seven, sign_in):
+    recharge = seven.issued(cfr_code="E09").recharges.get(debtor_school=seven.schools[1])
+    FinanceSettings.objects.create(school=seven.schools[2], pay_to="Sort code 65-43-21")
+    theirs = OwnCode.objects.create(school=seven.schools[2], cfr_code="E09", code="4310", cost_centre="Staff")
+    client = sign_in(seven.heads[1])
+
+    press(client, client.get(page("finance", seven.schools[1])), vat_number="GB123")
+
+    assert FinanceSettings.objects.get(school=seven.schools[1]).pay_to == ""
+    assert OwnCode.objects.get() == theirs
+    assert b"4310,Staff" not in client.get(page("recharge_csv", recharge)).content
+
+
 def on_paper(recharge):
     return " ".join(PdfReader(io.BytesIO(draw(Recharge.objects.get(pk=recharge.pk)))).pages[0].extract_text().split())
 
@@ -318,6 +331,7 @@ def test_the_credit_note_is_for_the_whole_invoice_even_if_only_part_was_paid(sev
 
 
 def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, emails_to):
+    PaymentTerms.objects.create(group=factories.cluster(), pay_to="Sort code 65-43-21")
     fee = seven.issued(into_fund=seven.fund(), vat_pence=0).recharges.first()
     assert "Ask the organisers of East cluster how to pay." in on_paper(fee)
 
@@ -327,6 +341,16 @@ def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, emails_to):
     assert "Sort code 12-34-56" in on_paper(fee)
     for person in (steward, seven.heads[1]):
         assert emails_to(person)[-1].subject == "East cluster has changed how you pay it"
+
+
+def test_who_owes_a_fee_is_not_sent_the_bank_details_of_another_group(seven, told):
+    seven.issued(into_fund=seven.fund(), vat_pence=0)
+    other = factories.partnership("Learning partnership", seven.schools[0])
+    told()
+
+    set_terms(PaymentTerms(group=other, pay_to="Sort code 65-43-21"), by=seven.organiser)
+
+    assert told().keys() == {seven.heads[0].email, seven.organiser.email}
 
 
 def test_a_page_that_was_open_puts_no_old_bank_details_back(seven, sign_in):

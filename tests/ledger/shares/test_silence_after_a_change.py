@@ -212,6 +212,19 @@ def test_silence_counts_again_after_a_question(seven, time_machine, why):
     assert "that counts as agreement" in asks(seven.heads[1]).last().body
 
 
+def test_a_question_stays_when_another_school_or_another_invoice_is_agreed(seven):
+    questioned, other = ask(seven, {1: 100, 2: 100}), ask(seven, {1: 100})
+    query(share_of(questioned, seven.schools[1]), reason="What is it for?", by=seven.heads[1])
+
+    agree(share_of(questioned, seven.schools[2]), by=seven.heads[2])
+    agree(share_of(other, seven.schools[1]), by=seven.heads[1])
+    parts, other.net_pence = exact(seven, {1: 110})
+    actions.redraft(other, parts=parts, payers={seven.schools[0]: (110_00, 0)}, by=seven.heads[1])
+    ask(seven, {1: 50})
+
+    assert "It can’t go ahead until School 102 has agreed" in asks(seven.heads[1]).last().body
+
+
 def test_a_questioned_share_that_is_lowered_agreed_and_raised_again_needs_an_answer(seven, time_machine):
     query(share_of(ask(seven, {1: 400}), seven.schools[1]), reason="That’s too much", by=seven.heads[1])
     agree(share_of(change(seven, {1: 1}), seven.schools[1]), by=seven.heads[1])

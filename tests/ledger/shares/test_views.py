@@ -181,6 +181,7 @@ def test_pages_and_emails_say_whose_silence_counts_and_who_must_answer(seven, si
     assert after.count("No reply, which counts as agreement") == 1
     assert "that counts as agreement, up to a total of £1,000.00 in 12 months" in emails_to(seven.heads[1])[-1].text
     assert "until School 103 has agreed" in emails_to(seven.heads[2])[-1].text
+    assert School.objects.get(silence_limit_pence=100_000) == seven.schools[1]
 
 
 def test_a_head_teacher_sets_the_limit_of_their_school(seven, sign_in):

@@ -110,6 +110,16 @@ def test_a_colleagues_view_that_came_meanwhile_stays(cast, sign_in, meeting):
     assert {view.text for view in View.objects.all()} == {"Theirs", "Mine"}
 
 
+def test_a_school_takes_back_only_its_own_view_of_one_item(cast, meeting):
+    first, second = meeting.agenda.all()
+    actions.give_views(meeting, cast.brook_lane, {first.pk: "Theirs"}, by=cast.organiser)
+    actions.give_views(meeting, cast.moss_bank, {first.pk: "Wrong", second.pk: "Mine"}, by=cast.member)
+
+    actions.give_views(meeting, cast.moss_bank, {first.pk: ""}, by=cast.member)
+
+    assert {view.text for view in View.objects.all()} == {"Theirs", "Mine"}
+
+
 def test_what_is_only_suggested_is_in_no_email_calendar_or_pack(cast, client, sign_in, meeting, emails_to):
     actions.add(AgendaItem(meeting=meeting, text="Buses"), by=cast.member)
     meetings_actions.remind_schools(meeting, by=cast.organiser)
@@ -164,6 +174,16 @@ def test_what_a_paper_says_is_kept_for_the_search(meeting, name, content, words)
     paper.refresh_from_db()
     assert words in paper.text
     assert (paper.text != "") == (words != "")
+
+
+def test_reading_and_removing_a_paper_leave_the_others_alone(cast, meeting):
+    item = meeting.agenda.first()
+    paper, other = factories.paper(item), factories.paper(item, "menu.txt", b"Soup")
+
+    actions.read_paper(paper)
+    actions.remove_paper(paper, by=cast.organiser)
+
+    assert item.papers.values_list("pk", "text").get() == (other.pk, "")
 
 
 def test_a_paper_that_takes_for_ever_leaves_a_worker_for_the_emails():

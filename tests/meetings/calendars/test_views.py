@@ -86,6 +86,7 @@ def test_one_meeting_can_be_fetched(cast, sign_in, meeting):
 
 
 def test_each_calendar_has_an_address_that_is_shown_once_until_all_are_closed(cast, sign_in):
+    of_another = feed_of(cast.organiser)
     client, settings = sign_in(cast.member), reverse("meetings:calendar_settings")
     address = re.compile(r"http://localhost:8000(/calendar/[\w-]+\.ics)")
 
@@ -96,6 +97,7 @@ def test_each_calendar_has_an_address_that_is_shown_once_until_all_are_closed(ca
     client.post(settings, {"step": "close"})
 
     assert [client.get(each).status_code for each in (first, second)] == [404, 404]
+    assert client.get(of_another).status_code == 200
 
 
 def test_whoever_likes_is_reminded(cast, client, sign_in, meeting):

@@ -95,6 +95,13 @@ def test_a_school_objects_from_the_email_without_signing_in(cast, client, decisi
     assert News.objects.get(reader=cast.organiser).line == "Moss Bank objects: We have our own"
 
 
+def test_the_reply_of_one_school_is_not_taken_for_that_of_another(cast, client, decision, link):
+    send(client, link, choice="agree")
+
+    assert actions.reply_of(cast.moss_bank, to=decision) == decision.replies.get()
+    assert actions.reply_of(cast.ferndale, to=decision).pk is None
+
+
 def test_no_reply_is_shown_as_no_reply_and_can_no_longer_be_given(cast, sign_in, decision, now):
     page = decision.get_absolute_url()
     assert "No reply yet" in text(sign_in(cast.organiser).get(page))

@@ -24,6 +24,7 @@ from meetings.minutes.actions import (
 )
 from meetings.minutes.models import Correction
 from meetings.models import ConfidentialPart, Minutes
+from tests import factories
 from tests.pages import press, queries, submit, text, words
 from tests.pages import send as fill_in
 
@@ -134,9 +135,12 @@ def test_agreed_minutes_stay_as_they_are_but_for_dated_corrections(cast, sign_in
     assert "<b>11 February 2027.</b> It was Tim." in page
 
 
-def test_no_minutes_are_agreed_by_the_meeting_itself(cast, minutes):
-    with pytest.raises(ValidationError, match="at a later meeting"):
-        agree(minutes, at=minutes.meeting, by=cast.organiser)
+def test_no_minutes_are_agreed_by_the_meeting_itself_or_by_another_group(cast, minutes, next_meeting):
+    foreign = factories.meeting(cast.foreign_cluster, cast.outsider, cast.far_away, "2027-02-10")
+
+    for meeting in (minutes.meeting, foreign):
+        with pytest.raises(ValidationError, match="at a later meeting"):
+            agree(minutes, at=meeting, by=cast.organiser)
 
 
 def test_the_minutes_take_few_queries_however_much_they_say(cast, sign_in, minutes):

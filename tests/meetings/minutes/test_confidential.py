@@ -111,6 +111,7 @@ def test_a_reader_can_be_removed_after_the_minutes_are_agreed(cast, sign_in, par
 
 
 def test_readers_that_a_colleague_chose_are_kept(cast, sign_in, minutes):
+    minutes.meeting.confidential_parts.create(title="Staff", text="For other readers.", changed_by=cast.organiser)
     chair, clerk = cast.of_cluster.chair, cast.of_cluster.clerk
     empty = ConfidentialPart(meeting=minutes.meeting)
     part = write_confidential_part(empty, title="Complaint", text="Heard.", readers=[clerk, cast.organiser], by=chair)
@@ -122,3 +123,4 @@ def test_readers_that_a_colleague_chose_are_kept(cast, sign_in, minutes):
 
     part.refresh_from_db()
     assert (part.title, set(part.readers.all())) == ("A complaint", {chair, clerk})
+    assert part.text == "Heard."

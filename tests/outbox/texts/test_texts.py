@@ -11,7 +11,7 @@ from outbox.models import Mobile, Text
 from outbox.texts import actions as texts
 from outbox.texts import delivery
 from outbox.texts.forms import MobileForm
-from tests import notify_server
+from tests import factories, notify_server
 from tests.pages import press, text
 
 MOBILE = "/emails/mobile/"
@@ -91,6 +91,8 @@ def test_a_text_that_notify_took_without_saying_so_is_not_sent_twice(send, taken
 
 @pytest.mark.parametrize(("ending", "state"), [("123", "sent"), ("999", "failed")])
 def test_it_is_known_whether_a_text_reached_a_phone(send, taken, ending, state):
+    earlier = send()
+    Text.objects.withdraw()
     sent = send(f"+447700900{ending}")
     delivery.deliver_texts()
 
@@ -99,6 +101,7 @@ def test_it_is_known_whether_a_text_reached_a_phone(send, taken, ending, state):
     sent.refresh_from_db()
     assert sent.state == state
     assert not Text.objects.on_their_way().exists()
+    assert Text.objects.get(state="withdrawn") == earlier
 
 
 def test_it_gives_up_when_it_is_too_late_or_something_changed(send, taken, reader):
@@ -144,6 +147,19 @@ def test_someone_chooses_texts_by_pressing_the_link_in_the_first(reader, taken, 
     assert "You won’t get any more texts." in text(press(account, account.get(MOBILE), instead="yes"))
     assert not Mobile.objects.exists()
     assert "This link no longer works" in text(client.get(link))
+
+
+def test_two_people_with_one_number_each_confirm_and_stop_their_own(reader, taken, client):
+    other = factories.person()
+    Mobile.objects.create(user=other, number="+447700900123")
+    texts.choose("+447700900123", by=reader)
+
+    press(client, client.get(Text.objects.get().answer_url))
+    assert Mobile.objects.get(confirmed_at=None).user == other
+
+    texts.choose("+447700900123", by=other)
+    texts.stop(by=other)
+    assert Mobile.objects.get().user == reader
 
 
 def test_a_strangers_number_is_tried_a_few_times_a_day(reader, taken):

@@ -166,3 +166,12 @@ def test_next_years_fee_leaves_out_a_school_that_will_have_left(cast, partnershi
     partnership.memberships.filter(school=cast.brook_lane).update(ends_on=date(2027, 4, 1))
     fee = actions.collect(partnership, year=2027, seen_pence=25500, by=cast.lead)
     assert [s.school for s in fee.invoice.shares.all()] == [cast.moss_bank]
+
+
+def test_a_fee_stays_when_another_partnership_stops_charging(cast, scheme):
+    other = factories.partnership("Far partnership", cast.far_away)
+
+    actions.stop_charging(other, by=cast.outsider)
+
+    assert FeeScheme.objects.of_partnership(cast.partnership) == scheme
+    assert FeeScheme.objects.of_partnership(other) is None

@@ -73,6 +73,17 @@ def test_it_is_deleted_at_once(cast, sign_in, page, story, verb, django_capture_
     assert not any(map(default_storage.exists, files))
 
 
+def test_another_story_neither_shows_it_nor_takes_it_along_when_withdrawn(cast, client, sign_in, page, story):
+    add(sign_in(cast.member), page("add_picture", story), has_consent="on")
+    other = Story(group=story.group, title="One choir", text="We sing.", reach="public", school=cast.brook_lane)
+    actions.share(other, by=cast.organiser)
+    assert [client.get(page(size, other)).status_code for size in ("picture", "small_picture")] == [404, 404]
+
+    actions.withdraw(other, by=cast.organiser)
+
+    assert Story.objects.not_withdrawn().get() == StoryPicture.objects.get().story == story
+
+
 def test_nobody_adds_one_to_the_story_of_another_school(lead, page, story):
     shown = text(lead.get(page("add_picture", story)))
 

@@ -10,6 +10,7 @@ from clusters.permissions.table import Job
 from outbox.models import Email
 from partnerships.home import waiting_for
 from partnerships.models import HelpOffer, HelpRequest, Story
+from partnerships.stories import actions as stories
 from partnerships.support import actions
 from partnerships.support.models import OPEN_FOR
 from tests import factories
@@ -69,6 +70,9 @@ def test_two_schools_work_together_and_write_what_changed(cast, offer, sign_in):
         assert said in page
 
     story = Story.objects.get()
+    other = stories.share(Story(group=cast.partnership, title="One choir", text="We sing."), by=cast.lead)
+    stories.withdraw(other, by=cast.lead)
+    assert HelpOffer.objects.get().story == story
     assert "Two schools agreed these words" in text(helper.get(at("change_story", story)))
     send(asker, at("withdraw_story", story))
     assert "Write it with Brook Lane" in text(asker.get(at("write_what_changed", offer)))

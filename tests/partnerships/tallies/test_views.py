@@ -4,6 +4,7 @@ import pytest
 
 from clusters.permissions.table import Job
 from common.school_days import year_of
+from partnerships.tallies import actions
 from tests import factories
 from tests.pages import pages_in, press, send, text
 
@@ -63,6 +64,15 @@ def test_who_leads_two_schools_enters_the_numbers_of_each_and_of_last_year(cast,
     assert "31" not in text(head.get(page)).partition("<table")[2].partition("</table>")[0]
 
 
+def test_numbers_for_another_year_or_group_replace_none(cast, counted):
+    other = cast.partnership.tallies.create(title="Late arrivals", position=1)
+
+    actions.enter(cast.partnership, cast.moss_bank, {(other, "autumn"): 9}, year=year_of(), by=cast.member)
+    actions.enter(cast.cluster, cast.moss_bank, {(counted, "autumn"): 8}, year=year_of() - 1, by=cast.member)
+
+    assert counted.numbers.get(school=cast.moss_bank, year=year_of()).number == 3
+
+
 def test_what_is_no_longer_counted_comes_back_with_its_numbers(cast, counted, sign_in):
     organiser, page = sign_in(cast.organiser), at("choose_tallies", cast.cluster)
     press(organiser, organiser.get(page), titles="Breakfast club places")
@@ -105,6 +115,8 @@ def test_two_colleagues_enter_different_numbers(cast, counted, sign_in):
 
 @pytest.mark.parametrize(("title", "keeps"), [("Suspension", True), ("Unsuspensions", False), ("Suspensions 2", False)])
 def test_a_title_whose_spelling_is_corrected_keeps_its_numbers(cast, counted, sign_in, title, keeps):
+    cast.foreign_cluster.tallies.create(title="Late arrivals", position=1)
     send(sign_in(cast.organiser), at("choose_tallies", cast.cluster), titles=title)
 
     assert cast.cluster.tallies.current().get(title=title).numbers.exists() == keeps
+    assert cast.foreign_cluster.tallies.get().title == "Late arrivals"

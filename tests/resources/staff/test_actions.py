@@ -13,6 +13,7 @@ from clusters.transfers import actions as transfers
 from common.school_days import weekdays
 from home.actions import set_closed_days
 from home.leaving import actions as leaving
+from home.personal_data.export import data_of
 from ledger.models import Recharge, SharedInvoice
 from meetings.terms.actions import set_terms
 from meetings.terms.models import ClosedDay, Term
@@ -328,6 +329,30 @@ def test_a_school_does_not_stop_paying_for_long_on_its_own_word(cast, therapist,
     actions.come_after_all(absence, by=cast.lender)
 
     assert Absence.objects.get().last_day == date(2027, 1, 10)
+
+
+def test_people_download_only_their_own_timetable_and_days_away(cast, therapist, add, agree):
+    add(cast.moss_bank)
+    agree()
+    actions.be_away(away(therapist, cast.moss_bank, 4, 15), by=cast.sbm)
+
+    assert {"weekly time", "days away"} <= data_of(therapist.person).keys()
+    assert not {"weekly time", "days away"} & data_of(cast.member).keys()
+
+
+def test_sharing_ends_only_with_the_persons_own_job_at_the_employer(cast, therapist, add, agree):
+    add(cast.moss_bank)
+    agree()
+    day = date(2027, 2, 1)
+
+    actions.stop_with_job(factories.person(), cast.brook_lane, ends_on=day, by=cast.organiser)
+    actions.stop_with_job(therapist.person, cast.moss_bank, ends_on=day, by=cast.member)
+    assert SharedPerson.objects.get().ends_on == date(2027, 3, 25)
+
+    therapist.person.posts.update(ends_on=day)
+    factories.post(therapist.person, cast.moss_bank, "other")
+    actions.stop_with_job(therapist.person, cast.brook_lane, ends_on=day, by=cast.organiser)
+    assert SharedPerson.objects.get().ends_on == day
 
 
 @pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])

@@ -66,6 +66,17 @@ def test_the_person_and_their_school_end_it(cast, ask, sign_in, site_manager, wh
     assert not HistoryLine.objects.filter(text__contains=site_manager.name).exists()
 
 
+def test_adding_and_removing_someone_leaves_the_entries_of_others(cast, ask, site_manager):
+    ask()
+    site_manager.posts.update(ends_on=timezone.localdate())
+    colleague = factories.post(factories.person(), cast.brook_lane, "teacher")
+    ask(post=colleague.pk)
+
+    actions.remove(SupplyPerson.objects.of_person(colleague.user).get(), by=cast.lender)
+
+    assert SupplyPerson.objects.get().person == site_manager
+
+
 def test_someone_declines_with_one_press(ask, sign_in, site_manager):
     ask()
 

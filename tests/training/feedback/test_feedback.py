@@ -7,6 +7,7 @@ from io import StringIO
 import pytest
 from django.core.management import call_command
 
+from home.personal_data.export import data_of
 from outbox.models import Email
 from tests.pages import press, text
 from tests.training.changing import name
@@ -55,6 +56,7 @@ def test_those_who_came_to_a_course_are_asked_once(cast, course, session, reserv
 
     said = Feedback.objects.get()
     assert (said.useful, said.changed) == ("The checklist", "We check every ladder")
+    assert ["feedback" in data_of(person) for person in (cast.site_manager, cast.sbm)] == [True, False]
 
 
 def test_guests_of_an_event_are_asked_too(cast, asked, client):

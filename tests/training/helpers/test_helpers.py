@@ -4,6 +4,7 @@ from datetime import timedelta
 from functools import partial
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -133,6 +134,21 @@ def test_either_side_ends_it(cast, ferndale, helped, manager, sign_in, side):
 
     assert "It has ended." in text(shown)
     assert not again(manager).has_perm(Permission.PLACE_RESERVE, helped)
+
+
+def test_each_school_asks_is_accepted_and_ends_it_by_itself(cast, ferndale, manager):
+    memberships = cast.cluster.memberships
+    moss_bank = memberships.get(school=cast.moss_bank)
+    actions.ask(moss_bank, by=cast.member)
+    actions.ask(ferndale, by=cast.third)
+
+    actions.accept(ferndale, by=manager)
+    assert memberships.with_training_help().get() == ferndale
+
+    actions.end(moss_bank, by=cast.member)
+    with pytest.raises(ValidationError, match="no longer needs this"):
+        actions.accept(moss_bank, by=manager)
+    assert memberships.with_training_help().get() == ferndale
 
 
 def test_it_ends_when_the_school_leaves_the_group(ferndale, helped, manager):

@@ -116,6 +116,7 @@ def test_a_renewed_one_replaces_the_old(cast, entered, add, sign_in):
 def test_people_download_the_address_of_their_certificate_and_it_goes_when_they_are_erased(
     cast, entered, django_capture_on_commit_callbacks
 ):
+    assert "certificate files" not in data_of(cast.member)
     (said,) = data_of(cast.site_manager)["certificate files"]
     assert said["name"] == "first aid.txt"
     assert said["address"].endswith(at("certificate", entered))

@@ -10,6 +10,7 @@ from django.urls import reverse
 from accounts import actions as accounts
 from clusters.actions import close
 from home.actions import close_group
+from home.personal_data.export import data_of
 from tests.pages import send, text
 from tests.together import at_once
 from training import home
@@ -35,6 +36,7 @@ def test_whoever_waits_gets_what_becomes_free(cast, event, choices, told):
         cast.sbm.email: became_free,
         cast.site_manager.email: became_free,
     }
+    assert len(data_of(cast.sbm)["choice at an event"]) == 1
 
 
 @pytest.mark.django_db(transaction=True)
