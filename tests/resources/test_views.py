@@ -189,7 +189,8 @@ def test_of_two_who_change_it_at_once_both_are_heard(cast, minibus, sign_in, typ
     assert "Garage" in text(response)
 
 
-def test_whoever_stops_sharing_reads_which_bookings_are_cancelled(cast, booking, sign_in):
+def test_whoever_stops_sharing_reads_which_bookings_are_cancelled(cast, booking, sign_in, share):
+    send(sign_in(cast.lender), page("withdraw", share(name="Van")), reason="It broke down")  # cancels no booking
     address = page("withdraw", booking.resource)
     client = sign_in(cast.lender)
 

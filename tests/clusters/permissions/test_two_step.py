@@ -97,7 +97,12 @@ def test_once_it_is_set_up_the_officer_goes_on_to_the_page_they_wanted(client, o
 
 
 @pytest.mark.django_db(transaction=True)
-def test_setting_it_up_tells_the_officer_and_ends_their_other_sessions(client, officer):
+def test_setting_it_up_tells_the_officer_and_ends_their_other_sessions(client, officer, cast):
+    cast.member.set_password(PASSWORD)
+    cast.member.save()
+    EmailAddress.objects.create(user=cast.member, email=cast.member.email, verified=True, primary=True)
+    someone_else = Client()
+    sign_in_by_password(someone_else, cast.member)
     elsewhere = Client()
     sign_in_by_password(elsewhere, officer)
     sign_in_by_password(client, officer)
@@ -107,6 +112,7 @@ def test_setting_it_up_tells_the_officer_and_ends_their_other_sessions(client, o
     assert client.get("/account/settings/").status_code == 200
     assert elsewhere.get("/account/settings/").status_code == 302
     assert [email.to for email in mail.outbox] == [[officer.email]]
+    assert someone_else.get("/account/settings/").status_code == 200
 
 
 def test_having_one_is_not_enough_for_a_session_that_has_not_used_it(sign_in, officer, secret):

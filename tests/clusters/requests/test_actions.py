@@ -69,6 +69,7 @@ def test_the_new_group_answers_everyone_who_asked_and_the_members_hear_of_it(cas
 
 
 def test_a_group_that_is_made_or_matched_later_answers_too(cast, ask, south, group):
+    other = GroupRequest.objects.create(cluster=cast.foreign_cluster, name="Pat", email="pat@home.example")
     ask()
     group.matched_cluster = None
     groups.create(group, by=cast.officer)
@@ -77,6 +78,7 @@ def test_a_group_that_is_made_or_matched_later_answers_too(cast, ask, south, gro
     groups.change(group, seen=1, by=cast.officer)
 
     assert last_email_to("parent@home.example").subject == "Established: South governors"
+    assert GroupRequest.objects.waiting().get() == other
 
 
 @pytest.mark.django_db(transaction=True)

@@ -81,6 +81,15 @@ def test_nobody_moves_an_award_to_their_own_school(money, cast):
         actions.move(request, school=cast.brook_lane, by=cast.organiser)
 
 
+def test_an_interest_stops_only_whoever_declared_it_from_moving_an_award(money, cast):
+    request, chair = money.award(money.request(), by=cast.organiser), cast.of_cluster.chair
+    request.votes.create(person=chair, interest="I know the family", recorded_by=chair)
+
+    with pytest.raises(ValidationError, match="You have an interest"):
+        actions.move(request, school=None, by=chair)
+    assert actions.move(request, school=None, by=cast.organiser).awarded_pence == 0
+
+
 def test_an_award_that_was_moved_can_go_back_and_the_school_that_loses_it_is_told(money, cast, sign_in, emails_to):
     request, chair = money.award(money.request(), by=cast.organiser), cast.of_cluster.chair
     actions.move(request, school=cast.brook_lane, by=chair)

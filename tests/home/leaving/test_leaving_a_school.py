@@ -244,3 +244,12 @@ def test_an_action_stays_with_someone_whom_another_job_keeps_in_the_group_until_
     action.refresh_from_db()
     assert cast.member.posts.get(school=cast.moss_bank).is_over
     assert action.owner == cast.member
+
+
+def test_a_chair_who_leaves_is_not_asked_to_hand_on_the_actions_of_others(cast, sign_in, chairing, action):
+    action.meeting.followups.create(text="Order the badges", owner=cast.organiser, recorded_by=cast.organiser)
+
+    shown = text(sign_in(cast.member).get(page_of(cast.member, cast.moss_bank)))
+
+    assert action.text in shown
+    assert "Order the badges" not in shown

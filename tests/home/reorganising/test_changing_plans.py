@@ -189,3 +189,4 @@ def test_a_council_that_two_officers_leave_out_is_left_out_once(county, told):
     actions.leave_out(part, by=county.officer)
 
     assert told() == {}
+    assert part.reorganisation.parts.get(is_own=False).authority.posts.not_ended().exists()

@@ -243,11 +243,13 @@ def test_an_item_that_a_colleague_has_just_written_about_is_not_held_over(cast, 
 
 
 def test_someone_still_typing_about_an_item_that_was_held_over_is_not_told_that_it_is_saved(cast, begun):
+    write(begun, {begun.agenda.first().pk: ("", "Tom spoke.")}, by=cast.organiser)
     item = begun.agenda.last()
     send(begun, held_over=[item], by=cast.organiser)
 
     with pytest.raises(ValidationError, match="Put “We did get to this” under another"):
         write(begun, {item.pk: ("", "We did get to this")}, by=cast.organiser)
+    assert begun.agenda.first().note.text == "Tom spoke."
 
 
 def test_minutes_that_changed_while_the_page_was_open_are_not_agreed(cast, sign_in, begun, minutes, next_meeting):

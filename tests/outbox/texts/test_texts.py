@@ -151,15 +151,15 @@ def test_someone_chooses_texts_by_pressing_the_link_in_the_first(reader, taken, 
 
 def test_two_people_with_one_number_each_confirm_and_stop_their_own(reader, taken, client):
     other = factories.person()
-    Mobile.objects.create(user=other, number="+447700900123")
-    texts.choose("+447700900123", by=reader)
+    Mobile.objects.create(user=reader, number="+447700900123")
+    texts.choose("+447700900123", by=other)
 
     press(client, client.get(Text.objects.get().answer_url))
-    assert Mobile.objects.get(confirmed_at=None).user == other
+    assert Mobile.objects.get(confirmed_at=None).user == reader
 
-    texts.choose("+447700900123", by=other)
-    texts.stop(by=other)
-    assert Mobile.objects.get().user == reader
+    texts.choose("+447700900123", by=reader)
+    texts.stop(by=reader)
+    assert Mobile.objects.get().user == other
 
 
 def test_a_strangers_number_is_tried_a_few_times_a_day(reader, taken):

@@ -48,6 +48,13 @@ def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page,
     assert news_to(cast.member) == []
 
 
+def test_several_schools_can_have_tried_it(cast, story):
+    actions.try_too(story, cast.brook_lane, has_tried=True, by=cast.organiser)
+    actions.try_too(story, cast.college, has_tried=True, by=cast.principal)
+
+    assert story.tried_by.count() == 2
+
+
 def test_an_author_who_has_left_hears_no_more_of_their_story(cast, story, news_to):
     cast.member.posts.update(ends_on=timezone.localdate())
 

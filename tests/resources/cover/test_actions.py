@@ -239,6 +239,16 @@ def test_a_request_that_nobody_accepted_is_cancelled_when_its_group_closes(cast,
     assert "Please find cover another way" in emails_to(cast.sbm)[-1].text
 
 
+def test_requests_and_meetings_stay_when_another_group_closes(cast, need, site_manager):
+    actions.ask(need(), by=cast.sbm)
+    factories.meeting(cast.cluster, cast.organiser, cast.moss_bank)
+
+    close_group(cast.foreign_cluster, reason="It merges", by=cast.outsider)
+
+    assert not CoverRequest.objects.get().cancelled_at
+    assert not cast.cluster.meetings.get().cancelled_at
+
+
 def test_nobody_is_asked_again_in_a_group_that_has_closed(cast, need, site_manager, third, emails_to):
     cover = actions.accept(
         actions.ask(need(), by=cast.sbm), school=cast.brook_lane, person=site_manager, by=cast.lender

@@ -244,6 +244,15 @@ def test_a_school_leaves_at_the_end_of_the_next_month(cast, therapist, add, agre
     assert SharedInvoice.objects.count() == 2
 
 
+def test_the_other_school_stays_when_one_leaves(cast, therapist, add, agree):
+    add(cast.moss_bank, cast.ferndale)
+    agree()
+
+    actions.leave(therapist.schools.get(school=cast.moss_bank), by=cast.sbm)
+
+    assert therapist.schools.get(ends_on=None).school == cast.ferndale
+
+
 def test_the_employer_ends_a_time_and_what_nobody_agreed_to_is_gone(cast, therapist, add, agree, now, emails_to):
     thursday = add(cast.moss_bank)
     agree()

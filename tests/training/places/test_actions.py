@@ -9,6 +9,7 @@ import icalendar
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.utils import timezone
 
 from clusters.actions import close
 from clusters.models import HistoryLine, Qualification
@@ -495,3 +496,15 @@ def test_a_qualification_given_by_mistake_is_not_announced_once_it_is_taken_back
     record_attendance(session, {place: (Place.Attendance.ABSENT, "")}, by=cast.organiser)
     assert not Qualification.objects.exists()
     assert "has a new qualification" not in news_to(cast.member)[-1]
+
+
+def test_only_whoever_has_left_is_taken_off_their_place(cast, course, reserve):
+    leaves, stays = reserve(cast.moss_bank, 2)
+    name(leaves, person=cast.site_manager, by=cast.sbm)
+    name(stays, person=cast.member, by=cast.sbm)
+    cast.site_manager.posts.update(ends_on=timezone.localdate())
+
+    for place in (stays, leaves):
+        places.remove_leaver(place)
+
+    assert [fresh(place).person for place in (leaves, stays)] == [None, cast.member]

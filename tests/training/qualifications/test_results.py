@@ -105,11 +105,13 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
 
 
 def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, course, attended, enter):
+    other = Qualification.objects.create(user=cast.outsider, title="First aid", awarded_on="2026-01-01")
     enter(**{f"result_{attended[0].pk}": "70"})
 
     change(fresh(course), award="Working safely", renew_after_months=12, by=cast.organiser)
 
-    held = Qualification.objects.get()
+    assert Qualification.objects.get(title="First aid") == other
+    held = Qualification.objects.exclude(pk=other.pk).get()
     assert (held.title, held.renew_by.year) == ("Working safely", held.awarded_on.year + 1)
     with pytest.raises(ValidationError, match="the pass mark can’t change"):
         change(fresh(course), pass_mark=72, by=cast.organiser)

@@ -244,3 +244,12 @@ def test_an_accepted_swap_is_neither_repeated_nor_withdrawn(cast, days, ours, th
     with pytest.raises(ValidationError, match="accepted this on"):
         actions.end(swap, by=cast.sbm)
     assert [fresh(place).session for place in (ours, theirs)] == days[::-1]
+
+
+def test_taking_back_a_swap_leaves_that_of_another_school(cast, days, ours, theirs):
+    swap = actions.offer(ours, cast.brook_lane, session=days[1], by=cast.sbm)
+    other = actions.offer(theirs, cast.moss_bank, session=days[0], by=cast.organiser)
+
+    actions.end(swap, by=cast.sbm)
+
+    assert Swap.objects.get(ended_at=None) == other

@@ -81,6 +81,15 @@ def test_who_books_with_their_account_before_they_confirm_has_one_place(cast, ev
     assert Place.objects.count() == 1
 
 
+def test_what_someone_needs_is_on_their_own_ticket_only(event):
+    pat = tickets.confirm(tickets.ask(event, [], name="Pat", email="pat@parents.example"))
+    tickets.ask(event, [], name="Sam", email="sam@parents.example", needs="A ramp")
+
+    tickets.change(pat, [], needs="No nuts")
+
+    assert dict(event.tickets.values_list("name", "needs")) == {"Pat": "No nuts", "Sam": "A ramp"}
+
+
 def test_nobody_books_what_a_closed_group_runs(cast, event):
     close(cast.cluster, reason="The schools merge", by=cast.officer)
     event = Event.objects.get(pk=event.pk)
