@@ -64,7 +64,7 @@ def test_the_page_is_the_same_for_what_is_only_hidden(cast, priority, save):
     assert text(hidden).partition("<main")[2] == text(save()).partition("<main")[2] != ""
 
 
-def test_it_is_removed_after_the_view_has_read_it(priority, save, monkeypatch):
+def test_it_is_removed_after_the_view_has_read_it(priority, save, monkeypatch, caplog):
     change = actions.change
 
     def too_late(*args, **kwargs):
@@ -77,6 +77,7 @@ def test_it_is_removed_after_the_view_has_read_it(priority, save, monkeypatch):
 
     assert answer.status_code == 404
     assert "Ten minutes of typing" in text(answer)
+    assert "was deleted while its view was working" in caplog.text
 
 
 def test_another_missing_row_is_still_an_error(save, monkeypatch):

@@ -1,5 +1,6 @@
 """The decorator that fetches a row for a view and checks the permission."""
 
+import logging
 from functools import wraps
 
 from django.core.exceptions import ObjectDoesNotExist, PermissionDenied
@@ -12,6 +13,8 @@ from clusters.models import LocalAuthority
 from clusters.reorganisations.followers import lead_on
 from common.pages import answered_before
 from common.typed import what_was_typed
+
+logger = logging.getLogger(__name__)
 
 
 def requires(permission, *, on, may_see=None):
@@ -42,10 +45,11 @@ def requires(permission, *, on, may_see=None):
                 raise PermissionDenied
             try:
                 return view(request, row)
-            except (ObjectDoesNotExist, IntegrityError):
+            except (ObjectDoesNotExist, IntegrityError) as error:
                 if rows.filter(**{field: value}).exists():
                     raise
-                return gone_or_hidden(request)  # someone deleted it while the view was working
+                logger.warning("%s was deleted while its view was working: %s", request.path, type(error).__name__)
+                return gone_or_hidden(request)
 
         guarded.guard = permission
         return guarded

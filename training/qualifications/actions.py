@@ -30,7 +30,7 @@ def award_or_withdraw(place, *, by):
     course, source = place.course, label_of(place)
     if not place.has_passed:
         given = Qualification.objects.filter(source=source)
-        for qualification in given:
+        for qualification in given.select_for_update():
             emails.withdrawn(qualification, place, by=by)
         delete(given)
         return None
@@ -74,8 +74,10 @@ def update_from_course(before, course, *, by):
         place.course = course
         if place in awarded:
             award = _award_at(place)
-            _remind_afresh(awarded[place].pk, award["renew_by"])
-            Qualification.objects.filter(pk=awarded[place].pk).update(**award)
+            same = Qualification.objects.filter(pk=awarded[place].pk)
+            if same.select_for_update(no_key=True).exists():  # before its reminders, as `remove` does
+                _remind_afresh(awarded[place].pk, award["renew_by"])
+                same.update(**award)
         elif is_newly_awarded and (not place.person or place.person.is_active):
             award_or_withdraw(place, by=by)
 

@@ -259,3 +259,13 @@ def test_a_partner_goes_to_the_council_that_takes_its_only_cluster(county):
     (part,) = [part for part in parts if college in part.its_partners]
     assert county.clusters[1] in part.its_groups
     assert not part.takes_rest
+
+
+def test_only_the_register_files_of_the_council_that_ends_move(cast, tomorrow):
+    for council in (cast.ashworth, factories.authority("803", "Third")):
+        ImportRun.objects.create(authority=council, kind="register", file_name=council.name)
+
+    merge(cast, tomorrow)
+    midnight()
+
+    assert dict(ImportRun.objects.values_list("file_name", "authority__code")) == {"Ashworth": "802", "Third": "803"}
