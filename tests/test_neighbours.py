@@ -51,8 +51,14 @@ def read(client, url):
     return [*lines, f"{sum(rows)} rows"]
 
 
+def two_readers(row):
+    """Two people who may open the page of a matrix row, a head teacher among them if possible."""
+    may = [who for who in row if row[who] == YES]
+    return [who for who in may if who in ("member" if "member" in may else may[0], may[-1])]
+
+
 def pages_of(app):
-    """{(page, person): what they `read`}, for two who may open it: a head teacher or else the first, and the last."""
+    """{(page, person): what they `read`} for the pages of `app`. Leaves no rows behind."""
     cache.clear()
     same_names = patch("tests.factories._numbers", itertools.count(1))
     with time_machine.travel(NOW, tick=False), same_names, transaction.atomic():
@@ -63,9 +69,8 @@ def pages_of(app):
             if who != "nobody":
                 client.force_login(attrgetter(who)(cast))
         for page, row in app.PAGES.items():
-            may = [who for who in row if row[who] == YES and page not in FOR_ALL_COUNCILS]
-            for who in may:
-                if who in ("member" if "member" in may else may[0], may[-1]):
+            if page not in FOR_ALL_COUNCILS:
+                for who in two_readers(row):
                     found[page, who] = read(clients[who], address(page, stage))
         transaction.set_rollback(True)
     return found

@@ -107,7 +107,7 @@ def leave_out(part, *, by):
     """Take an authority out of the plan. Raises ValidationError for the only one."""
     plan = _locked(part.reorganisation)
     if not plan.parts.filter(pk=part.pk).exists():
-        return  # someone else just did
+        return  # someone else has just left it out
     if not plan.parts.filter(is_own=False).exclude(pk=part.pk).exists() and plan.asked_at:
         raise ValidationError("A plan needs at least one other council. Withdraw the plan instead.")
     if plan.asked_at:

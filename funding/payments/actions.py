@@ -99,7 +99,7 @@ def move(request, *, school, by):
         raise ValidationError("You have an interest in this request, so someone else must record this.")
     before = school_paid_for(request)
     if school == before:
-        return request  # someone else just did
+        return request  # someone else has just moved it there
     if school:
         if school.pk in roles_of(by).jobs:
             problem = f"You work at {school}, which would get the money, so someone else must record this."

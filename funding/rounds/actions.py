@@ -44,7 +44,7 @@ def change(round, *, by):
 def remove(round, *, by):
     """Remove `round`. Raises ValidationError if a school has sent a request for it."""
     if not Round.objects.select_for_update().filter(pk=round.pk).exists():
-        return  # someone else just did
+        return  # someone else has just removed it
     if round.requests.exists():
         raise ValidationError("Schools have already sent requests. Change the dates instead.")
     day = dates.near_day(round.meets_on)

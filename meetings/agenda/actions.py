@@ -167,7 +167,7 @@ def remove(item, *, by):
     meeting has begun."""
     meeting = _locked(item.meeting)
     if not AgendaItem.objects.filter(pk=item.pk).exists():
-        return  # someone else just did
+        return  # someone else has just removed it
     if why_kept := why_kept_of(item):
         raise ValidationError(why_kept)
     _forget_files(item.papers.all())

@@ -65,7 +65,7 @@ def enter(measure, figures, *, seen, by):
 def remove(measure, *, by):
     """Delete `measure` and its figures."""
     same = Measure.objects.filter(pk=measure.pk)
-    if same.select_for_update().exists():  # before its figures, as `enter` does
+    if same.select_for_update().exists():  # lock it before its figures, as `enter` does
         same.delete()
         _record("stopped measuring", measure, by=by)
 

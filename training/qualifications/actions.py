@@ -75,7 +75,7 @@ def update_from_course(before, course, *, by):
         if place in awarded:
             award = _award_at(place)
             same = Qualification.objects.filter(pk=awarded[place].pk)
-            if same.select_for_update(no_key=True).exists():  # before its reminders, as `remove` does
+            if same.select_for_update(no_key=True).exists():  # lock it before its reminders, as `remove` does
                 _remind_afresh(awarded[place].pk, award["renew_by"])
                 same.update(**award)
         elif is_newly_awarded and (not place.person or place.person.is_active):
