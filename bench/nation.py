@@ -5,6 +5,7 @@ smaller nation is fewer authorities. Nobody of the nation can sign in: pages are
 """
 
 from bench import sharing
+from bench.copies import Copies
 from bench.tables import (
     CHAIR,
     CLUSTERS,
@@ -72,6 +73,7 @@ class Nation(Tables):
         self.cursor.execute(
             "SET session_replication_role = replica; SET synchronous_commit = off; SET work_mem = '256MB'"
         )
+        copies = Copies(self)
         self.load_schools()
         self.load_people()
         self.load_groups()
@@ -81,6 +83,7 @@ class Nation(Tables):
         sharing.load_resources(self)
         self.load_costs()
         sharing.load_training(self)
+        copies.load()
         self.set_next_ids()
         self.cursor.execute("RESET ALL")
         self.cursor.execute("VACUUM ANALYZE")

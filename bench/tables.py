@@ -29,10 +29,10 @@ class Tables:
         self.cursor.execute(sql)
         return self.cursor.fetchall()
 
-    def next_id(self, table):
-        return self.ask(f"SELECT coalesce(max(id), 0) + 1 FROM {table}")[0][0]
+    def next_id(self, table, column="id"):
+        return self.ask(f"SELECT coalesce(max({column}), 0) + 1 FROM {table}")[0][0]
 
-    def fill(self, table, source, **columns):
+    def fill(self, table, source, /, **columns):
         """Insert a row for each row of `source`. `columns` are SQL expressions; others that must have a value are left
         empty."""
         needed = self.ask(
@@ -50,10 +50,10 @@ class Tables:
         print(f"  {rows:>9,} {table} ({time.perf_counter() - begun:.0f} s)", flush=True)
 
     def drop_indexes(self, table):
-        """Drop those that no constraint needs: filling them row by row takes longest. Returns what makes them."""
+        """Drop those that refuse nothing: filling them row by row takes longest. Returns what makes them."""
         indexes = self.ask(
             f"""SELECT indexrelid::regclass::text, pg_get_indexdef(indexrelid) FROM pg_index
-            WHERE indrelid = '{table}'::regclass
+            WHERE indrelid = '{table}'::regclass AND NOT indisunique
             AND NOT EXISTS (SELECT FROM pg_constraint WHERE conindid = indexrelid)"""
         )
         for name, _ in indexes:

@@ -1,6 +1,7 @@
 """How long each scheduled task takes on what the database holds."""
 
 import time
+from itertools import islice
 
 import time_machine
 from celery.signals import before_task_publish
@@ -10,20 +11,23 @@ from config.celery import app
 from outbox.models import Email
 
 MOST_SECONDS = 10
+MOST_BATCHES = 6
+"""What the nation copied from the demo falls due in every cluster at once. A few batches show how long one takes."""
 SENDING = {"outbox.delivery.deliver"}
 """They send for as long as there is something to send: see bench/outbox.py."""
 
 
 def run():
-    """Run each to its end, and print how long it kept a worker at a time and in all, and how many emails it wrote."""
+    """Run each, and print how long it kept a worker at a time and in all, and how many emails it wrote."""
     app.autodiscover_tasks(force=True)
     print(f"{'task':45}{'longest batch':>14}{'batches':>9}{'in all':>10}{'emails':>9}")
     now = timezone.localtime()
     with time_machine.travel(max(now, now.replace(hour=7, minute=0))):  # at night, many would do nothing
         for name in sorted({entry["task"] for entry in app.conf.beat_schedule.values()} - SENDING):
             newest = Email.objects.latest("pk")
-            seconds = list(_batches(name))
+            seconds = list(islice(_batches(name), MOST_BATCHES))
             verdict = "" if max(seconds) <= MOST_SECONDS else "  NOT met"
+            verdict += "  stopped" if len(seconds) == MOST_BATCHES else ""
             times = f"{max(seconds):>12.1f} s{len(seconds):>9}{sum(seconds):>8.1f} s"
             print(f"{name:45}{times}{Email.objects.filter(pk__gt=newest.pk).count():>9,}{verdict}", flush=True)
 
