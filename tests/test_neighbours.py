@@ -1,4 +1,4 @@
-"""Pages say the same, and read as many rows, when the portal also holds other councils.
+"""Pages say the same, and read as many rows, when the portal also holds other councils and other groups.
 
 Most tests have one group with one of everything, and would pass if a query forgot to say whose rows it wants. Here
 the pages of the role matrix are opened twice: alone, and beside the demo."""
@@ -15,7 +15,9 @@ from django.db import connection, transaction
 from django.test import Client, override_settings
 from django.utils.html import strip_tags
 
+from clusters.models import LocalAuthority
 from devtools import demo
+from meetings.models import Term
 from tests.cast import assemble
 from tests.matrix.outcomes import YES
 from tests.present import NOW
@@ -32,6 +34,14 @@ FOR_ALL_COUNCILS = {
     "training:events_ics",
 }
 """Pages that are meant to show or offer other councils."""
+FOR_THE_COUNCIL = {
+    "clusters:add_partner",
+    "clusters:clusters_and_schools_csv",
+    "clusters:put_in",
+    "handover",
+    "partnerships:add_schools",
+}
+"""Pages that are meant to show or offer the council's other schools, partners or officers."""
 
 
 def read(client, url):
@@ -76,17 +86,40 @@ def pages_of(app):
     return found
 
 
-def test_other_councils_make_no_difference(locks_are_taken_in_order):
-    locks_are_taken_in_order.own_savepoints = 1
-    alone = {app: pages_of(app) for app in APPS}
+def load_demo():
     with override_settings(DEBUG=True):
         demo.load()
     connection.check_constraints()  # defers them again: the demo ends by making them immediate
 
+
+def load_demo_into_ashworth():
+    load_demo()
+    LocalAuthority.objects.filter(posts__user__email="officer@demo.example").update(code="801", name="Ashworth")
+    Term.objects.all().delete()  # they would be the cast's too
+
+
+def differences_after(change):
+    """{(page, person): the lines that they `read` only before `change`, or only after it}."""
+    before = {app: pages_of(app) for app in APPS}
+    change()
     differences = {}
     for app in APPS:
         for key, lines in pages_of(app).items():
-            if lines != alone[app][key]:
-                differences[key] = set(lines) ^ set(alone[app][key])
+            if lines != before[app][key]:
+                differences[key] = set(lines) ^ set(before[app][key])
+    return differences
 
-    assert differences == {}
+
+def test_other_councils_make_no_difference(locks_are_taken_in_order):
+    locks_are_taken_in_order.own_savepoints = 1
+
+    assert differences_after(load_demo) == {}
+
+
+@pytest.mark.full_dose
+def test_other_groups_of_the_council_make_a_difference_only_to_its_officer(locks_are_taken_in_order):
+    locks_are_taken_in_order.own_savepoints = 1
+
+    differences = differences_after(load_demo_into_ashworth)
+
+    assert {page for page, who in differences if who != "officer"} == FOR_THE_COUNCIL
