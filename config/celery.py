@@ -51,4 +51,7 @@ app.conf.beat_schedule = {
     "training-clear-places": {"task": "training.tasks.clear_places", "schedule": 3600},
     "training-newcomers": {"task": "training.tasks.ask_newcomers", "schedule": 3600},
     "training-remind": {"task": "training.tasks.remind", "schedule": 600},
+    "training-renewals": {"task": "training.tasks.remind_of_renewals", "schedule": 600},
+    "training-how-it-was": {"task": "training.tasks.ask_how_it_was", "schedule": 600},
+    "training-what-changed": {"task": "training.tasks.ask_what_changed", "schedule": 600},
 }

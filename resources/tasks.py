@@ -14,10 +14,10 @@ from resources.uses.actions import charge
 
 
 @shared_task(expires=3600)
-def remind_of_contracts():
+def remind_of_contracts(after=0):
     """Remind people of days to give notice and of renewals, from 7am on."""
     if tasks.is_daytime():
-        tasks.for_each(Contract.objects.to_remind_of(), actions.remind)
+        tasks.in_batches(Contract.objects.to_remind_of(), actions.remind, task=remind_of_contracts, after=after)
 
 
 @shared_task(expires=3600)
@@ -28,11 +28,12 @@ def remind_of_papers(after=0):
 
 
 @shared_task(expires=3600)
-def invoice_contracts():
+def invoice_contracts(after=0):
     """Add the yearly shared invoices of contracts on their first day, on their renewal day and every year after."""
     if tasks.is_daytime():
-        tasks.for_each(ContractMember.objects.of_closed_schools().for_guard(), actions.end_with_school)
-        tasks.for_each(Contract.objects.to_invoice(), actions.invoice)
+        if not after:
+            tasks.for_each(ContractMember.objects.of_closed_schools().for_guard(), actions.end_with_school)
+        tasks.in_batches(Contract.objects.to_invoice(), actions.invoice, task=invoice_contracts, after=after)
 
 
 @shared_task(expires=3600)
@@ -75,10 +76,10 @@ def withdraw_from_former_groups():
 
 
 @shared_task(expires=240)
-def widen_cover():
+def widen_cover(after=0):
     """Ask all schools of a group for cover that none of the nearest gave within an hour."""
     if tasks.is_daytime():
-        tasks.for_each(CoverRequest.objects.to_widen().for_guard(), cover.widen)
+        tasks.in_batches(CoverRequest.objects.to_widen().for_guard(), cover.widen, task=widen_cover, after=after)
 
 
 @shared_task(expires=3600)

@@ -13,13 +13,32 @@ from training.qualifications import actions as qualifications
 
 
 @shared_task
-def remind():
-    """Remind people of decisions and renewals that are due, and ask them about what they came to."""
+def remind(after=0):
+    """Remind people to decide whether their courses go ahead."""
     if tasks.is_daytime():
-        tasks.for_each(Course.objects.to_remind(), actions.remind_to_decide)
-        tasks.for_each(RenewalReminder.objects.due(), qualifications.remind)
-        tasks.for_each(Session.objects.to_ask_how_it_was(), feedback.ask_how_it_was)
-        tasks.for_each(Session.objects.to_ask_what_changed(), feedback.ask_what_changed)
+        tasks.in_batches(Course.objects.to_remind(), actions.remind_to_decide, task=remind, after=after)
+
+
+@shared_task(expires=3600)
+def remind_of_renewals(after=0):
+    """Remind people of qualifications that run out."""
+    if tasks.is_daytime():
+        tasks.in_batches(RenewalReminder.objects.due(), qualifications.remind, task=remind_of_renewals, after=after)
+
+
+@shared_task(expires=3600)
+def ask_how_it_was(after=0):
+    """Ask people about a session on the morning after it."""
+    if tasks.is_daytime():
+        tasks.in_batches(Session.objects.to_ask_how_it_was(), feedback.ask_how_it_was, task=ask_how_it_was, after=after)
+
+
+@shared_task(expires=3600)
+def ask_what_changed(after=0):
+    """Ask them again three months later."""
+    if tasks.is_daytime():
+        due = Session.objects.to_ask_what_changed()
+        tasks.in_batches(due, feedback.ask_what_changed, task=ask_what_changed, after=after)
 
 
 @shared_task(expires=3600)
@@ -31,9 +50,10 @@ def ask_newcomers(after=0):
 
 
 @shared_task(expires=3600)
-def clear_places():
+def clear_places(after=0):
     """Give up places that nobody is left to use or to cancel, so that schools that wait get them; and take people off
     the places of schools that they have left."""
     if tasks.is_daytime():
-        tasks.for_each(Place.objects.of_leavers().for_guard(), places.remove_leaver)
-        tasks.for_each(Place.objects.of_deserted_schools().for_guard(), places.cancel_with_school)
+        if not after:
+            tasks.for_each(Place.objects.of_deserted_schools().for_guard(), places.cancel_with_school)
+        tasks.in_batches(Place.objects.of_leavers(), places.remove_leaver, task=clear_places, after=after)

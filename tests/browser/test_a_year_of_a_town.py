@@ -137,7 +137,7 @@ def check_in(page):
 
 
 def say_how_it_was(page, teacher):
-    tasks.remind()
+    tasks.ask_how_it_was()
     email = Email.objects.to(teacher).order_by("pk").last()
     page.goto(re.search(r"/answer/feedback/[^)\s]+", email.body.replace("\\", ""))[0])
     page.get_by_label("What will you use?").fill("Waiting ten seconds")

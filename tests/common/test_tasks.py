@@ -75,3 +75,10 @@ def test_a_task_does_not_begin_again_while_its_next_batch_waits(monkeypatch):
     see_all(after=people[1].pk)
     see_all()
     assert seen == [*people, *people[:2]]
+
+
+def test_every_task_has_its_time_unless_a_page_starts_it():
+    app.autodiscover_tasks(force=True)
+    ours = {name for name in app.tasks if not name.startswith(("celery.", "tests."))}
+
+    assert ours ^ {entry["task"] for entry in app.conf.beat_schedule.values()} == {"clusters.tasks.read_file"}

@@ -28,8 +28,9 @@ def asked(now):
     def at(moment):
         now.move_to(moment)
         before = Email.objects.count()
-        tasks.remind()
-        tasks.remind()
+        for _ in range(2):
+            tasks.ask_how_it_was()
+            tasks.ask_what_changed()
         emails = Email.objects.order_by("pk")[before:]
         return {email.address: email for email in emails if "feedback" in email.template}
 

@@ -18,12 +18,12 @@ def correcting(cast):
 
 
 def test_people_are_reminded_again_of_a_new_day(cast, sign_in, correcting, now, emails_to):
-    tasks.remind()
+    tasks.remind_of_renewals()
     sbm = sign_in(cast.sbm)
     press(sbm, sbm.get(correcting), renew_by_year="2027")
     now.move_to(datetime(2027, 10, 5, 9, tzinfo=UTC))
 
-    tasks.remind()
+    tasks.remind_of_renewals()
 
     assert len(emails_to(cast.deputy)) == 2
 

@@ -36,7 +36,7 @@ at = pages_in("training")
 
 def test_a_school_enters_what_its_staff_have_and_everyone_is_reminded(cast, entered, sign_in, told):
     shown = text(sign_in(cast.member).get(reverse("training:qualifications", args=[cast.moss_bank.pk])))
-    tasks.remind()
+    tasks.remind_of_renewals()
 
     assert "Number 4711" in shown
     assert "Certificate (TXT)" in shown
@@ -105,7 +105,7 @@ def test_a_renewed_one_replaces_the_old(cast, entered, add, sign_in):
 
     renewed = AWARDED | {"title": "first aid at work"} | boxes("renew_by", "7 12 2029")
     send(client, add, user=cast.site_manager.pk, **renewed)
-    tasks.remind()
+    tasks.remind_of_renewals()
 
     shown = text(client.get(reverse("training:qualifications", args=[cast.moss_bank.pk])))
     assert "7 December 2029" in shown

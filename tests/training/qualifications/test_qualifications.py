@@ -51,14 +51,14 @@ def test_holder_and_school_are_reminded_60_and_14_days_ahead(qualified, reminded
     for days_left, rounds in ((61, 0), (60, 1), (15, 1), (14, 2), (1, 2), (0, 2)):
         now.move_to(start + timedelta(days=61 - days_left))
         for _ in range(2):
-            tasks.remind()
+            tasks.remind_of_renewals()
         assert reminded() == sorted(["head", "holder", "sbm"] * rounds)
 
 
 def test_a_reminder_says_when_it_runs_out(cast, qualified, emails_to, news_to):
     qualified(14)
 
-    tasks.remind()
+    tasks.remind_of_renewals()
 
     mine, (theirs,) = emails_to(cast.site_manager)[0], news_to(cast.sbm)
     assert "Your qualification runs out in 14 days, on Monday 7 December 2026." in mine.text
@@ -70,22 +70,22 @@ def test_what_was_renewed_or_has_run_out_needs_no_reminder(cast, qualified, remi
     qualified(30)
     qualified(1000, title="FIRST AID")
     qualified(-5, title="Ladders")
-    tasks.remind()
+    tasks.remind_of_renewals()
     assert reminded() == []
 
     qualified(30, title="Ladders")
     qualified(1000, title="Ladders", user=cast.member)
-    tasks.remind()
+    tasks.remind_of_renewals()
     assert reminded() == ["head", "holder", "sbm"]
 
 
 def test_the_school_is_told_of_someone_without_an_account_and_a_head_of_their_own_once(cast, qualified, reminded):
     qualified(30, school=cast.moss_bank, name="The caretaker")
-    tasks.remind()
+    tasks.remind_of_renewals()
     assert reminded() == ["head", "sbm"]
 
     qualified(30, user=cast.member)
-    tasks.remind()
+    tasks.remind_of_renewals()
     assert reminded() == ["head", "head", "sbm", "sbm"]
 
 
@@ -94,7 +94,7 @@ def test_a_qualification_goes_with_its_holder_to_the_next_school(cast, qualified
     factories.post(cast.site_manager, cast.brook_lane, "site_manager")
     qualified(30)
 
-    tasks.remind()
+    tasks.remind_of_renewals()
 
     assert reminded() == ["holder", "organiser"]
 
