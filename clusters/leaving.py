@@ -22,7 +22,7 @@ def groups_left_with(post):
     schools, councils = others.filter(school__isnull=False), others.filter(authority__isnull=False)
     by_this = _memberships_by(Post.objects.filter(pk=post.pk)).values("group")
     by_others = _memberships_by(schools).not_ended().values("group")
-    left = Group.objects.filter(Q(pk__in=by_this) | Q(managed_by__in=by_this))
+    left = Group.objects.any_of(Q(pk__in=by_this), Q(managed_by__in=by_this))
     left = left.exclude(pk__in=by_others).exclude(managed_by__in=by_others, kind__in=PARTS)
     return left.exclude(authority__in=councils.values("authority"))
 

@@ -89,7 +89,7 @@ class GroupQuerySet(ScopedQuerySet):
 
     def matched_to(self, group):
         """The cluster of a governor group, and the governor group of a cluster."""
-        return self.active().filter(Q(governor_group=group.pk) | Q(matched_cluster=group.pk))
+        return self.active().filter(Q(pk=group.matched_cluster_id) | Q(matched_cluster=group.pk))
 
     def for_listing(self):
         """By name, each with its authority and its size."""

@@ -86,7 +86,7 @@ class FundingRequestQuerySet(ScopedQuerySet):
 
     def waiting(self):
         """Those that wait for their school: the panel asks something, or a review is due."""
-        return self.filter(Q(sent_at=None) & ~Q(panel_asks="") | Q(pk__in=self.model.objects.to_review().values("pk")))
+        return self.filter(Q(sent_at=None) & ~Q(panel_asks="") | Q(pk__in=self.to_review().values("pk")))
 
     def about_pupils_before(self, moment):
         """Those of budgets that ended before `moment` which still say what pupils need."""

@@ -57,7 +57,7 @@ class Search:
         self._find(subject, only, show)
         if not self.numbers and subject != typed:  # "When did we agree the minutes?" has no other subject
             self._find(typed, only, show)
-        if self.numbers:
+        if self.numbers or not self.words:
             return
         for words in self._other_words():
             self._find(" ".join(words), only, show)

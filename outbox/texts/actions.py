@@ -28,8 +28,10 @@ def send(body, *, to, about, needed_at, expires_at, link=None):
 
     At night it waits until the morning, unless what it is about is needed before midday."""
     if settings.NOTIFY_KEY:
-        written = Text.objects.since_yesterday().order_by().values("recipient").annotate(number=Count("pk"))
-        confirmed = Mobile.objects.filter(user__in=[user.pk for user in to], confirmed_at__isnull=False)
+        people = [user.pk for user in to]
+        lately = Text.objects.since_yesterday().filter(recipient__in=people)
+        written = lately.order_by().values("recipient").annotate(number=Count("pk"))
+        confirmed = Mobile.objects.filter(user__in=people, confirmed_at__isnull=False)
         confirmed = confirmed.exclude(user__in=written.filter(number__gte=MOST_A_DAY).values("recipient"))
         readers = [mobile.user for mobile in confirmed.select_related("user")]
         _queue(body, readers, link, about=about, next_try_at=_when(needed_at), expires_at=expires_at)

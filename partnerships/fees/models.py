@@ -2,7 +2,7 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import F, OuterRef, Q, Subquery, Sum
+from django.db.models import Exists, F, OuterRef, Q, Subquery, Sum
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -56,8 +56,8 @@ class FeeSchemeQuerySet(ScopedQuerySet):
 
     def not_collected(self, year):
         """Schemes of open groups whose fee for the school year `year` was never collected, or cancelled since."""
-        collected = Fee.objects.collected().filter(year=year)
-        return self.filter(group__closed_at__isnull=True).exclude(group__in=collected.values("group"))
+        collected = Fee.objects.collected().filter(group=OuterRef("group"), year=year)
+        return self.filter(~Exists(collected), group__closed_at__isnull=True)
 
 
 class FeeScheme(Rates):

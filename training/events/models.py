@@ -14,7 +14,7 @@ from django.utils.text import capfirst
 
 from accounts.models import User
 from clusters import members
-from clusters.models import Group, Membership, Post
+from clusters.models import Membership, Post
 from clusters.permissions.roles import roles_of
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Permission, job_name
@@ -64,14 +64,12 @@ class EventQuerySet(ScopedQuerySet):
         schools_by_jobs = {}
         for school, jobs in roles_of(user).jobs.items():
             schools_by_jobs.setdefault(tuple(sorted(jobs)), []).append(school)
-        theirs = Q(pk__in=[])
+        ways = []
         for jobs, schools in schools_by_jobs.items():
-            memberships = Membership.objects.current().filter(school__in=schools).order_by()
-            invited = Group.objects.filter(memberships__in=memberships, courses_invited_to__isnull=False).order_by()
-            of_group = Q(course__group__in=memberships.values("group"))
-            of_group |= Q(course__in=invited.values("courses_invited_to"))
-            theirs |= of_group & (Q(jobs=[]) | Q(jobs__overlap=jobs))
-        return self.filter(theirs)
+            groups = Membership.objects.current().filter(school__in=schools).values("group")
+            is_for_them = Q(jobs=[]) | Q(jobs__overlap=jobs)
+            ways += [Q(is_for_them, course__group__in=groups), Q(is_for_them, course__other_groups__in=groups)]
+        return self.any_of(*ways)
 
 
 class Event(models.Model):

@@ -279,6 +279,8 @@ class Place(models.Model):
         indexes = [
             models.Index(fields=["course", "school"], name="place_of_course"),
             models.Index(fields=["school"], name="place_of_school"),
+            # Whenever a place is deleted, those that refer to it are looked for.
+            models.Index(fields=["instead_of"], condition=Q(instead_of__isnull=False), name="place_instead_of"),
         ]
 
     def __str__(self):

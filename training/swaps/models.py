@@ -26,7 +26,7 @@ class SwapQuerySet(ScopedQuerySet):
 
     def of_session(self, session):
         """Those to it and from it."""
-        return self.filter(Q(session=session) | Q(place__session=session))
+        return self.filter(Q(session=session) | Q(place__session=session), place__course=session.course_id)
 
     def of_course(self, course):
         return self.filter(place__course=course)
