@@ -171,6 +171,8 @@ class SchoolQuerySet(ScopedQuerySet):
     def named_like(self, name):
         """Schools that have or had a name like `name`, which may end with their town, the likeliest first; open before
         closed."""
+        if not searchable(name):
+            return self.none()
         fits, likeness = name_match(name)
         found = self.schools().alias(bare_names=BARE_NAMES).filter(fits)
         whole_likeness = TrigramSimilarity("names", searchable(name))

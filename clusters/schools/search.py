@@ -35,8 +35,9 @@ def searchable(name):
 
 
 def telling(name):
-    """`name` without the words that are COMMON."""
-    return " ".join(word for word in re.findall(r"\w+", searchable(name)) if not COMMON.fullmatch(word))
+    """`name` without the words that are COMMON, and without signs such as _ and ½, which no index finds."""
+    words = "".join(each if each.isalpha() or each.isdecimal() else " " for each in searchable(name)).split()
+    return " ".join(word for word in words if not COMMON.fullmatch(word))
 
 
 def words_to_find(name):

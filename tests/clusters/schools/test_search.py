@@ -4,6 +4,7 @@ import pytest
 from django.db import connection
 
 from clusters.models import School, Succession
+from clusters.schools.search import telling
 from tests import factories
 from tests.pages import queries, text
 
@@ -187,3 +188,9 @@ def test_a_name_that_ends_like_a_town_is_still_found_first(db):
     school = factories.school("New York Primary School", town="North Shields")
 
     assert School.objects.search("New York").first() == school
+
+
+@pytest.mark.parametrize("typed", ["’’’", "___", "½½½"])
+def test_signs_alone_find_no_school(cast, client, typed):
+    assert telling(typed) == ""
+    assert cast.moss_bank.name not in text(client.get(FIND, {"q": typed}))

@@ -249,3 +249,8 @@ def test_a_question_without_another_subject_is_searched_as_it_was_typed(cast):
     Decision.objects.update(text="The minutes were agreed.")
 
     assert ("Decisions", "The minutes were agreed.") in names(cast.member, "When did we agree the minutes?")
+
+
+def test_without_words_no_other_spelling_is_looked_for(cast, django_assert_num_queries):
+    with django_assert_num_queries(6):
+        assert Search(cast.member, "", group=cast.cluster.pk).results == []

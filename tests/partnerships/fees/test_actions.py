@@ -147,8 +147,13 @@ def test_the_home_page_of_the_lead_shows_a_fee_that_is_not_collected(cast, partn
     waits = ToDo(f"Collect the {years.label(year)} fee", "Learning partnership", "Collect", url, about=partnership)
     assert [home.waiting_for(person) for person in (cast.lead, cast.member, cast.outsider)] == [[waits], [], []]
 
+    collect(year + 1)
+    other = FeeScheme.objects.create(group=factories.partnership(), school_pence=100)
+    assert home.waiting_for(cast.lead) == [waits]
+
     fee = collect(year)
     assert home.waiting_for(cast.lead) == []
+    assert list(FeeScheme.objects.not_collected(year)) == [other]
 
     ledger.withdraw(fee.invoice, by=cast.lead)
     assert home.waiting_for(cast.lead) == [waits]
