@@ -2,6 +2,7 @@
 
 import gc
 import socket
+import sys
 from unittest.mock import patch
 
 import pytest
@@ -93,6 +94,23 @@ def emails_go_out_at_once(monkeypatch):
     """Emails are sent when they are written: a test's transaction never commits, and no worker runs."""
     monkeypatch.setitem(app.conf, "task_always_eager", True)
     monkeypatch.setattr(transaction, "on_commit", lambda call, **options: call())
+
+
+@pytest.fixture
+def in_batches():
+    """Run a task for which something is due to its end, a row at a time. Fails unless it queues itself for the rest."""
+
+    def run(task):
+        queued = []
+        with patch("common.tasks.BATCH_ROWS", 1), patch.object(task, "delay", lambda after: queued.append(after)):
+            task(after=sys.maxsize)
+            assert not queued, "It ignores `after`."
+            task()
+            assert len(queued) == 1, "It doesn't queue itself after a batch."
+            while queued:
+                task(after=queued.pop())
+
+    return run
 
 
 @pytest.fixture

@@ -64,10 +64,11 @@ def test_a_task_does_not_begin_again_while_its_next_batch_waits(monkeypatch):
     monkeypatch.setattr(tasks, "BATCH_ROWS", 2)
     people, seen = [factories.person() for _ in range(3)], []
 
-    @app.task(shared=False, queue="without-a-worker")
+    @app.task(shared=False)
     def see_all(after=0):
         tasks.in_batches(User.objects.all(), seen.append, task=see_all, after=after)
 
+    monkeypatch.setattr(see_all, "delay", lambda after: None)  # no worker takes it
     see_all()
     see_all()
     assert seen == people[:2]

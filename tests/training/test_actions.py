@@ -236,9 +236,11 @@ def test_whoever_runs_the_course_is_reminded_once_from_seven_on_the_decision_dat
     assert "Each place would cost £1,500.00." in text
 
 
-def test_a_later_decision_date_is_reminded_of_again_and_a_confirmed_course_never(cast, course, reserve, now):
+def test_a_later_decision_date_is_reminded_of_again_and_a_confirmed_course_never(
+    cast, course, reserve, now, in_batches
+):
     now.move_to(datetime(2026, 12, 14, 8, tzinfo=UTC))
-    tasks.remind()
+    in_batches(tasks.remind)
     change(course, by=cast.officer, decide_on=date(2026, 12, 16))
     now.shift(timedelta(days=2))
     tasks.remind()

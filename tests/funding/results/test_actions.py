@@ -16,13 +16,13 @@ from funding.tasks import ask_for_reviews
 from tests.funding.conftest import written
 
 
-def test_a_school_is_asked_once_at_the_end_of_the_last_term(money, cast, emails_to):
+def test_a_school_is_asked_once_at_the_end_of_the_last_term(money, cast, emails_to, in_batches):
     request = money.award(money.request(), by=cast.organiser)
     ask_for_reviews()
     assert not FundingRequest.objects.to_review().exists()
 
     with time_machine.travel(f"{request.review_on}T10:00Z"):
-        ask_for_reviews()
+        in_batches(ask_for_reviews)
         ask_for_reviews()
         assert FundingRequest.objects.to_review().get() == request
 

@@ -46,14 +46,14 @@ def test_the_chair_plans_the_year_at_once(money, cast, sign_in):
     assert [each.panel_on.month for each in money.budget.rounds.for_listing()] == [1, 4, 9]
 
 
-def test_the_panel_is_told_once_to_read_after_the_last_day_to_ask(money, cast, emails_to):
+def test_the_panel_is_told_once_to_read_after_the_last_day_to_ask(money, cast, emails_to, in_batches):
     money.sits(cast.organiser, cast.brook_lane)
     money.request()
     tell_panels()
     assert emails_to(cast.organiser) == []
 
     with time_machine.travel(f"{money.round.closes_on + timedelta(days=1)}T10:00Z"):
-        tell_panels()
+        in_batches(tell_panels)
         tell_panels()
 
     assert [email.subject for email in emails_to(cast.organiser)] == ["1 request to read before Monday 1 February"]

@@ -157,6 +157,15 @@ def test_a_contract_that_is_recorded_late_is_told_of_once(cast, draft, reminders
     assert reminders(cast.organiser, "2026-11-24", "2026-11-25") == ["Give notice by Tuesday 1 December 2026"]
 
 
+def test_contracts_beyond_the_first_batch_are_told_of_too(cast, draft, reminders, in_batches):
+    for day in (1, 2):
+        actions.record(draft(notice_on=date(2026, 12, day)), schools=[], by=cast.organiser)
+
+    in_batches(tasks.remind_of_contracts)
+
+    assert len(reminders(cast.organiser)) == 2
+
+
 def test_nobody_is_reminded_before_seven_or_of_what_is_long_past(cast, contract, reminders, now):
     now.move_to("2027-03-02T06:59Z")
     tasks.remind_of_contracts()

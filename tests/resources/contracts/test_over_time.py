@@ -14,10 +14,10 @@ from tests.pages import confirm, day_in, press, submit, words
 from tests.resources.helpers import page
 
 
-def test_a_school_that_comes_back_is_not_invoiced_twice(cast, draft, join, now, sign_in):
+def test_a_school_that_comes_back_is_not_invoiced_twice(cast, draft, join, now, sign_in, in_batches):
     contract = actions.record(draft(payer=cast.brook_lane), schools=[], by=cast.organiser)
     member = join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
-    tasks.invoice_contracts()
+    in_batches(tasks.invoice_contracts)
     actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
     now.move_to(datetime(2027, 1, 4, 9, tzinfo=UTC))
     sbm = sign_in(cast.sbm)

@@ -109,14 +109,16 @@ def test_the_others_follow_after_an_hour_or_one_press(cast, need, partnership, n
 
 
 @pytest.mark.parametrize("has_left", [False, True])
-def test_the_others_are_not_asked_in_the_name_of_someone_who_has_left(cast, need, partnership, now, has_left):
+def test_the_others_are_not_asked_in_the_name_of_someone_who_has_left(
+    cast, need, partnership, now, has_left, in_batches
+):
     further_away = cast.lender
     actions.ask(need(qualification="", group=partnership[0]), by=cast.sbm)
     if has_left:
         person_leaves(cast.sbm, cast.moss_bank)
     now.shift(timedelta(hours=1, minutes=1))
 
-    tasks.widen_cover()
+    in_batches(tasks.widen_cover)
 
     email = Email.objects.to(further_away).get()
     assert (email.sender, email.reply_to) == ((None, "") if has_left else (cast.sbm, cast.sbm.email))

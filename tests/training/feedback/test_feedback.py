@@ -60,6 +60,19 @@ def test_those_who_came_to_a_course_are_asked_once(cast, course, session, reserv
     assert ["feedback" in data_of(person) for person in (cast.site_manager, cast.sbm)] == [True, False]
 
 
+@pytest.mark.parametrize(("task", "days"), [(tasks.ask_how_it_was, 1), (tasks.ask_what_changed, 92)])
+def test_sessions_beyond_the_first_batch_are_asked_about_too(cast, now, told, in_batches, task, days):
+    for person in (cast.member, cast.sbm):
+        event = publish(cast.cluster, by=cast.organiser)
+        tickets.book(event, [], by=person)
+    now.move_to(event.session.ends_at + timedelta(days=days))
+    told()
+
+    in_batches(task)
+
+    assert set(told()) == {cast.member.email, cast.sbm.email}
+
+
 def test_guests_of_an_event_are_asked_too(cast, asked, client):
     event = publish(cast.cluster, by=cast.organiser, is_public="on")
     guest = {"name": "Pat Rowe", "email": "pat@parents.example"}

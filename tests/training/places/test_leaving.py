@@ -41,14 +41,14 @@ def test_a_school_that_left_is_not_promised_a_place_from_the_waiting_list(cast, 
     assert "On the waiting list" not in text(sign_in(cast.sbm).get(course.get_absolute_url()))
 
 
-def test_the_school_says_who_goes_instead_of_someone_who_has_left(cast, course, reserve, told):
+def test_the_school_says_who_goes_instead_of_someone_who_has_left(cast, course, reserve, told, in_batches):
     (place,) = reserve(cast.moss_bank)
     name(place, person=cast.member, by=cast.sbm)
     actions.confirm(course, by=cast.organiser)
     person_leaves(cast.member, cast.moss_bank)
     told()
 
-    clear_places()
+    in_batches(clear_places)
     clear_places()
 
     news = told()

@@ -55,10 +55,10 @@ def test_holder_and_school_are_reminded_60_and_14_days_ahead(qualified, reminded
         assert reminded() == sorted(["head", "holder", "sbm"] * rounds)
 
 
-def test_a_reminder_says_when_it_runs_out(cast, qualified, emails_to, news_to):
+def test_a_reminder_says_when_it_runs_out(cast, qualified, emails_to, news_to, in_batches):
     qualified(14)
 
-    tasks.remind_of_renewals()
+    in_batches(tasks.remind_of_renewals)
 
     mine, (theirs,) = emails_to(cast.site_manager)[0], news_to(cast.sbm)
     assert "Your qualification runs out in 14 days, on Monday 7 December 2026." in mine.text
