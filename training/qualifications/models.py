@@ -25,7 +25,7 @@ class RenewalReminderQuerySet(models.QuerySet):
         early = Q(renew_by__lte=today + timedelta(days=EARLY)) & ~Exists(reminded)
         last = Q(renew_by__lte=today + timedelta(days=LAST)) & ~Exists(reminded.filter(days_ahead=LAST))
         soon = Qualification.objects.filter(early | last, renew_by__gt=today)
-        return soon.not_replaced().select_related("user", "school").order_by("renew_by", "pk")
+        return soon.not_replaced().select_related("user", "school")
 
 
 class RenewalReminder(models.Model):
