@@ -1,4 +1,4 @@
-"""What the nation has of smaller things: each cluster gets a copy of all that the demo has.
+"""What the nation has of smaller things: each cluster gets a copy of the demo's newest rows.
 
 The copies are there to be read past. They needn't make sense, and one that breaks a unique constraint is left out."""
 
