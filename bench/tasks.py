@@ -27,7 +27,7 @@ def run():
             newest = Email.objects.latest("pk")
             seconds = list(islice(_batches(name), MOST_BATCHES))
             verdict = "" if max(seconds) <= MOST_SECONDS else "  NOT met"
-            verdict += "  stopped" if len(seconds) == MOST_BATCHES else ""
+            verdict += "  not run further" if len(seconds) == MOST_BATCHES else ""
             times = f"{max(seconds):>12.1f} s{len(seconds):>9}{sum(seconds):>8.1f} s"
             print(f"{name:45}{times}{Email.objects.filter(pk__gt=newest.pk).count():>9,}{verdict}", flush=True)
 

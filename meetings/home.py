@@ -74,7 +74,9 @@ def _minutes(user):
     """The minutes that the person writes, from the start of the meeting until they are sent out; before it, that
     they take the notes; and afterwards, corrections that nobody has answered."""
     running = roles_of(user).places_with("group", {Role.ORGANISER, Role.CLERK})
-    for meeting in Meeting.objects.to_write_up(user, groups=running).select_related("group")[:AT_MOST]:
+    # Given a LIMIT, PostgreSQL may walk through all the country's meetings by date, expecting to find these few early.
+    meetings = list(Meeting.objects.to_write_up(user, groups=running).select_related("group"))
+    for meeting in meetings[:AT_MOST]:
         text, button, url = "Take the notes", "See the meeting", meeting.get_absolute_url()
         if meeting.has_corrections:
             text, button = "Answer corrections to the minutes", "Answer"
