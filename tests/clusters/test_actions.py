@@ -247,10 +247,14 @@ def test_a_school_with_no_head_teacher_is_asked_through_its_officers(cast, told)
 
 
 def test_an_officer_who_adds_the_school_ends_its_invitation(cast, invitation):
+    actions.put_in(cast.governors, [cast.far_away], starts_on=SOON, by=cast.officer)
+    assert SchoolInvitation.objects.open().count() == 2
+
     actions.put_in(cast.cluster, [cast.far_away], starts_on=SOON, by=cast.outsider)
 
     with pytest.raises(ValidationError, match="This invitation was withdrawn"):
         actions.decline(invitation, by=cast.outsider)
+    assert SchoolInvitation.objects.open().get().group == cast.governors
 
 
 def test_a_school_is_invited_once_at_a_time_and_anew_once_that_expired(cast, invitation):

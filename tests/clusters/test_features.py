@@ -2,6 +2,7 @@
 
 from django.urls import reverse
 
+from clusters.models import Group
 from tests.pages import send, text
 
 
@@ -14,3 +15,4 @@ def test_what_a_group_does_not_use_does_not_appear(cast, sign_in):
     shown = text(member.get(page))
     assert "Schools helping schools" in shown
     assert "Pupils who move up" not in shown
+    assert Group.objects.get(features=["support"]) == cast.cluster

@@ -82,6 +82,7 @@ def test_a_school_cannot_leave_on_a_day_that_is_over(cast, sign_in, page):
 
 
 def test_roles_in_the_group_carry_on_and_the_officers_are_asked_to_check_them(cast, sign_in, news_to):
+    factories.post(cast.member, cast.cluster, "chair")
     client = sign_in(cast.organiser)
     shown = client.get(reverse("leave_group", args=[cast.cluster.memberships.get(school=cast.brook_lane).pk]))
 
@@ -89,6 +90,7 @@ def test_roles_in_the_group_carry_on_and_the_officers_are_asked_to_check_them(ca
 
     assert f"{cast.organiser} stays organiser until that role is ended" in text(shown)
     assert f"roles that its staff still have in the group: {cast.organiser}" in news_to(cast.officer)[-1]
+    assert f"{cast.member} stays" not in text(shown)
 
 
 def test_the_page_names_the_working_parties_in_which_the_school_stays(cast, sign_in):

@@ -60,14 +60,16 @@ def test_a_confirmed_course_that_falls_short_gives_the_other_schools_time_to_can
     assert (fresh(place).is_free_to_cancel, fresh(second).is_free_to_cancel) == (True, False)
 
 
-def test_schools_read_only_once_that_it_fell_short(cast, just_enough, news_to):
+def test_schools_read_only_once_that_it_fell_short(cast, just_enough, news_to, opened, on):
     course, _, others = just_enough
+    other = opened(on(21), title="Other")
     courses.confirm(course, by=cast.organiser)
 
     for place in others:
         places.cancel(place, by=cast.organiser)
 
     assert sum("below its minimum" in line for line in news_to(cast.sbm)) == 1
+    assert fresh(other).fell_short_at is None
 
 
 @pytest.mark.parametrize("reserves_another", [False, True])

@@ -151,6 +151,9 @@ def test_a_member_of_the_panel_hears_that_the_chair_changed_their_vote(cast, new
 
     assert f"{chair} changed your vote" in news_to(cast.third)[-1]
 
+    panel.vote(request, person=cast.third, is_for=False, by=chair)  # what the chair recorded wasn’t their own
+    assert str(news_to(cast.third)).count("changed your vote") == 1
+
 
 def test_who_holds_a_budget_and_how_it_is_awarded_do_not_change_unseen(cast, news_to):
     budget, chair = give_money(cast).budget, cast.of_cluster.chair

@@ -69,12 +69,15 @@ def test_someone_who_leaves_before_a_conversion_does_not_move_across(cast, will_
 @pytest.mark.parametrize("is_merger", [False, True])
 def test_a_school_that_leaves_a_group_before_it_converts_takes_its_academy_along(cast, will_convert, is_merger):
     academy = will_convert(cast.moss_bank)
+    other = will_convert(cast.ferndale, academy=factories.school(opened_on=APRIL))
+    cast.ferndale.memberships.update(ends_on="2026-11-01")
     if is_merger:
         will_convert(cast.brook_lane, academy=academy)
 
     groups.leave(cast.moss_bank.memberships.get(group=cast.cluster), ends_on=JANUARY, by=cast.member)
 
     assert (academy in members.member_schools(cast.cluster, APRIL)) == is_merger
+    assert other in members.member_schools(cast.cluster, APRIL)
 
 
 @pytest.mark.parametrize(("job", "last_day"), [(Job.TEACHER, date(2027, 1, 31)), (Job.GOVERNOR, date(2027, 1, 15))])
@@ -176,7 +179,9 @@ def test_no_school_owes_for_days_before_a_postponed_contract(cast, member, contr
     assert contracts.owed(member, JANUARY) == member.price_of((contract.ends_on - APRIL).days, 365)
 
 
-def test_a_school_that_comes_back_to_a_contract_counts_once_and_owes_again_if_it_does_not(cast, contract, member, join):
+def test_a_school_that_comes_back_to_a_contract_counts_once_and_owes_again_if_it_does_not(
+    cast, contract, member, join, draft
+):
     contracts.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
     back = join(contract, cast.moss_bank, cast.sbm, starts_on=JANUARY, together_pence=60_000)
 
@@ -184,3 +189,12 @@ def test_a_school_that_comes_back_to_a_contract_counts_once_and_owes_again_if_it
 
     assert (totals.member_count, totals.together_total) == (1, 60_000)
     assert contracts.owed(back, None) == member.price_of((contract.ends_on - JANUARY).days, 365)
+
+    # Neither another school nor another contract counts as coming back.
+    other = join(contract, cast.brook_lane, cast.lender, starts_on=APRIL)
+    join(
+        contracts.record(draft(title="Other"), schools=[], by=cast.organiser), cast.moss_bank, cast.sbm, starts_on=APRIL
+    )
+    assert Contract.objects.with_totals().get(pk=contract.pk).member_count == 2
+    assert contract.members.for_listing().get(pk=back.pk).comes_back_on is None
+    assert contracts.owed(other, None) == 0

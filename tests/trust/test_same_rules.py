@@ -199,6 +199,9 @@ def test_nobody_is_named_who_will_have_left(cast, opened, on):
     with pytest.raises(ValidationError, match="will have left by then"):
         places.name(place, by=cast.sbm)
 
+    cast.moss_bank.successions.create(successor_urn=140_000, confirmed_at="2026-11-23T09:00Z")
+    assert not places.why_not_there(place)  # they may move to the academy
+
 
 def test_nobody_waits_for_an_event_that_is_no_longer_for_their_role(cast, sign_in, told):
     event = publish(cast.cluster, by=cast.organiser, programme="", maximum="1")

@@ -127,6 +127,8 @@ def test_a_school_that_stays_after_all_can_accept_twice(cast):
     groups.leave(cast.moss_bank.memberships.get(group=cast.cluster), ends_on=day, by=cast.member)
     groups.put_in(cast.cluster, [cast.moss_bank], starts_on=day, by=cast.organiser)
     invitation = SchoolInvitation.objects.get()
+    factories.membership(cast.cluster, cast.far_away, starts_on="2027-01-01")
+    factories.membership(cast.foreign_cluster, cast.moss_bank, starts_on="2027-01-01")
 
     assert groups.accept(invitation, by=cast.member) == groups.accept(invitation, by=cast.member)
 

@@ -276,11 +276,14 @@ def test_a_post_may_end_on_a_later_day_and_then_earlier_but_not_later_again(cast
 
 def test_what_someone_offered_there_ends_with_their_own_post(cast, invite):
     post = invite(by=cast.member)
+    by_another = invite(email=cast.governor.email, job=Job.GOVERNORS_CLERK, by=cast.officer)
+    factories.post(factories.person(), cast.moss_bank, Job.HEAD)
 
     actions.end(cast.member.posts.get(), by=cast.officer)
 
     post.refresh_from_db()
     assert post.is_over
+    assert Post.objects.offered().get() == by_another
 
 
 def test_the_last_organiser_leaves_nobody_behind_only_where_an_officer_means_it(cast, invite, organising):

@@ -41,13 +41,15 @@ def test_groups_follow_a_conversion_that_is_put_off(cast, convert, news_to):
 
 
 def test_a_school_that_was_put_in_again_by_hand_stops_no_import(cast, convert):
-    convert("31-12-2026", "01-01-2027")
+    academy = convert("31-12-2026", "01-01-2027")
     factories.membership(cast.cluster, cast.moss_bank, starts_on="2027-01-01")
+    factories.membership(cast.foreign_cluster, academy, starts_on="2027-01-01")
 
     academy = convert("31-08-2027", "01-09-2027", name=LATER)
 
     assert academy.opened_on == date(2027, 9, 1)
     assert cast.moss_bank.memberships.on(date(2027, 6, 1)).filter(group=cast.cluster).count() == 1
+    assert academy.memberships.get(group=cast.foreign_cluster).starts_on == date(2027, 1, 1)
 
 
 def test_a_school_that_an_academy_has_followed_is_not_said_to_lack_a_cluster(cast, convert):

@@ -113,6 +113,8 @@ def test_a_closed_school_stays_in_its_groups_until_its_successor_appears(read_li
 
 
 def test_links_read_after_the_closing_take_the_ending_back_while_the_successor_is_awaited(read_links, bring_in, cast):
+    cast.far_away.successions.create(successor_urn=8)
+    cast.far_away.memberships.update(ends_on=AUTUMN, ended_with_school=True)
     urn = cast.moss_bank.urn
     bring_in(register_files.closed(urn))
     assert Membership.objects.filter(school=cast.moss_bank, ends_on=AUTUMN).count() == 2
@@ -121,6 +123,7 @@ def test_links_read_after_the_closing_take_the_ending_back_while_the_successor_i
 
     assert not Membership.objects.filter(school=cast.moss_bank, ends_on__isnull=False).exists()
     assert len([line for line in run.report if line["kind"] == "gap"]) == 2
+    assert cast.far_away.memberships.get().ends_on == AUTUMN
 
 
 def test_a_split_school_stays_out_of_its_groups_once_one_successor_has_its_place(cast, bring_in, read_links):

@@ -45,6 +45,7 @@ def test_people_who_were_ticked_are_invited_to_the_same_posts(old, academy, cast
     spring = date(2027, 4, 1)
     cast.governor.posts.update(ends_on=spring)
     cast.sbm.posts.update(ends_on=SUMMER)
+    factories.post(factories.person(), academy, "governor")
 
     actions.confirm(follows(academy, old), people=old.posts.all(), by=cast.officer)
 
@@ -58,11 +59,13 @@ def test_closed_schools_on_the_way_are_passed_over(old, cast):
     last = factories.school("Last", opened_on=date(2027, 1, 1))
     succession = follows(between, old)
     follows(last, between)
+    unrelated = follows(factories.school(), cast.brook_lane).successor
 
     actions.confirm(succession, by=cast.officer)
 
     assert periods(between) == []
     assert [period[1:] for period in periods(last)] == [(date(2027, 1, 1), None)] * 2
+    assert periods(unrelated) == []
 
 
 def test_a_circle_of_closed_schools_ends(old, cast):

@@ -75,6 +75,12 @@ def test_a_declared_interest_ends_a_vote(money, cast):
     with pytest.raises(ValidationError, match="You have an interest"):
         actions.decide(request, outcome="all", reason="Good", by=cast.organiser)
 
+    declared = request.votes.get()
+    money.sits(cast.third, cast.ferndale)
+    actions.vote(request, person=cast.third, is_for=True, by=cast.third)
+    actions.decide(request, outcome="all", reason="Good", by=chair)
+    assert request.votes.get(person=cast.organiser) == declared
+
 
 def test_where_the_panel_votes_more_must_be_for_it(money, cast, emails_to):
     request, chair = money.request(), cast.of_cluster.chair

@@ -33,6 +33,8 @@ def test_an_earlier_last_day_keeps_the_offer_to_the_successor(cast, sign_in):
 def test_an_earlier_last_day_moves_the_successor_who_accepted(cast, sign_in, news_to):
     client, head, office, offered = leaving(cast, sign_in)
     people.accept(offered, by=cast.member)
+    factories.post(cast.member, cast.governors, office.job, ends_on=in_days(90))
+    factories.post(cast.sbm, cast.cluster, office.job, ends_on=in_days(90))
     submit(client, "end_post", head.pk, **day_in("last_on", in_days(20)))
     assert Post.objects.get(pk=office.pk).ends_on == in_days(21)
     assert Post.objects.get(pk=offered.pk).starts_on == in_days(21)
@@ -48,6 +50,7 @@ def test_a_governors_saved_last_day_stays_when_they_name_a_successor(cast, sign_
     assert Post.objects.get(pk=post.pk).last_day == in_days(60)
     submit(client, "end_post", post.pk, **{f"office-{office.pk}": other.pk})
     assert Post.objects.get(pk=post.pk).last_day == in_days(60)
+    assert other.posts.get(school=cast.brook_lane).notice_at is None
 
 
 def test_next_head_without_an_address_is_not_dropped(cast, sign_in):

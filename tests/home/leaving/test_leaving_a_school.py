@@ -208,11 +208,13 @@ def test_a_role_ends_with_the_last_of_two_jobs_whichever_is_entered_first(cast, 
 def test_a_term_of_office_at_another_school_keeps_what_one_does_only_for_a_group_of_governors(cast, sign_in, chairing):
     factories.post(cast.member, cast.brook_lane, Job.GOVERNOR, ends_on=timezone.localdate() + timedelta(days=900))
     among_governors = factories.post(cast.member, cast.governors, Job.CHAIR)
+    elsewhere = factories.post(cast.member, cast.foreign_cluster, Job.CLERK)
 
     page = text(sign_in(cast.member).get(page_of(cast.member, cast.moss_bank)))
 
     assert f"Who takes over as {chairing.title}" in page
     assert f"The role as {among_governors.title} continues" in page
+    assert elsewhere.title not in page
 
 
 def test_a_late_last_day_does_not_lengthen_a_role_that_ends_sooner(cast, sign_in, chairing):

@@ -174,13 +174,16 @@ def test_a_member_who_booked_the_meeting_answers_corrections_and_changes_what_th
 
 
 def test_minutes_that_are_shared_again_are_open_to_governors_again(cast, minutes, sign_in):
+    private = factories.document(cast.cluster, cast.organiser, "A private paper", reach="members")
     client, share = sign_in(cast.organiser), reverse("meetings:share_minutes", args=[minutes.meeting_id])
     fill_in(client, share)
     cast.cluster.documents.update(reach="members")
 
     fill_in(client, share)
 
-    assert sign_in(cast.governor).get(cast.cluster.documents.get().get_absolute_url()).status_code == 200
+    shared = cast.cluster.documents.exclude(pk=private.pk).get()
+    assert sign_in(cast.governor).get(shared.get_absolute_url()).status_code == 200
+    assert cast.cluster.documents.get(reach="members") == private
 
 
 def test_minutes_do_not_go_to_someone_who_has_left(cast, sign_in, begun, now, told):

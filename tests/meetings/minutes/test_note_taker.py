@@ -10,7 +10,7 @@ from django.utils import timezone
 from accounts.models import User
 from meetings import home
 from meetings.minutes.actions import accept_correction, name_note_taker, send, suggest_correction, write
-from meetings.models import Meeting
+from meetings.models import Meeting, Minutes
 from tests import factories
 from tests.pages import press, queries, submit, text
 
@@ -73,6 +73,8 @@ def test_only_who_is_invited_can_be_asked(cast, meeting):
 
 
 def test_who_has_left_the_group_no_longer_writes_them(cast, begun):
+    earlier, at = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, "2026-10-01"), timezone.now()
+    Minutes.objects.create(meeting=earlier, started_by=cast.organiser, sent_at=at, agreed_at=at)
     name_note_taker(begun, cast.member, by=cast.organiser)
     cast.member.posts.update(ends_on="2027-01-01")
 

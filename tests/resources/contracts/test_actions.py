@@ -310,12 +310,15 @@ def test_a_closed_school_leaves_even_if_it_gave_notice_or_had_not_begun(
 ):
     actions.leave(member, last_day=date(2027, 7, 31), by=cast.sbm)
     join(contract, cast.ferndale, third, starts_on=date(2027, 4, 1))
+    stays = join(contract, cast.brook_lane, cast.lender)
+    School.objects.filter(pk=cast.brook_lane.pk).update(status=School.Status.PROPOSED_TO_CLOSE, closes_on="2027-07-31")
     School.objects.filter(pk__in=[cast.moss_bank.pk, cast.ferndale.pk]).update(status="closed", closes_on="2026-12-31")
 
     invoices("2027-01-04", "2027-01-05")
 
-    assert ContractMember.objects.get().last_day == date(2026, 12, 31)
+    assert ContractMember.objects.exclude(pk=stays.pk).get().last_day == date(2026, 12, 31)
     assert sum("has closed" in line for line in news_to(cast.organiser)) == 2
+    assert ContractMember.objects.get(ends_on=None) == stays
 
 
 def test_a_school_that_is_sure_to_close_is_invoiced_until_then(cast, member, invoices):

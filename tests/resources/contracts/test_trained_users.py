@@ -5,6 +5,7 @@ from django.utils import timezone
 
 from resources.contracts import actions
 from resources.models import TrainedUser
+from tests import factories
 from tests.closing import LATER, converts
 from tests.pages import send, submit, text
 from tests.resources.helpers import page
@@ -27,7 +28,7 @@ def read(cast, contract, sign_in):
     return lambda: text(sign_in(cast.sbm).get(contract.get_absolute_url()))
 
 
-def test_neighbours_find_someone_once_they_agree(add, read, sign_in, site_manager, told):
+def test_neighbours_find_someone_once_they_agree(cast, add, read, sign_in, site_manager, told):
     told()
     add(site_manager)
     assert told() == {site_manager.email: ["Can you help other schools with Phonics software?"]}
@@ -39,6 +40,7 @@ def test_neighbours_find_someone_once_they_agree(add, read, sign_in, site_manage
     assert entry.get_absolute_url() in text(sign_in(site_manager).get("/account/settings/"))
 
     site_manager.posts.update(ends_on="2026-11-23")
+    factories.post(site_manager, cast.moss_bank, "site_manager")
     assert site_manager.email not in read()
 
 
@@ -74,7 +76,12 @@ def test_only_those_who_lead_the_groups_schools_read_who_it_is(cast, contract, a
     assert cast.lender.email not in read()
 
 
-def test_a_trained_user_can_be_listed_again_for_the_academy(cast, contract, now, sign_in):
+def test_a_trained_user_can_be_listed_again_for_the_academy(cast, contract, now, sign_in, draft):
+    colleague = TrainedUser.objects.create(
+        contract=contract, school=cast.brook_lane, person=cast.lender, asked_by=cast.organiser
+    )
+    other = actions.record(draft(title="Other"), schools=[], by=cast.organiser)
+    kept = actions.ask_trained_user(TrainedUser(contract=other, school=cast.moss_bank, person=cast.sbm), by=cast.sbm)
     actions.ask_trained_user(TrainedUser(contract=contract, school=cast.moss_bank, person=cast.sbm), by=cast.sbm)
     academy = converts(cast.moss_bank, by=cast.officer)
     now.move_to(LATER)
@@ -83,6 +90,8 @@ def test_a_trained_user_can_be_listed_again_for_the_academy(cast, contract, now,
     submit(sign_in(cast.sbm), "resources:add_trained_user", contract.pk, post=academy.posts.get(user=cast.sbm).pk)
 
     assert TrainedUser.objects.agreed().get().school == academy
+    assert TrainedUser.objects.of_person(cast.lender).get() == colleague
+    assert TrainedUser.objects.get(contract=other) == kept
 
 
 def test_whoever_named_a_trained_user_and_left_hears_no_more(cast, add, site_manager, news_to):

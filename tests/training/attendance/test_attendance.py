@@ -10,6 +10,7 @@ from clusters.models import Qualification
 from tests.pages import hidden, send, text
 from tests.training.changing import fresh, name
 from training.attendance.actions import record_attendance, record_everyone
+from training.places import actions as places
 
 ATTENDED, ABSENT = "attended", "absent"
 
@@ -127,3 +128,16 @@ def test_everyone_leaves_whoever_was_marked_absent(cast, session, held, record):
 
     assert record_everyone(session, by=cast.organiser) == 0
     assert fresh(held[0]).attendance == ABSENT
+
+
+def test_only_the_full_session_that_someone_came_to_gets_bigger(cast, opened, on, now):
+    course = opened(on(14), on(21))
+    first, second = course.sessions.order_by("starts_at")
+    places.reserve(course, cast.brook_lane, session=first, by=cast.organiser)
+    (came,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    course.sessions.update(capacity=1)
+    now.move_to(first.ends_at)
+
+    record_attendance(first, {came: (ATTENDED, "The caretaker")}, by=cast.organiser)
+
+    assert dict(course.sessions.values_list("pk", "capacity")) == {first.pk: 2, second.pk: 1}

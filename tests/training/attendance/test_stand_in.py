@@ -3,6 +3,7 @@
 from django.urls import reverse
 
 from clusters.models import Qualification
+from tests import factories
 from tests.pages import send, words
 from tests.training.changing import name
 from training import actions as courses
@@ -11,7 +12,10 @@ from training.models import Place
 from training.places import actions as places
 
 
-def test_whoever_came_instead_gets_the_qualification(cast, course, session, now, sign_in, news_to):
+def test_whoever_came_instead_gets_the_qualification(cast, course, session, now, sign_in, news_to, opened, on):
+    factories.post(factories.person(name="Dee Deputy"), cast.brook_lane, "deputy")
+    name(places.reserve(opened(on(21), title="Other"), cast.moss_bank, by=cast.sbm)[0], person=cast.member, by=cast.sbm)
+    places.reserve(course, cast.brook_lane, by=cast.organiser)
     (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
     place.person = cast.member
     places.name(place, by=cast.sbm)
