@@ -60,6 +60,8 @@ class Copies:
             return "gen_random_uuid()"
         if field.name == "about":  # a label, which ends in an id
             return f"{old} || (10000 + g.number)"
+        if field.name == "places_per_school":  # several of the demo's schools may become one
+            return "d.maximum"
         return f"md5({old} || g.number)" if field.unique else old
 
     def new_id(self, model, old):
