@@ -66,10 +66,10 @@ def test_a_school_that_has_left_the_group_still_sees_and_pays_what_it_shares(sev
 @pytest.mark.parametrize("recharges", [1, 5])
 def test_queries_of_a_payment(seven, sign_in, recharges):
     invoice = seven.issued(parts=dict.fromkeys(seven.schools[1 : recharges + 1], 1))
-    payments = [record(recharge, reference="JNL 1", by=seven.organiser) for recharge in invoice.recharges.all()]
-    recharge, client = payments[0].recharge, sign_in(seven.heads[1])
+    payments = {each: record(each, reference="JNL 1", by=seven.organiser) for each in invoice.recharges.all()}
+    recharge, client = invoice.recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
 
-    pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[0])]
+    pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[recharge])]
     assert [queries(client, url) for url in pages] == [5, 3, 4]
     assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 4
 
