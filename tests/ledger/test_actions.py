@@ -375,7 +375,7 @@ def test_those_who_manage_the_groups_money_decide_about_a_fund_and_where_nobody_
 
 def test_only_what_is_issued_and_confirmed_can_be_cancelled_once_and_for_a_reason(seven):
     draft, invoice, waiting = seven.drafted(), seven.issued(), seven.issued()
-    payments.record(waiting.recharges.all()[0], reference="J1", by=seven.heads[1])
+    payments.record(waiting.recharges.first(), reference="J1", by=seven.heads[1])
     with pytest.raises(ValidationError, match="Enter a reason for cancelling"):
         actions.cancel(invoice, reason=" ", by=seven.organiser)
     mirror = actions.cancel(invoice, reason="Wrong supplier", by=seven.organiser)

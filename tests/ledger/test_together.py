@@ -118,7 +118,7 @@ def test_cancelling_and_correcting_meet_and_one_of_them_counts(seven):
 
 
 def test_a_payment_is_recorded_once_however_many_press(seven):
-    recharge = seven.issued().recharges.all()[0]
+    recharge = seven.issued().recharges.first()
 
     same = at_once(*[lambda: payments.record(recharge, reference="J1", by=seven.heads[1])] * 3)
     others = at_once(*[lambda each=each: payments.record(recharge, reference="J1", by=each) for each in seven.heads])
@@ -129,7 +129,7 @@ def test_a_payment_is_recorded_once_however_many_press(seven):
 
 
 def test_a_payment_is_confirmed_while_it_is_undone(seven):
-    payment = payments.record(seven.issued().recharges.all()[0], reference="J1", by=seven.heads[1])
+    payment = payments.record(seven.issued().recharges.first(), reference="J1", by=seven.heads[1])
 
     at_once(
         lambda: payments.confirm(payment, by=seven.heads[0]),
@@ -142,7 +142,7 @@ def test_a_payment_is_confirmed_while_it_is_undone(seven):
 
 def test_a_payment_is_recorded_while_its_invoice_is_cancelled_and_one_of_them_counts(seven):
     invoice = seven.issued()
-    recharge = invoice.recharges.all()[0]
+    recharge = invoice.recharges.first()
 
     outcomes = at_once(
         lambda: payments.record(recharge, reference="J1", by=seven.heads[1]),

@@ -259,7 +259,7 @@ def test_what_is_owed_is_never_rewritten_and_nothing_of_it_gets_lost(invoice):
 
 
 def test_a_payment_is_confirmed_by_someone_else_and_undone_once_each(seven, invoice):
-    payment = payments.record(invoice.recharges.all()[0], reference="J1", by=seven.heads[1])
+    payment = payments.record(invoice.recharges.first(), reference="J1", by=seven.heads[1])
     confirming = "UPDATE ledger_payment SET confirmed_at = now(), confirmed_by_id = {}"
 
     for sql in (
