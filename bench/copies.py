@@ -1,6 +1,6 @@
-"""What the nation has of smaller things: each cluster gets a copy of the demo's newest rows.
+"""Fill more of the nation's tables: each cluster gets a copy of the demo's newest rows.
 
-The copies are there to be read past. They needn't make sense, and one that breaks a unique constraint is left out."""
+The copies only make tables large. They needn't make sense, and one that breaks a unique constraint is left out."""
 
 from django.apps import apps
 from django.db.models import UUIDField
@@ -27,7 +27,7 @@ MOST_ROWS = 400
 
 
 class Copies:
-    """Make it while the tables hold only the demo. In the SQL, `d` is a row of the demo and `g` a cluster."""
+    """Create this before the nation is loaded. In the SQL, `d` is a row of the demo and `g` a cluster."""
 
     def __init__(self, nation):
         self.nation = nation

@@ -50,7 +50,7 @@ class Tables:
         print(f"  {rows:>9,} {table} ({time.perf_counter() - begun:.0f} s)", flush=True)
 
     def drop_indexes(self, table):
-        """Drop those that refuse nothing: filling them row by row takes longest. Returns what makes them."""
+        """Drop those that enforce no rule: filling them row by row takes longest. Returns what makes them."""
         indexes = self.ask(
             f"""SELECT indexrelid::regclass::text, pg_get_indexdef(indexrelid) FROM pg_index
             WHERE indrelid = '{table}'::regclass AND NOT indisunique

@@ -98,7 +98,7 @@ def emails_go_out_at_once(monkeypatch):
 
 @pytest.fixture
 def in_batches():
-    """Run a task for which something is due to its end, a row at a time. Fails unless it queues itself for the rest."""
+    """Run a task one row at a time. Fails unless it finds a row and queues itself for the rest."""
 
     def run(task):
         queued = []

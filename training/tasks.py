@@ -35,7 +35,7 @@ def ask_how_it_was(after=0):
 
 @shared_task(expires=3600)
 def ask_what_changed(after=0):
-    """Ask them again three months later."""
+    """Ask people what has changed, three months after a session."""
     if tasks.is_daytime():
         due = Session.objects.to_ask_what_changed()
         tasks.in_batches(due, feedback.ask_what_changed, task=ask_what_changed, after=after)

@@ -78,7 +78,7 @@ def test_a_task_does_not_begin_again_while_its_next_batch_waits(monkeypatch):
     assert seen == [*people, *people[:2]]
 
 
-def test_every_task_has_its_time_unless_a_page_starts_it():
+def test_every_task_is_scheduled_unless_a_page_starts_it():
     app.autodiscover_tasks(force=True)
     ours = {name for name in app.tasks if not name.startswith(("celery.", "tests."))}
 

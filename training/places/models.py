@@ -279,7 +279,7 @@ class Place(models.Model):
         indexes = [
             models.Index(fields=["course", "school"], name="place_of_course"),
             models.Index(fields=["school"], name="place_of_school"),
-            # Whenever a place is deleted, those that refer to it are looked for.
+            # Without it, deleting one place reads all the others.
             models.Index(fields=["instead_of"], condition=Q(instead_of__isnull=False), name="place_instead_of"),
         ]
 

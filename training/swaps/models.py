@@ -26,6 +26,7 @@ class SwapQuerySet(ScopedQuerySet):
 
     def of_session(self, session):
         """Those to it and from it."""
+        # Without the course, the OR would read every swap in the country.
         return self.filter(Q(session=session) | Q(place__session=session), place__course=session.course_id)
 
     def of_course(self, course):

@@ -13,7 +13,6 @@ from pypdf import PdfReader
 from clusters.models import School
 from common import dates
 from common.money import pounds
-from config.celery import app
 from home.actions import close_group
 from ledger import actions
 from ledger.corrections.actions import correct
@@ -112,14 +111,12 @@ def test_a_school_that_must_give_money_back_owes_it_and_is_reminded(seven, email
     assert ["is overdue" in emails_to(head)[-1].subject for head in seven.heads[:2]] == [True, False]
 
 
-def test_late_payers_beyond_the_first_batch_are_reminded_too(seven, time_machine, monkeypatch):
+def test_late_payers_beyond_the_first_batch_are_reminded_too(seven, time_machine, in_batches):
     time_machine.move_to(timezone.now().replace(hour=12))
-    monkeypatch.setitem(app.conf, "task_always_eager", True)
-    monkeypatch.setattr("common.tasks.BATCH_ROWS", 2)
     seven.issued()
     let_it_be_late()
 
-    remind_of_late_payments()
+    in_batches(remind_of_late_payments)
 
     assert Recharge.objects.filter(reminded_at__isnull=False).count() == 6
 
