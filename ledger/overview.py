@@ -16,6 +16,8 @@ from ledger.corrections.actions import shares_now
 from ledger.models import Recharge, Share
 from ledger.parties import manages_money, paid_supplier, speaks_for, works_at
 from ledger.payments.actions import asked_to_confirm
+from ledger.recharges.calculation import new_recharges
+from ledger.shares.asking import who_pays_more_than_asked
 from ledger.shares.models import with_silence
 from ledger.vat import cost_of, reclaims
 
@@ -164,6 +166,15 @@ class Overview:
         """ "Daniel Okafor or Priya Nair"."""
         return " or ".join(map(str, people_with(MONEY_MANAGERS, on=self.invoice)))
 
+    @cached_property
+    def to_ask_again(self):
+        """ "Moss Bank and Brook Lane", if all have agreed but these would now pay more; otherwise empty."""
+        if self.invoice.status != "Agreed" or self.invoice.corrects_id:  # a correction would take 4 more queries
+            return ""
+        recharges = new_recharges(self.invoice, self.shares, self.paid)
+        schools = [str(school) for school in who_pays_more_than_asked(self.shares, recharges)]
+        return listed(schools) if schools else ""
+
     @property
     def to_answer(self):
         """One's own shares that wait for an answer."""
@@ -242,4 +253,4 @@ class Overview:
             return 2 + self.invoice.is_issued + (self.invoice.is_issued and not self.invoice.is_unpaid)
         if self.invoice.is_issued:
             return 4 if self.invoice.is_unpaid else 5
-        return 3 if len(self.agreed) == len(self.asked) else 2
+        return 3 if len(self.agreed) == len(self.asked) and not self.to_ask_again else 2

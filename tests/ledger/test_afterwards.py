@@ -284,3 +284,16 @@ def test_a_school_is_asked_again_if_a_change_of_council_adds_vat(seven, sign_in,
         actions.issue(invoice, by=seven.organiser)
     agree(SharedInvoice.objects.get().shares.get(), by=seven.heads[1])
     assert actions.issue(invoice, by=seven.organiser).recharges.get().left_pence == 120_00
+
+
+def test_an_invoice_does_not_look_ready_if_schools_must_be_asked_again(seven, sign_in):
+    invoice = seven.agreed(net_pence=100_00, vat_pence=20_00, parts={seven.schools[2]: 1, seven.schools[3]: 1})
+    School.objects.filter(pk=seven.schools[2].pk).update(authority=factories.authority("803", "Another council"))
+
+    shown, to_head = (words(sign_in(who).get(invoice.get_absolute_url())) for who in (seven.organiser, seven.heads[3]))
+
+    assert "School 103 would now pay VAT" in shown
+    assert "To ask again" in shown
+    assert "Issue the recharges" not in shown
+    assert "Every school has agreed" not in to_head
+    assert "To ask again" not in to_head
