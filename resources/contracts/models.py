@@ -249,6 +249,9 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those that are `running` at a higher price, by school."""
         return self.running().for_listing().filter(together_pence__gt=pence)
 
+    def starting_before(self, day):
+        return self.filter(starts_on__lt=day)
+
     def invoiced_beyond(self, ends_on):
         """Those whose shared invoices include the day `ends_on`."""
         return self.filter(invoiced_until__gt=ends_on)

@@ -137,7 +137,8 @@ def change_contract(request, contract):
             happens.append("You can’t make the last day later again")
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
-        if form.cleaned_data["lowers_prices"] and (dearer := contract.members.paying_more_than(new.together_pence)):
+        dearer = contract.members.paying_more_than(new.together_pence).starting_before(new.ends_on)
+        if form.cleaned_data["lowers_prices"] and not new.is_over and dearer:
             price = pounds(new.together_pence)
             rows += [(each.school, f"{price} a year, instead of {pounds(each.together_pence)}") for each in dearer]
             happens.append("You can’t raise their prices again")

@@ -241,3 +241,23 @@ def test_an_old_page_keeps_no_school_in_a_contract_that_now_has_vat(cast, sign_i
 
     assert "20% is added" in words(press(client, old))
     assert contract.members.get().ends_on
+
+
+@pytest.mark.parametrize(
+    ("first", "last", "is_lowered"),
+    [
+        (date(2027, 6, 30), date(2027, 6, 30), True),
+        (date(2027, 7, 1), date(2027, 6, 30), False),
+        (date(2026, 9, 1), date(2026, 11, 22), False),
+    ],
+)
+def test_the_check_page_lists_only_prices_that_will_be_lowered(cast, contract, join, sign_in, first, last, is_lowered):
+    join(contract, cast.moss_bank, cast.sbm, starts_on=first)
+    Contract.objects.update(notice_on=None, renews_on=None)
+    client = sign_in(cast.organiser)
+
+    asked = submit(client, "resources:change_contract", contract.pk, lowers_prices="on", **day_in("last_day", last))
+    confirm(client, asked)
+
+    assert contract.members.get().together_pence == (60_000 if is_lowered else 65_000)
+    assert ("instead of £650.00" in words(asked)) == is_lowered
