@@ -29,7 +29,7 @@ def book(booking, *, until=None, by):
         each.repeats = booking
         each.save()
     _record(f"{'asked for' if booking.is_asked else 'booked'} {booking}", booking, by=by)
-    emails.send(booking, "Approve or reject" if booking.is_asked else "Booked", weeks=weeks, by=by)
+    emails.send(booking, emails.APPROVE if booking.is_asked else "Booked", weeks=weeks, by=by)
     return booking
 
 
@@ -84,7 +84,7 @@ def move(booking, *, seen, by):
     constraints.save(booking)
     _record(f"moved the booking of {before} to {booking.when}", booking, by=by)
     _withdraw_emails(booking)
-    emails.send(booking, "Moved, please approve again" if booking.is_asked else "Moved", before=before.when, by=by)
+    emails.send(booking, emails.APPROVE_AGAIN if booking.is_asked else "Moved", before=before.when, by=by)
     return booking
 
 
@@ -178,6 +178,7 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         constraints.save(each)
     _record(f"{news.lower()} the booking of {booking}", booking, by=by)
     _withdraw_emails(booking, changed_weeks=weeks)
+    emails.withdraw_requests(booking)
     emails.send(booking, news, weeks=weeks, by=by)
     return booking
 

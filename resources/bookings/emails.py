@@ -14,6 +14,7 @@ from outbox.models import Email
 from resources.bookings import times
 from resources.models import Booking
 
+APPROVE, APPROVE_AGAIN, WAITING = "Approve or reject", "Moved, please approve again", "Waiting for approval"
 OPEN_AFTER_ALL = "{} is open that day after all"
 PAPERS_IN_ORDER = "The required documents are now valid for that day"
 LATER_PAPERS_IN_ORDER = f"{PAPERS_IN_ORDER}, and for your later bookings until they next run out"
@@ -56,7 +57,7 @@ def send(booking, news, *, weeks=(), before="", by):
 
     def each(user):
         decides = booking.is_asked and user in lending
-        subject = news if decides or not booking.is_asked else "Waiting for approval"
+        subject = news if decides or not booking.is_asked else WAITING
         if weeks and not booking.is_off:
             attachments = [calendars.several([(event, "") for event in events], to=user)]
         else:
@@ -83,6 +84,14 @@ def send(booking, news, *, weeks=(), before="", by):
     others = [user for user in lending if user not in to]
     more = f", and {count(len(weeks), 'more week')} up to {dates.near_day(weeks[-1].starts_at)}" if weeks else ""
     outbox.tell(f"{news} for {booking.school}, {booking.when}{more}", to=others, about=booking.resource, by=by)
+
+
+def withdraw_requests(booking):
+    """Once no week of `booking` waits for approval, stop the emails that say so, whichever week they are about."""
+    weeks = Booking.objects.all_weeks(booking)
+    if not any(week.is_asked for week in weeks):
+        for news in (APPROVE, APPROVE_AGAIN, WAITING):
+            Email.objects.about(*weeks).filter(subject__startswith=f"{news}:").withdraw()
 
 
 def closed_those_days(bookings, why, *, by):

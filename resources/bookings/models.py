@@ -123,6 +123,11 @@ class BookingQuerySet(UsedQuerySet):
         earlier = Booking.objects.filter(waiting, repeats=OuterRef("repeats"), starts_at__lt=OuterRef("starts_at"))
         return self.filter(waiting, ~Exists(earlier)).exclude(with_first).order_by("starts_at", "pk")
 
+    def all_weeks(self, booking):
+        """`booking` and the other weeks that were booked with it."""
+        first = booking.repeats_id or booking.pk
+        return self.filter(Q(pk=first) | Q(repeats=first))
+
     def later_weeks(self, booking):
         """The live ones that repeat `booking`, or the same one as it does, and come after it."""
         same = self.filter(repeats=booking.repeats_id or booking.pk).live()

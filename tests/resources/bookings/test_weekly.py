@@ -217,3 +217,19 @@ def test_a_cancellation_that_is_held_up_still_goes_until_the_last_week_is_over(c
     now.move_to(f"{day}T09:00Z")
 
     assert [email.subject.partition(":")[0] for email in Email.objects.to(cast.sbm).due()] == subjects
+
+
+def test_a_request_that_is_held_up_goes_only_while_a_week_is_undecided(cast, swimming):
+    def due(person):
+        return [email.subject.partition(":")[0] for email in Email.objects.to(person).due()]
+
+    _, second, third = Booking.objects.filter(school=cast.moss_bank).order_by("starts_at")
+    third.starts_at, third.ends_at = third.starts_at.replace(hour=13), third.ends_at.replace(hour=14)
+    actions.move(third, seen=third.version, by=cast.sbm)
+    actions.cancel(swimming, reason="Not the first week", by=cast.sbm)
+    assert "Approve or reject" in due(cast.lender)
+
+    actions.approve(second, by=cast.lender)
+
+    assert due(cast.lender) == ["Booked", "Cancelled", "Approved"]
+    assert due(cast.sbm) == ["Cancelled", "Approved"]
