@@ -237,8 +237,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
     offices = list(leaving.offices_that_end_with(post))
     is_saved = ends_on and ends_on > timezone.localdate() and Post.objects.locked(post).ends_on == ends_on
     if is_saved:  # only the note or the successors change, or a governor leaves when their term ends
-        Post.objects.filter(pk=post.pk, notice_at=None).update(notice_at=timezone.now())
-        emails.ended(post, by=by)
+        if Post.objects.filter(pk=post.pk, notice_at=None).update(notice_at=timezone.now()):
+            emails.ended(post, by=by)
     else:
         end(post, ends_on=ends_on, by=by)
     post = Post.objects.locked(post)

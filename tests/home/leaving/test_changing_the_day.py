@@ -1,6 +1,7 @@
 """What stays when a last day is changed, or only one of someone's roles ends."""
 
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from django.utils import timezone
@@ -10,10 +11,12 @@ from clusters.joining import actions as joining
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from home.leaving import actions
 from outbox.models import Email
 from tests import factories
 from tests.pages import day_in, submit
 from tests.present import in_days
+from tests.together import overlapping
 
 
 def leaving(cast, sign_in):
@@ -126,3 +129,12 @@ def test_an_invitation_that_nobody_sent_gets_its_reminder(cast, time_machine):
     joining.remind(Post.objects.for_guard().get(pk=offered.pk))
 
     assert Email.objects.filter(address="new@example.org").count() == 2
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_who_save_the_same_last_day_send_one_email(cast, emails_to):
+    leave = partial(actions.leave, cast.sbm.posts.get(), ends_on=in_days(20), successors={}, owners={})
+
+    overlapping(partial(leave, by=cast.member), partial(leave, by=cast.officer))
+
+    assert len(emails_to(cast.sbm)) == 1
