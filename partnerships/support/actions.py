@@ -36,6 +36,8 @@ def ask(request, schools, *, by):
 def offer(offer, *, text, by):
     """Offer help for the school that was asked, and tell who asked. Offered again, the text is replaced."""
     offer = _locked_to_answer(offer)
+    if offer.is_to_accept and offer.text == text:
+        return offer  # a second press
     offer.text, offer.offered_by, offer.offered_at, offer.declined_at = text, by, timezone.now(), None
     offer.save()
     emails.withdraw(offer)

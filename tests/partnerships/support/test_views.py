@@ -1,5 +1,7 @@
 """A school asks two others for help; one gives it, and both write what changed."""
 
+from functools import partial
+
 import pytest
 import time_machine
 from django.urls import reverse
@@ -16,6 +18,7 @@ from partnerships.support.models import OPEN_FOR
 from tests import factories
 from tests.leaving import person_leaves, school_leaves, takes_over
 from tests.pages import confirm, pages_in, press, queries, send, text, today_in
+from tests.together import overlapping
 
 at = pages_in("partnerships")
 
@@ -336,3 +339,16 @@ def test_the_head_of_two_schools_is_not_asked_once_both_have_answered(cast, fern
 def test_help_that_is_not_offered_cannot_be_accepted(cast, offer, sign_in):
     assert "isn’t offering help" in text(send(sign_in(cast.member), at("accept_help", offer)))
     assert not HelpOffer.objects.get().accepted_at
+
+
+@pytest.mark.django_db(transaction=True)
+def test_the_same_offer_is_sent_again_only_after_declining(cast, offer):
+    send_offer = partial(actions.offer, offer, text="Come and see.", by=cast.organiser)
+    emails = Email.objects.filter(recipient=cast.member)
+
+    overlapping(send_offer, send_offer)
+    assert emails.count() == 1
+
+    actions.decline(offer, by=cast.organiser)
+    send_offer()
+    assert emails.count() == 2
