@@ -83,8 +83,8 @@ def accept(invitation, *, name, password):
     or if the address has changed since.
     """
     user = _locked(invitation.user_id)
-    invitation.refresh_from_db()
-    if not invitation.is_open:
+    invitation = user.invitations.filter(pk=invitation.pk).first()  # erasing the person deletes it
+    if not (invitation and invitation.is_open):
         raise ValidationError(NO_LONGER_OPEN)
     user.name, user.is_active, user.joined_at = name, True, timezone.now()
     user.set_password(password)

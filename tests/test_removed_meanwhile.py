@@ -10,12 +10,16 @@ from django.db import connection, transaction
 from django.http import QueryDict
 from django.urls import reverse
 
+from accounts import actions as accounts
 from clusters.models import HistoryLine, Qualification
+from clusters.people import actions as people
+from clusters.permissions.table import Job
 from funding.models import Budget, Disagreement
 from funding.models import Question as FundingQuestion
 from funding.questions import actions as funding_questions
 from funding.results import actions as results
 from funding.rounds import actions as rounds
+from home.personal_data.actions import erase
 from meetings.agenda import actions as agenda
 from meetings.decisions import actions as decisions
 from meetings.minutes.writing import line_of
@@ -223,3 +227,14 @@ def test_a_decision_that_was_just_taken_out_stays_in_its_box(cast, time_machine)
 
     assert not line.save(by=cast.organiser)
     assert "just removed" in line.form.non_field_errors()[0]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_someone_who_is_being_erased_cannot_join(cast, client):
+    post = people.offer(cast.moss_bank, job=Job.TEACHER, email="new@example.org", name="Ada Lowe", by=cast.member)
+    _, token = accounts.invite(post.user.email, post.name, purpose=post.title, about=post, by=cast.member)
+    page = client.get(reverse("clusters:open_invitation", args=[token]), follow=True)
+
+    _, answer = overlapping(lambda: erase(post.user), lambda: press(client, page, password="three red herons fly"))
+
+    assert accounts.NO_LONGER_OPEN in text(answer)

@@ -94,7 +94,7 @@ def join(invitation, *, name, password):
     """Create the account of the invited person, with the post that the `invitation` is for; return them. What else they
     are invited to waits for their answer. Raises ValidationError if the invitation can't be used."""
     if post := post_of(invitation):
-        Post.objects.locked(post)  # before the person, as everywhere
+        Post.objects.select_for_update(no_key=True).filter(pk=post.pk).first()  # before the person, as everywhere
     user = accounts.accept(invitation, name=name, password=password)
     if post:
         accept(post, by=user)
