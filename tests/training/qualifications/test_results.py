@@ -1,8 +1,12 @@
 """Results against a pass mark, and the certificates of a whole session on one page."""
 
+import re
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from clusters.models import Qualification
@@ -189,3 +193,23 @@ def test_a_number_does_not_bring_back_a_qualification_that_is_being_deleted(cast
     )
 
     assert not Qualification.objects.exists()
+
+
+@pytest.mark.parametrize("action", ["change the course", "fail", "correct", "remove"])
+def test_a_qualification_is_locked_before_its_reminders_are_deleted(cast, course, session, attended, action):
+    """Otherwise two of these at once can deadlock. tests/locks.py doesn't see the lock that a DELETE takes."""
+    actions.enter(session, {attended[1]: {"result": 80}}, by=cast.organiser)
+    qualification = Qualification.objects.get()
+    act = {
+        "change the course": lambda: change(fresh(course), renew_after_months=7, by=cast.organiser),
+        "fail": lambda: actions.enter(session, {attended[1]: {"result": 8}}, by=cast.organiser),
+        "correct": lambda: actions.keep(qualification, school=cast.moss_bank, by=cast.sbm),
+        "remove": lambda: actions.remove(qualification, school=cast.moss_bank, by=cast.sbm),
+    }[action]
+
+    with CaptureQueriesContext(connection) as asked:
+        act()
+
+    before, deleted, _ = "\n".join(each["sql"] for each in asked).partition('DELETE FROM "training_renewalreminder"')
+    assert deleted
+    assert re.search('FROM "clusters_qualification".* FOR (NO KEY )?UPDATE', before)
