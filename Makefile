@@ -36,11 +36,11 @@ bench: ## Measure pages, the ledger, the outbox and the import
 	@python3 -m devtools.install --test
 	@exec $(python) -m bench
 
-requirements: ## Write requirements*.txt anew from requirements*.in
+requirements: ## Write requirements*.txt anew from requirements*.in; with UPGRADE=1, take the newest releases
 	@python3 -m devtools.install --test
 	@for name in requirements requirements-local requirements-test; do \
 	  .venv/bin/uv pip compile --quiet --universal --generate-hashes --python-version 3.11 --no-emit-index-url \
-	    --custom-compile-command 'make requirements' $$name.in --output-file $$name.txt || exit 1; \
+	    --custom-compile-command 'make requirements' $(if $(UPGRADE),--upgrade) $$name.in --output-file $$name.txt || exit 1; \
 	done
 
 sbom: ## Write the bill of materials, in the CycloneDX format

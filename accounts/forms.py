@@ -2,19 +2,16 @@
 
 from allauth.account.adapter import get_adapter
 from allauth.account.forms import RequestLoginCodeForm, ResetPasswordForm
-from allauth.mfa.base.forms import AuthenticateForm, ReauthenticateForm
 from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn.forms import AddWebAuthnForm
 from django import forms
 from django.contrib.auth.password_validation import validate_password
-from django.core.cache import cache
 
 from accounts import attempts
 from accounts.models import User
 from common.forms import OWN_NAME
 from common.validators import refuse_invisible, refuse_links
 
-USED_CODE = "This code has been used. Wait for the next one in your app"
 WRONG_FIRST_CODE = (
     "The code is wrong. Check that your app has the key on this page and that your phone’s clock is right, then enter "
     "the code that it shows now"
@@ -87,26 +84,6 @@ class ActivateAppForm(ActivateTOTPForm):
             return super().clean_code()
         except forms.ValidationError as error:
             raise forms.ValidationError(WRONG_FIRST_CODE if error.code == "incorrect_code" else error) from error
-
-
-class CodeWorksOnce:
-    """A code of an app is valid for 90 seconds, but allauth remembers only for 30 that it was used."""
-
-    def clean_code(self):
-        """The code, unless it has been used."""
-        code = super().clean_code()
-        digits = "".join(filter(str.isdigit, code))
-        if not cache.add(f"used-code:{self.user.pk}:{digits}", True, timeout=90):
-            raise forms.ValidationError(USED_CODE)
-        return code
-
-
-class SecondStepForm(CodeWorksOnce, AuthenticateForm):
-    """The code while someone signs in."""
-
-
-class SecondStepAgainForm(CodeWorksOnce, ReauthenticateForm):
-    """The code for a page that asks again who it is."""
 
 
 class AddKeyForm(AddWebAuthnForm):

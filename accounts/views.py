@@ -6,7 +6,7 @@ from allauth.account.views import logout
 from allauth.mfa.adapter import get_adapter
 from allauth.socialaccount.providers.openid_connect import views as openid_connect
 from django.conf import settings as portal
-from django.http import HttpResponse
+from django.http import Http404, HttpResponse
 from django.middleware.csrf import rotate_token
 from django.shortcuts import render
 
@@ -38,6 +38,12 @@ def sign_in_at_organisation(request, provider_id):
 def back_from_organisation(request, provider_id):
     """Let allauth sign in whoever their organisation sends back."""
     return _unless_away(openid_connect.callback, request, provider_id)
+
+
+@public
+def sign_out_at_organisation(request):
+    """Close allauth's addresses for this. The portal doesn't offer it, and they fail while the organisation is away."""
+    raise Http404
 
 
 def _unless_away(view, request, provider_id):

@@ -93,7 +93,6 @@ MIDDLEWARE = [
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "clusters.permissions.two_step.RequireTwoStepVerification",
-    "accounts.middleware.RequireRecentSignIn",
     "accounts.middleware.CacheAwayMiddleware",
     "django_htmx.middleware.HtmxMiddleware",
     "config.middleware.NotFoundPageInDebug",
@@ -310,6 +309,7 @@ ACCOUNT_RATE_LIMITS = {
     "password": "10/10m/key",
     "email": "10/10m/key",
     "change_password": "10/10m/user",
+    "reauthenticate": "10/10m/user",
     # Wrong codes of the second step, of whoever knows the password; the key is the person.
     "login_failed": "5/5m/key",
     # Messages to the organisers of a group; the key is the group, the address that was typed and where from.
@@ -321,12 +321,7 @@ ACCOUNT_RATE_LIMITS = {
     "book_event": "1000/h/ip,3/h/key",
 }
 MFA_ADAPTER = "accounts.adapter.TwoStepAdapter"
-MFA_FORMS = {
-    "activate_totp": "accounts.forms.ActivateAppForm",
-    "add_webauthn": "accounts.forms.AddKeyForm",
-    "authenticate": "accounts.forms.SecondStepForm",
-    "reauthenticate": "accounts.forms.SecondStepAgainForm",
-}
+MFA_FORMS = {"activate_totp": "accounts.forms.ActivateAppForm", "add_webauthn": "accounts.forms.AddKeyForm"}
 MFA_RATE_LIMITS = {"webauthn_login": "3000/m/ip"}
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True

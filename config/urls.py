@@ -2,9 +2,9 @@
 
 from django.conf import settings
 from django.contrib import admin
-from django.urls import include, path
+from django.urls import include, path, re_path
 
-from accounts.views import back_from_organisation, sign_in_at_organisation, sign_out
+from accounts.views import back_from_organisation, sign_in_at_organisation, sign_out, sign_out_at_organisation
 from common import components
 from config import monitoring, views
 
@@ -22,6 +22,7 @@ urlpatterns = [
     path("account/logout/", sign_out, name="account_logout"),
     path("account/oidc/<provider_id>/login/", sign_in_at_organisation, name="openid_connect_login"),
     path("account/oidc/<provider_id>/login/callback/", back_from_organisation, name="openid_connect_callback"),
+    re_path(r"^account/oidc/[^/]+/logout/", sign_out_at_organisation),
     path("account/", include("allauth.urls")),
     path("account/", include("accounts.urls")),
     path("emails/", include("outbox.urls")),

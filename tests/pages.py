@@ -5,6 +5,7 @@ from html import unescape
 from html.parser import HTMLParser
 from urllib.parse import urljoin
 
+from django.core import mail
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -117,3 +118,10 @@ def queries(client, url):
 def submit(client, name, key, **typed):
     """Open the page `name` of the row `key`, change only what is `typed`, and press its button."""
     return press(client, client.get(reverse(name, args=[key])), **typed)
+
+
+def confirm_by_code(client, response):
+    """On "Is it you?", which `response` shows, ask for a code and enter it from the email; the page that follows."""
+    sent = press(client, response)
+    code = re.search(r"\b[A-Z0-9]{4}-[A-Z0-9]{4}\b", mail.outbox[-1].body)[0]
+    return press(client, sent, code=code, action="")  # the page's other form would send a new code

@@ -42,7 +42,7 @@ WANTED = "wanted_page"
 SET_UP = "Set up two-step verification first. You need it if you work for a council, or manage money or invoices."
 USE = "Use two-step verification to continue."
 OPEN_WITHOUT = {"account_logout", "account_reauthenticate", "accounts:stay", "accessibility", "cookies", "privacy"}
-OPEN_WITHOUT |= {"council_colours"}
+OPEN_WITHOUT |= {"account_request_reauthentication_code", "account_confirm_reauthentication_code", "council_colours"}
 """Pages that open without it, beside allauth's own, whose names begin with "mfa_"."""
 ADD_A_FACTOR = {"mfa_activate_totp", "mfa_add_webauthn", "openid_connect_login", "openid_connect_callback"}
 ADD_A_FACTOR |= {"account_email"}

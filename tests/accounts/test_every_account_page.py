@@ -37,6 +37,9 @@ KEYS = {
     "mfa_edit_webauthn": {"pk": 1},
     "openid_connect_login": {"provider_id": "council"},
     "openid_connect_callback": {"provider_id": "council"},
+    "openid_connect_logout": {"provider_id": "council"},
+    "openid_connect_logout_callback": {"provider_id": "council"},
+    "openid_connect_backchannel_logout": {"provider_id": "council"},
 }
 ADDRESSES = sorted({*every_address(allauth.urls.urlpatterns), *every_address(accounts.urls.urlpatterns, "accounts:")})
 # Pages about something that is not there: an invitation that was opened, a key, an app, an organisation or its error.
@@ -50,6 +53,9 @@ MISSING = {
     "/account/3rdparty/login/error/",
     "/account/oidc/council/login/",
     "/account/oidc/council/login/callback/",
+    "/account/oidc/council/logout/",
+    "/account/oidc/council/logout/callback/",
+    "/account/oidc/council/logout/backchannel/",
 }
 OPENS, HIDES = {200, 302}, {401, 404}
 

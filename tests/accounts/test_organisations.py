@@ -23,7 +23,7 @@ from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
 from tests.clusters.permissions.test_two_step import code
-from tests.pages import text
+from tests.pages import confirm_by_code, text
 from tests.ports import free_port
 
 VOUCHED_FOR = {"email_verified": True}
@@ -53,6 +53,10 @@ def provider(settings, monkeypatch):
 def press(client, page="/account/login/"):
     """Press the organisation's button on `page`, say yes there, and follow the way back."""
     (address,) = re.findall(r'action="(/account/oidc/[^"]+)"', client.get(page).content.decode())
+    return go_there_and_back(client, address)
+
+
+def go_there_and_back(client, address):
     there = client.post(address).url
     back = requests.post(there, data={"sub": "17"}, allow_redirects=False, timeout=10).headers["Location"]
     return client.get(back.removeprefix("http://testserver"), follow=True)
@@ -171,13 +175,32 @@ def test_a_closed_account_stays_closed(client, head, provider):
     assert "Your account is closed" in text(press(client))
 
 
-def test_someone_without_a_password_can_still_change_their_account(client, provider, invited, settings):
-    settings.ACCOUNT_REAUTHENTICATION_TIMEOUT = 0
+@pytest.mark.parametrize("page", ["password/set", "2fa/totp/activate", "2fa/webauthn/add"])
+def test_someone_without_a_password_changes_their_account_with_a_code(client, provider, invited, page):
     provider(email=invited.email, **VOUCHED_FOR)
     press(client)
+    assert client.get(f"/account/{page}/").status_code == 200
 
-    for page in ("/account/email/", "/account/password/set/", "/account/2fa/totp/activate/"):
-        assert client.get(page, follow=True).request["PATH_INFO"] == page
+    with time_machine.travel(timezone.now() + timedelta(minutes=6)):
+        asked = client.get(f"/account/{page}/", follow=True)
+        assert "Is it you?" in text(asked)
+        assert confirm_by_code(client, asked).request["PATH_INFO"] == f"/account/{page}/"
+
+
+def test_no_organisation_is_connected_at_a_computer_that_was_left(head, provider, sign_in):
+    head.set_unusable_password()
+    head.save()
+    provider(email=head.email, **VOUCHED_FOR)
+
+    assert "Is it you?" in text(go_there_and_back(sign_in(head), "/account/oidc/council/login/?process=connect"))
+    assert not SocialAccount.objects.exists()
+
+
+@pytest.mark.parametrize("page", ["logout", "logout/callback", "logout/backchannel"])
+def test_signing_out_at_the_organisation_is_not_offered(client, db, provider, page):
+    provider()
+
+    assert client.post(f"/account/oidc/council/{page}/").status_code == 404
 
 
 @pytest.mark.parametrize("is_invited_again", [False, True])
@@ -239,7 +262,7 @@ def test_a_password_is_not_set_at_a_computer_that_was_left(client, head, provide
     press(client)
 
     with time_machine.travel(timezone.now() + timedelta(minutes=45)):
-        assert "Sign in again first" in text(client.get("/account/password/set/"))
+        assert client.get("/account/password/set/").url.startswith("/account/2fa/reauthenticate/")
 
 
 def test_a_stolen_password_gets_no_other_organisations_second_factor(head, provider, sign_in):

@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from accounts import tasks
 from tests.factories import PASSWORD
-from tests.pages import hidden, text
+from tests.pages import confirm_by_code, text
 
 
 @pytest.fixture
@@ -73,7 +73,7 @@ def test_ended_sessions_are_forgotten(browser):
     assert not UserSession.objects.exists()
 
 
-def test_someone_without_a_password_signs_in_again_before_changing_their_address(client, head):
+def test_someone_without_a_password_enters_a_code_before_changing_their_address(client, head):
     head.set_unusable_password()
     head.save()
     client.post("/account/login/code/", {"email": head.email})
@@ -81,14 +81,24 @@ def test_someone_without_a_password_signs_in_again_before_changing_their_address
     client.post("/account/login/code/confirm/", {"code": code})
     assert "Use another address" in text(client.get("/account/email/"))
 
-    with time_machine.travel(timezone.now() + timedelta(minutes=21)):
-        asked = client.post("/account/email/", {"email": "thief@elsewhere.example", "action_add": ""})
-        connecting = client.post("/account/oidc/council/login/?process=connect")
+    with time_machine.travel(timezone.now() + timedelta(minutes=6)):
+        asked = client.post("/account/email/", {"email": "new@elsewhere.example", "action_add": ""}, follow=True)
+        assert "Is it you?" in text(asked)
+        assert len(mail.outbox) == 1
+        confirm_by_code(client, asked)
 
-    assert "Sign in again first" in text(asked)
-    assert "Sign in again first" in text(connecting)
-    assert mail.outbox[-1].to == [head.email]
-    assert client.post("/account/logout/", hidden(asked)).url == "/account/login/?next=/account/email/"
+    assert [email.to for email in mail.outbox[1:]] == [[head.email], ["new@elsewhere.example"]]
+
+
+def test_codes_go_only_to_ones_own_address_and_stop_after_ten_attempts(browser, head):
+    refused = browser.post("/account/reauthenticate/code/", {"recipient": "thief@elsewhere.example"})
+    with time_machine.travel(timezone.now()) as clock:
+        for _ in range(12):
+            clock.shift(30)
+            browser.post("/account/reauthenticate/code/", {"recipient": head.email})
+
+    assert "recipient" in refused.context["form"].errors
+    assert [email.to for email in mail.outbox] == [[head.email]] * 9
 
 
 def test_the_page_that_the_browser_asks_for_to_stay_signed_in_keeps_the_session_going(browser):

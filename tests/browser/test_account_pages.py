@@ -38,6 +38,7 @@ SIGNED_IN = [
     "/account/2fa/recovery-codes/generate/",
     "/account/sessions/",
     "/account/reauthenticate/",
+    "/account/reauthenticate/code/",
     "/account/logout/",
 ]
 

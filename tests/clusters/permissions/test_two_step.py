@@ -6,12 +6,12 @@ import time
 from urllib.parse import quote
 
 import pytest
+import time_machine
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.mfa.recovery_codes.internal.auth import RecoveryCodes
 from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, generate_totp_secret, hotp_value
 from django.core import mail
-from django.core.cache import cache
 from django.http import HttpResponse
 from django.test import Client
 from django.urls import path
@@ -22,6 +22,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from config.urls import urlpatterns as portal
 from tests.factories import PASSWORD
+from tests.pages import confirm_by_code
 
 OFFICERS_PAGE = "/officers-page/801/"
 
@@ -148,18 +149,31 @@ def test_a_code_of_the_app_is_taken_once(client, officer, secret):
     assert another.get("/account/settings/").status_code == 302
 
 
-def test_a_code_is_remembered_for_as_long_as_it_is_valid(client, officer, secret):
+def test_a_code_is_remembered_for_as_long_as_it_is_valid(client, officer, secret, settings):
+    # Unlike Valkey, this cache follows the test's clock.
+    settings.CACHES = settings.CACHES | {"default": {"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}}
     sign_in_by_password(client, officer)
-    once = code(secret)
-    client.post("/account/2fa/authenticate/", {"code": once})
-    cache.delete_many([f"allauth.mfa.totp.used?user={officer.pk}&code={once}"])  # as after 30 seconds
-
+    once = code(secret, later=1)
+    assert client.post("/account/2fa/authenticate/", {"code": once}).status_code == 302
     another = Client()
     sign_in_by_password(another, officer)
 
-    response = another.post("/account/2fa/authenticate/", {"code": f"{once[:3]} {once[3:]}"})
+    with time_machine.travel(time.time() + 60):
+        response = another.post("/account/2fa/authenticate/", {"code": f"{once[:3]} {once[3:]}"})
 
-    assert "This code has been used." in response.content.decode()
+    assert "The code is wrong." in response.content.decode()
+
+
+def test_an_officer_without_a_password_may_take_their_time_to_install_an_app(sign_in, officer):
+    officer.set_unusable_password()
+    officer.save()
+    browser, page = sign_in(officer), "/account/2fa/totp/activate/"
+    secret = confirm_by_code(browser, browser.get(page, follow=True)).context["form"].secret
+
+    with time_machine.travel(time.time() + 15 * 60):
+        confirm_by_code(browser, browser.post(page, {"code": code(secret)}, follow=True))
+
+    assert officer.authenticator_set.filter(type="totp").exists()
 
 
 def test_a_recovery_code_opens_the_page_once(client, officer, secret):
@@ -212,8 +226,10 @@ def test_a_password_alone_turns_nothing_off(sign_in, officer, secret):
 
     asked = browser.get("/account/2fa/totp/deactivate/")
     by_password = browser.post("/account/reauthenticate/", {"password": PASSWORD})
+    by_email = browser.post("/account/reauthenticate/code/", {"recipient": officer.email})
 
     assert asked.url.startswith("/account/2fa/reauthenticate/")
+    assert by_email.url.startswith("/account/2fa/reauthenticate/")
     assert by_password.url.startswith("/account/2fa/reauthenticate/")
 
 
