@@ -66,8 +66,8 @@ class InvitationsForm(ListForm):
         """(name in the list, user) where an address such as head@ still belongs to someone else at that school."""
         names = {(each["place"].pk, each["email"]): each["name"] for each in self.invitations if each["name"]}
         posts = Post.objects.accepted().filter(school__in=[pk for pk, _ in names]).select_related("user")
-        found = {names.get((post.school_id, post.user.email)): post.user for post in posts}
-        return [(name, user) for name, user in found.items() if name and not has_last_name(user, name)]
+        found = [(names.get((post.school_id, post.user.email)), post.user) for post in posts.order_by("pk")]
+        return [(name, user) for name, user in dict.fromkeys(found) if name and not has_last_name(user, name)]
 
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the

@@ -43,6 +43,13 @@ def test_the_officer_reads_who_would_become_head_teacher(cast, paste, rows, said
     assert said in words(paste("invite", rows))
 
 
+def test_the_officer_is_warned_of_each_account_that_one_name_would_go_to(cast, paste):
+    rows = f"School,Name,Email\nMoss Bank,Nadia Khan,{cast.member.email}\nBrook Lane,Nadia Khan,{cast.organiser.email}"
+    Post.objects.filter(user__in=[cast.member, cast.organiser], group=None).update(ends_on=date(2026, 9, 1))
+
+    assert words(paste("invite", rows)).count("Nadia Khan would go to their account") == 2
+
+
 @pytest.mark.parametrize(
     ("rows", "said"),
     [
