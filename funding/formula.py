@@ -23,4 +23,4 @@ def work_out(schools, *, per_school=0, per_pupil=0, per_disadvantaged=0):
 
 def without_figure(schools, field):
     """The names of those of `schools` of which the register doesn't say `field`."""
-    return [school.short_name for school in schools if not school.is_partner and getattr(school, field) is None]
+    return sorted(school.short_name for school in schools if not school.is_partner and getattr(school, field) is None)

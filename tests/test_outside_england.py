@@ -114,7 +114,7 @@ def test_a_formula_says_that_free_school_meals_are_not_known(cast, sign_in):
         )
     )
     assert "Give it" in page
-    assert "doesn’t say how many pupils are eligible for free school meals" in page
+    assert "doesn’t say how many pupils are eligible for free school meals at Brook Lane and Moss Bank" in page
 
 
 def test_the_search_finds_a_school_by_its_northern_irish_number(cast, sign_in):
