@@ -145,7 +145,7 @@ def _fit(course, session):
 def _set_programme(event, items):
     """Keep `items` as the programme. One that moved, or has another title with the same speaker and room, is still the
     one that people chose. Return {ticket: what it had chosen and is no more}."""
-    old = list(event.items.all())
+    old = list(event.items.order_by("at", "pk"))
     for item in items:
         item.event, item.pk = event, None
     for is_same in (_is_unmoved, _has_same_title, _is_renamed):
@@ -155,7 +155,7 @@ def _set_programme(event, items):
                 old.remove(known)
                 item.pk = known.pk
     lost = {}
-    for choice in Choice.objects.filter(item__in=old).select_related("item", "ticket__user"):
+    for choice in Choice.objects.filter(item__in=old).for_listing().select_related("ticket__user"):
         lost.setdefault(choice.ticket, []).append(choice.item)
     event.items.filter(pk__in=[item.pk for item in old]).delete()
     for item in items:

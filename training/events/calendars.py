@@ -17,7 +17,7 @@ def entry_of(event, *, ticket=None, why=""):
     Programs follow the file with the highest sequence, and whoever cancels may book again. So the sequence is the
     second in which the file was written."""
     course, session = event.course, event.session
-    chosen = [choice.item.line for choice in ticket.choices.all() if not choice.is_waiting] if ticket else []
+    chosen = [choice.item.line for choice in ticket.choices.for_listing() if not choice.is_waiting] if ticket else []
     return calendars.event(
         session,
         group=course.group,

@@ -45,6 +45,17 @@ def test_of_a_workshop_that_runs_twice_the_nearest_is_the_one_that_moved(cast, p
     assert {choice.item.title for choice in Choice.objects.all()} == {"Maths", "Phonics"}
 
 
+def test_a_workshop_that_is_as_near_to_both_of_its_times_is_the_earlier_one(cast, plan, sign_in):
+    event, client = plan(programme="2pm Phonics, room 4"), sign_in(cast.organiser)
+    change(client, event, programme="10am Phonics, room 4\n2pm Phonics, room 4")
+    earlier = event.items.earliest("at")
+    earlier.save()  # an update moves it to the end of the table
+
+    change(client, event, programme="12pm Phonics, room 4")
+
+    assert event.items.get() == earlier
+
+
 def test_a_cancelled_event_or_course_keeps_nobody_from_other_training(cast, plan, opened, on):
     event = plan(date_day="14", date_month="1")
     actions.book(event, [], by=cast.deputy)
