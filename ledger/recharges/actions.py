@@ -114,7 +114,7 @@ def remind(recharges, *, by=None):
     """Remind those who are to pay the `recharges`, each of them with one email; return the recharges they were reminded
     of. One of which they were reminded in the last day is left out: a second press, or a second worker."""
     due = Recharge.objects.late().filter(pk__in=[recharge.pk for recharge in recharges])
-    due = due.filter(Q(reminded_at=None) | Q(reminded_at__lt=timezone.now() - A_DAY))
+    due = due.filter(Q(reminded_at=None) | Q(reminded_at__lt=timezone.now() - A_DAY)).order_by("pk")
     due = list(due.select_for_update(no_key=True, of=["self"]).select_related("invoice__group", *PARTIES))
     Recharge.objects.filter(pk__in=[recharge.pk for recharge in due]).update(reminded_at=timezone.now())
     if due:
