@@ -118,7 +118,7 @@ class Qualification(models.Model):
         if not self.user:
             return [self.school]
         posts = self.user.posts.current().filter(school__isnull=False).select_related("school")
-        return list(dict.fromkeys(post.school for post in posts))
+        return list(dict.fromkeys(post.school for post in posts.order_by("starts_on", "pk")))
 
     def corrected_by(self):
         """The schools that may correct it: the one that entered it while its holder works there, or else any."""

@@ -50,7 +50,7 @@ class Totals:
         awarded = FundingRequest.objects.awarded().filter(budget__in=self.budgets).order_by().values("need")
         projects = Count("pk", filter=Q(kind=FundingRequest.Kind.PROJECT))
         rows = awarded.annotate(pence=Sum("awarded_pence"), number=Sum("pupils", default=0), projects=projects)
-        rows = sorted(rows, key=lambda row: -row["pence"])
+        rows = sorted(rows, key=lambda row: (-row["pence"], row["need"]))
         return [
             (Need(row["need"]).label, row["pence"], short_pounds(row["pence"]))
             for row in rows
@@ -83,7 +83,7 @@ class Totals:
     def _academies(self):
         """{id of a former school: id of the one of `schools` that it became}."""
         links = Succession.objects.confirmed().filter(successor__in=self.schools).exclude(predecessor__in=self.schools)
-        return dict(links.values_list("predecessor", "successor"))
+        return dict(links.order_by("pk").values_list("predecessor", "successor"))
 
 
 def _per_pupil(kinds, got, order):

@@ -32,7 +32,7 @@ def asked_afterwards(came, *, until=None):
     day = min(until or date.max, timezone.localdate())
     away = [school for school, is_there in came.items() if not is_there]
     if closed := [school for school in away if school.closes_on and school.closes_on < day]:
-        links = Succession.objects.confirmed().filter(predecessor__in=closed).exclude(successor=None)
+        links = Succession.objects.confirmed().filter(predecessor__in=closed).exclude(successor=None).order_by("pk")
         academies = {link.predecessor_id: link.successor for link in links.select_related("successor")}
         away = dict.fromkeys(academies.get(school.pk, school) for school in away)
     return [school for school in away if not came.get(school)]
