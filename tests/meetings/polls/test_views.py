@@ -101,7 +101,7 @@ def test_another_date_is_suggested_from_the_email(client, poll, link):
 
 def test_one_press_chooses_and_a_date_that_a_school_ruled_out_asks_why(cast, sign_in, poll, answer):
     answer(cast.moss_bank, "no", "yes", by=cast.member)
-    client, dates = sign_in(cast.organiser), poll.dates.all()
+    client, dates = sign_in(cast.organiser), poll.dates.offered()
     choose = reverse("meetings:choose_date", args=[dates[0].pk])
 
     assert "Enter a reason for choosing this date" not in text(client.post(choose))
@@ -153,7 +153,7 @@ def test_the_same_page_that_books_asks_about_several_dates(cast, sign_in):
     asked = press(client, page, "save", days=["2027-01-14", "2027-01-21", "2027-02-02"])
 
     assert "We’re asking the schools" in text(asked)
-    assert [str(date) for date in Poll.objects.get().dates.all()] == [
+    assert [str(date) for date in Poll.objects.get().dates.offered()] == [
         f"{day}, 1:30pm" for day in ("Thursday 14 January", "Thursday 21 January", "Tuesday 2 February")
     ]
     assert not Meeting.objects.exists()

@@ -38,7 +38,7 @@ def test_one_form_makes_the_page_that_others_will_see(cast, plan, sign_in, clien
     assert "Nobody has been told yet" in page
     assert "Northmoor College, Station Road" in page
     assert "<h3>Hassan Ali</h3>" in page
-    assert [(str(item), item.detail, item.capacity) for item in event.items.all()][1:4] == [
+    assert [(str(item), item.detail, item.capacity) for item in event.items.with_taken()][1:4] == [
         ("What talking does for reading", "Beth Lawson, main hall", None),
         ("Twenty words a week", "Kasia Nowak, room 4", 1),
         ("When a child says nothing", "Hassan Ali, room 7", 12),
