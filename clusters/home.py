@@ -75,7 +75,7 @@ def _requests(user):
 def _reorganisations(user):
     """What the officer's council is asked to take over from another."""
     parts = ReorganisationPart.objects.where(user, may=Permission.AREA_RUN).to_agree().for_guard()
-    for part in parts[:AT_MOST]:
+    for part in parts.order_by("reorganisation__takes_effect_on", "pk")[:AT_MOST]:
         plan, text = (
             part.reorganisation,
             f"Will {part.authority} take over schools from {part.reorganisation.authority}?",

@@ -31,7 +31,7 @@ def waiting_in(authority, officer):
 
 def _panels(user):
     """Panels that ask the person to join, and requests on which they haven't voted."""
-    seats = list(PanelMember.objects.of_person(user))
+    seats = list(PanelMember.objects.of_person(user).order_by("pk"))
     for member in seats:
         if not (member.accepted_at or member.budget.why_closed):
             text, group = f"Will you join the panel for {member.budget}?", member.budget.group
@@ -51,7 +51,7 @@ def _panels(user):
 def _own(user):
     """What the panel asks about requests of their schools, and awards of which they should say what came of them."""
     own = FundingRequest.objects.where(user, may=Permission.FUNDING_WRITE)
-    for asks in own.waiting().select_related("school"):
+    for asks in own.waiting().select_related("school").order_by("pk"):
         if asks.sent_at:
             url = reverse("funding:review", args=[asks.pk])
             yield ToDo(f"What came of “{asks}”?", "Others can learn from it", "Write", url, asks.review_on, asks.school)
@@ -66,7 +66,7 @@ def _run_by(user):
 def _to_answer(user, requests):
     """The schools of `requests` that disagree with a decision, if `user` can answer them."""
     requests = requests.to_answer().select_related("budget", "school", "disagreement", "decided_by")
-    for asks in requests.prefetch_related("partners", "votes").order_by("disagreement__answer_by")[:AT_MOST]:
+    for asks in requests.prefetch_related("partners", "votes").order_by("disagreement__answer_by", "pk")[:AT_MOST]:
         if not why_not_answered_by(user, asks):
             text, due = f"{asks.school.short_name} disagrees with a decision", asks.disagreement.answer_by
             url = reverse("funding:answer_disagreement", args=[asks.pk])

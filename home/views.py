@@ -74,7 +74,7 @@ def closed_days(request, school):
 
 def _booked_by_others(school, closed, before):
     """What the page says before anyone gets an email about a new closed day."""
-    bookings = list(Booking.objects.of_others_on(closed.keys() - before.keys(), school))
+    bookings = list(Booking.objects.of_others_on(closed.keys() - before.keys(), school).order_by("starts_at", "pk"))
     return bookings and {
         "title": "Other schools have booked something of yours",
         "lead": "",

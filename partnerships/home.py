@@ -38,7 +38,7 @@ def _help(user):
         return
     # Ids first: with the names joined, PostgreSQL takes several times as long to plan it.
     ids = list(HelpOffer.objects.waiting().where(user, may=Permission.HELP_VIEW).values_list("pk", flat=True))
-    for offer in HelpOffer.objects.filter(pk__in=ids).for_listing():
+    for offer in HelpOffer.objects.filter(pk__in=ids).for_listing().order_by("pk"):
         asked, url = offer.request, offer.get_absolute_url()
         if offer.written_for:
             if offer.other(offer.written_for).pk in led:

@@ -52,7 +52,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
     def of_parts(self, group, *, user):
         """What `user` does in the working parties and networks of `group`."""
         parts = {"group__managed_by": group, "group__kind__in": PARTS, "group__closed_at": None}
-        return self.filter(user=user, **parts).select_related("group")
+        return self.filter(user=user, **parts).select_related("group").order_by("group__name", "pk")
 
     def in_groups(self):
         return self.filter(group__isnull=False)

@@ -95,8 +95,9 @@ class ReorganisationPartQuerySet(ScopedQuerySet):
         return self.for_guard().order_by("is_own", "pk")
 
     def had_by(self, authority):
-        """What `authority` took over from others."""
-        return self.for_guard().filter(authority=authority, is_own=False, reorganisation__done_at__isnull=False)
+        """What `authority` took over from others, the latest first."""
+        parts = self.for_guard().filter(authority=authority, is_own=False, reorganisation__done_at__isnull=False)
+        return parts.order_by("-reorganisation__done_at")
 
     def to_come(self):
         """Those of plans that haven't taken effect."""

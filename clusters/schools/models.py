@@ -116,7 +116,7 @@ class SchoolQuerySet(ScopedQuerySet):
     def with_successors(self):
         """With `followed_by`: what the register says of the schools that follow each, unless someone dismissed it."""
         links = apps.get_model("clusters", "Succession").objects.not_dismissed().prefetch_related("successor")
-        return self.prefetch_related(Prefetch("successions", links, to_attr="followed_by"))
+        return self.prefetch_related(Prefetch("successions", links.order_by("successor_urn"), to_attr="followed_by"))
 
     def without_cluster(self):
         """Open schools that are in no cluster today and will join none later, by name."""

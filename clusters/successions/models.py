@@ -41,7 +41,7 @@ class SuccessionQuerySet(ScopedQuerySet):
         """Those from and to `school`, with both schools. Another authority's file says nothing of whom it follows."""
         own = Q(successor=school, predecessor__authority=school.authority_id)
         links = self.filter(Q(predecessor=school) | own).select_related("predecessor", "successor")
-        return links.only("successor_urn", *school_names("predecessor", "successor"))
+        return links.only("successor_urn", *school_names("predecessor", "successor")).order_by("successor_urn", "pk")
 
     def for_listing(self):
         return self.select_related("predecessor__authority", "successor__authority").order_by("predecessor__name", "pk")

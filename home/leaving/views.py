@@ -134,7 +134,7 @@ def _ending(post, *, by):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.school_id and _is_shared_through(post):
         last.append("The timetable shared with other schools ends too. They would have to agree a new one")
-    for each in Post.objects.that_follow(post).select_related("school") if post.school_id else ():
+    for each in Post.objects.that_follow(post).select_related("school").order_by("pk") if post.school_id else ():
         day = dates.day(each.starts_on - timedelta(days=1))
         last.append(f"If the last day is before {day}, the same role at {each.school} won’t begin")
     if post.user == by:
@@ -165,7 +165,7 @@ def _who_follows(post):
 def _other_roles(post, *, by):
     """What becomes of the person's other roles at the school of `post` and in its groups, if `by` may see them."""
     ending = leaving.offices_that_end_with(post)
-    others = [*Post.objects.at_same_school(post), *leaving.offices_in_groups_of_school(post)]
+    others = [*Post.objects.at_same_school(post).order_by("pk"), *leaving.offices_in_groups_of_school(post)]
     for each in dict.fromkeys([*ending, *others]):
         if not by.has_perm(Permission.POST_VIEW, each):
             continue

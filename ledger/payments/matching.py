@@ -53,7 +53,7 @@ def payments_near(lines, recharges):
     days = [line.day for line in lines]
     first, last = max(min(days), date.min + NEAR), min(max(days), date.max - NEAR)  # some systems write 31/12/9999
     near = Payment.objects.not_undone().filter(paid_on__range=(first - NEAR, last + NEAR))
-    return near.filter(recharge__in=recharges).select_related("recharge")
+    return near.filter(recharge__in=recharges).select_related("recharge").order_by("paid_on", "pk")
 
 
 def match(lines, recharges, *, own=(), payments=(), neighbours=()):

@@ -361,7 +361,7 @@ class Recharge(models.Model):
 
     def others_in_total(self):
         """The recharges that its sheet has in its total, also those that these include in turn."""
-        included = [each for each in self.includes.all() if each.is_in_other_total]
+        included = sorted((each for each in self.includes.all() if each.is_in_other_total), key=lambda each: each.pk)
         return [row for each in included for row in (*each.others_in_total(), each)]
 
     @property

@@ -243,7 +243,7 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those where the school hasn't left and the contract hasn't ended, each with its contract. A school that
         was to join after an early end is left out."""
         joined = self.not_ended().filter(starts_on__lt=F("contract__ends_on"))
-        return joined.filter(contract__ends_on__gt=timezone.localdate()).select_related("contract")
+        return joined.filter(contract__ends_on__gt=timezone.localdate()).select_related("contract").order_by("pk")
 
     def paying_more_than(self, pence):
         """Those that are `running` at a higher price, by school."""
