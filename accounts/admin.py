@@ -6,11 +6,11 @@ from django.core.exceptions import ValidationError
 
 from accounts import actions
 from accounts.models import Invitation, User
-from common.admin import ReadOnlyAdmin
+from common.admin import ReadOnlyAdmin, SupportAdmin
 
 
 @admin.register(User)
-class UserAdmin(admin.ModelAdmin):
+class UserAdmin(SupportAdmin):
     """A person: support corrects name and address, and closes and reopens accounts."""
 
     list_display = ["email", "name", "joined_at", "is_active", "is_staff"]

@@ -15,11 +15,11 @@ from clusters.models import (
     School,
     Succession,
 )
-from common.admin import ReadOnlyAdmin
+from common.admin import ReadOnlyAdmin, SupportAdmin
 
 
 @admin.register(LocalAuthority)
-class LocalAuthorityAdmin(admin.ModelAdmin):
+class LocalAuthorityAdmin(SupportAdmin):
     list_display = ["code", "name", "nation"]
     search_fields = ["code", "name"]
 

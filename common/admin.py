@@ -3,7 +3,15 @@
 from django.contrib import admin
 
 
-class ReadOnlyAdmin(admin.ModelAdmin):
+class SupportAdmin(admin.ModelAdmin):
+    """Rows that support staff find by the search and the filters beside the list, and in no other way."""
+
+    def lookup_allowed(self, lookup, value, request):
+        """Django would filter by any column: `?body__startswith=` gives away hidden text, letter by letter."""
+        return lookup.partition("__")[0] in self.list_filter and super().lookup_allowed(lookup, value, request)
+
+
+class ReadOnlyAdmin(SupportAdmin):
     """Rows that support staff look at. They change only through the portal's own pages, where history and emails
     follow."""
 

@@ -4,6 +4,7 @@ import pytest
 from django.contrib import admin
 from django.urls import reverse
 
+from accounts.models import User
 from clusters.models import HistoryLine, LocalAuthority, Post
 from clusters.people import actions as posts
 from common.admin import ReadOnlyAdmin
@@ -47,6 +48,30 @@ def test_support_reads_no_note_between_two_people(support):
 
     assert page.status_code == 200
     assert "Between us two" not in page.content.decode()
+
+
+@pytest.mark.parametrize(
+    "guess",
+    [
+        "clusters/post/?note__startswith=Between",
+        "clusters/grouprequest/?why__contains=a",
+        "outbox/email/?body__regex=[A-M]",
+        "outbox/text/?answer_url__contains=a",
+        "accounts/user/?password__startswith=a",
+        "accounts/invitation/?token_hash__gt=8",
+    ],
+)
+def test_support_cannot_guess_hidden_text_by_filtering(support, guess):
+    assert support.get(f"/admin/{guess}").status_code == 400
+
+
+def test_the_filters_beside_each_list_work(support):
+    for model in [*MODELS, User]:
+        page = address("changelist", model)
+        rows = support.get(page).context["cl"]
+        for each in rows.filter_specs:
+            *_, last = each.choices(rows)
+            assert support.get(page + last["query_string"]).status_code == 200
 
 
 def test_support_adds_an_authority(support):
