@@ -297,3 +297,9 @@ def test_an_invoice_does_not_look_ready_if_schools_must_be_asked_again(seven, si
     assert "Issue the recharges" not in shown
     assert "Every school has agreed" not in to_head
     assert "To ask again" not in to_head
+
+    seven.schools[3].memberships.update(ends_on=timezone.localdate())
+    to_leaver = words(sign_in(seven.heads[3]).get(invoice.get_absolute_url()))
+
+    assert "Schools that would now pay VAT must agree again" in to_leaver
+    assert "School 103" not in to_leaver
