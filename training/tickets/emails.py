@@ -52,7 +52,7 @@ def _send(template, event, tickets, *, lost=None, in_calendar=False, removes="",
         entry = entry_of(event, ticket=ticket, why=removes) if in_calendar and ticket.place_id else None
         return {
             "ticket": ticket,
-            "choices": ticket.choices.select_related("item").order_by("item__at"),
+            "choices": ticket.choices.for_listing(),
             "lost": (lost or {}).get(ticket, ()),
             "attachments": [calendars.invitation(entry, to=ticket.user or ticket)] if entry else [],
         }

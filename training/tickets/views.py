@@ -71,7 +71,7 @@ def _about(ticket):
         "refusal": ticket.event.why_closed,
         "event": ticket.event,
         "ticket": ticket,
-        "choices": ticket.choices.select_related("item").order_by("item__at"),
+        "choices": ticket.choices.for_listing(),
     }
 
 
