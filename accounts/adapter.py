@@ -6,8 +6,9 @@ import time
 from datetime import timedelta
 
 from allauth.account import app_settings
-from allauth.account.adapter import DefaultAccountAdapter
+from allauth.account.adapter import DefaultAccountAdapter, get_adapter
 from allauth.account.authentication import get_authentication_records
+from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.stages import AuthenticateStage
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
@@ -172,6 +173,14 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
         """No: people come by invitation only."""
         log_refusal(organisations.address_of(sociallogin), "because there is no invitation")
         return False
+
+    def pre_social_login(self, request, sociallogin):
+        """Whoever connects an account confirms who they are first, then starts again. allauth would keep the account,
+        which may be a passer-by's, and connect it when the owner next confirms anything."""
+        is_connecting = sociallogin.state.get("process") == AuthProcess.CONNECT
+        if is_connecting and get_adapter().is_reauthentication_required(app="allauth.socialaccount"):
+            confirm = reverse("account_reauthenticate", query={"next": reverse("socialaccount_connections")})
+            raise ImmediateHttpResponse(redirect(confirm))
 
     def on_authentication_error(self, request, provider, error=None, exception=None, extra_context=None):
         """Log why, such as "invalid_client" for a secret that has run out. Codes only: the rest may name someone."""

@@ -191,9 +191,14 @@ def test_no_organisation_is_connected_at_a_computer_that_was_left(head, provider
     head.set_unusable_password()
     head.save()
     provider(email=head.email, **VOUCHED_FOR)
+    browser = sign_in(head)
 
-    assert "Is it you?" in text(go_there_and_back(sign_in(head), "/account/oidc/council/login/?process=connect"))
+    assert "Is it you?" in text(go_there_and_back(browser, "/account/oidc/council/login/?process=connect"))
+    confirm_by_code(browser, browser.get("/account/2fa/totp/activate/", follow=True))  # the owner is back
     assert not SocialAccount.objects.exists()
+
+    go_there_and_back(browser, "/account/oidc/council/login/?process=connect")
+    assert SocialAccount.objects.exists()
 
 
 @pytest.mark.parametrize("page", ["logout", "logout/callback", "logout/backchannel"])
