@@ -90,6 +90,17 @@ def test_someone_without_a_password_enters_a_code_before_changing_their_address(
     assert [email.to for email in mail.outbox[1:]] == [[head.email], ["new@elsewhere.example"]]
 
 
+def test_a_password_that_is_sent_before_confirming_is_neither_kept_nor_set(sign_in, head):
+    head.set_unusable_password()
+    head.save()
+    browser, typed = sign_in(head), dict.fromkeys(["password1", "password2"], "violet-kettle-93-otters")
+
+    asked = browser.post("/account/password/set/", typed, follow=True)
+    assert "violet" not in str(browser.session.items())
+    assert confirm_by_code(browser, asked).request["PATH_INFO"] == "/account/password/set/"
+    assert browser.post("/account/password/set/", typed).url == "/account/settings/"
+
+
 def test_codes_go_only_to_ones_own_address_and_stop_after_ten_attempts(browser, head):
     refused = browser.post("/account/reauthenticate/code/", {"recipient": "thief@elsewhere.example"})
     with time_machine.travel(timezone.now()) as clock:

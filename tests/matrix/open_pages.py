@@ -11,12 +11,13 @@ from tests.matrix.outcomes import table
 
 # Pages with a token ask for nothing else: whoever has the email, or the calendar's address, is let in. The invitation
 # is one that was never written, and no organisation signs people in. Sending an email again is a press of a button,
-# which nobody can open as a page.
+# which nobody can open as a page. Nobody in the cast has a way to confirm who they are, which a first password takes.
 PAGES = table(
     """
                                   anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 accessibility                     yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 account_logout                    yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
+account_set_password              in   no  no   no  no  no  no   no   no  no    no   no   no    no   no    no  no
 clusters:open_invitation          yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:join                     -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
 accounts:name                     in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
