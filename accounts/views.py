@@ -42,7 +42,7 @@ def back_from_organisation(request, provider_id):
 
 
 @public
-def sign_out_at_organisation(request):
+def sign_out_at_organisation(request, provider_id):
     """Close allauth's addresses for this. The portal doesn't offer it, and they fail while the organisation is away."""
     raise Http404
 

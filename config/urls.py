@@ -29,7 +29,7 @@ urlpatterns = [
     path("account/logout/", sign_out, name="account_logout"),
     path("account/oidc/<provider_id>/login/", sign_in_at_organisation, name="openid_connect_login"),
     path("account/oidc/<provider_id>/login/callback/", back_from_organisation, name="openid_connect_callback"),
-    re_path(r"^account/oidc/[^/]+/logout/", sign_out_at_organisation),
+    re_path(r"^account/oidc/(?P<provider_id>[^/]+)/logout/", sign_out_at_organisation, name="openid_connect_logout"),
     path("account/", include("allauth.urls")),
     path("account/", include("accounts.urls")),
     path("emails/", include("outbox.urls")),

@@ -45,7 +45,8 @@ meetings:reply_by_email           yes  yes yes  yes yes yes yes  yes  yes yes   
 meetings:views_by_email           yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 calendar_feed                     yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 openid_connect_callback           -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
-openid_connect_login              -    yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
+openid_connect_login              -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
+openid_connect_logout             -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
 outbox:detail                     in   -   -    -   -   -   yes  -    -   -     -    -    -     -    -     -   -
 outbox:confirm_mobile             yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 outbox:mobile                     in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
