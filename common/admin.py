@@ -10,6 +10,10 @@ class SupportAdmin(admin.ModelAdmin):
         """Django would filter by any column: `?body__startswith=` gives away hidden text, letter by letter."""
         return lookup.partition("__")[0] in self.list_filter and super().lookup_allowed(lookup, value, request)
 
+    def view_on_site(self, obj):
+        """A direct link, because `PortalAdminSite` has no redirect for it."""
+        return obj.get_absolute_url() if hasattr(obj, "get_absolute_url") else None
+
 
 class ReadOnlyAdmin(SupportAdmin):
     """Rows that support staff look at. They change only through the portal's own pages, where history and emails

@@ -23,6 +23,10 @@ class PortalAdminSite(AdminSite):
         models = [model_or_iterable] if isinstance(model_or_iterable, ModelBase) else model_or_iterable
         super().register([each for each in models if each._meta.app_label not in OWNERS_ALONE], admin_class, **options)
 
+    def get_urls(self):
+        """Without Django's redirect to the page of any row of any model: a ticket's address is its secret link."""
+        return [each for each in super().get_urls() if getattr(each, "name", "") != "view_on_site"]
+
     @method_decorator(public)
     @method_decorator(secure_admin_login)
     def login(self, request, extra_context=None):

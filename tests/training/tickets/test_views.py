@@ -3,9 +3,11 @@
 import re
 
 import pytest
+from django.contrib.contenttypes.models import ContentType
 from django.urls import reverse
 
 from outbox.models import Email
+from tests import factories
 from tests.pages import press, send, text
 from tests.training.events.typed import PROGRAMME
 from training.events import actions as events
@@ -277,3 +279,12 @@ def test_the_link_for_feedback_ends_with_the_account(cast, event, client):
     cast.member.save()
 
     assert client.get(link).status_code == 404
+
+
+def test_support_is_not_led_to_the_link_of_a_ticket(event, book, sign_in):
+    book()
+    support = sign_in(factories.person(is_staff=True, is_superuser=True))
+    kind = ContentType.objects.get_for_model(Ticket)
+
+    assert support.get(f"/admin/r/{kind.pk}/{Ticket.objects.get().pk}/").status_code == 404
+    assert f'href="{event.get_absolute_url()}"' in support.get(f"/admin/training/event/{event.pk}/change/").text
