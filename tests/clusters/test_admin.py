@@ -3,11 +3,13 @@
 import pytest
 from django.contrib import admin
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts.models import User
 from clusters.models import HistoryLine, LocalAuthority, Post
 from clusters.people import actions as posts
 from common.admin import ReadOnlyAdmin
+from outbox.models import Text
 from tests import factories
 
 MODELS = [model for model, each in admin.site._registry.items() if isinstance(each, ReadOnlyAdmin)]
@@ -48,6 +50,15 @@ def test_support_reads_no_note_between_two_people(support):
 
     assert page.status_code == 200
     assert "Between us two" not in page.content.decode()
+
+
+def test_support_does_not_read_a_text_in_the_heading_of_its_page(support, cast):
+    text = Text.objects.create(recipient=cast.member, body="For you alone", expires_at=timezone.now())
+
+    page = support.get(address("change", Text, text.pk))
+
+    assert page.status_code == 200
+    assert "For you alone" not in page.content.decode()
 
 
 @pytest.mark.parametrize(
