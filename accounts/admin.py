@@ -2,6 +2,8 @@
 
 from allauth.account.adapter import get_adapter
 from django.contrib import admin, messages
+from django.contrib.auth.admin import GroupAdmin
+from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
 
 from accounts import actions
@@ -22,9 +24,9 @@ class UserAdmin(SupportAdmin):
     actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step"]
 
     def get_queryset(self, request):
-        """Everyone; to support staff who are no superusers, everyone but superusers."""
+        """Only a superuser sees support staff: whoever changes their address can take over their rights."""
         people = super().get_queryset(request)
-        return people if request.user.is_superuser else people.who_are_no_superusers()
+        return people if request.user.is_superuser else people.not_support_staff()
 
     def has_add_permission(self, request):
         """People come by invitation."""
@@ -104,3 +106,15 @@ class InvitationAdmin(ReadOnlyAdmin):
                 actions.withdraw(invitation)
             except ValidationError as refusal:
                 self.message_user(request, f"{invitation}: {refusal.messages[0]}", messages.WARNING)
+
+
+admin.site.unregister(Group)
+
+
+@admin.register(Group)
+class SupportGroupAdmin(GroupAdmin):
+    """Django's groups, which say what support staff may do."""
+
+    def has_change_permission(self, request, obj=None):
+        """Anyone else could give their own group every right."""
+        return request.user.is_superuser

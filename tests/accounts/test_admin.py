@@ -7,7 +7,7 @@ import time_machine
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
-from django.contrib.auth.models import Permission
+from django.contrib.auth.models import Group, Permission
 from django.core import mail
 from django.utils import timezone
 
@@ -112,6 +112,25 @@ def test_support_cannot_change_a_superuser(sign_in, support, superuser):
     assert sign_in(support).post(page_of(superuser), words, follow=True).redirect_chain == [("/admin/", 302)]
     superuser.refresh_from_db()
     assert superuser.email == "support@portal.example"
+
+
+def test_support_cannot_take_over_a_colleagues_account(sign_in, support):
+    colleague = factories.person(is_staff=True)
+    TOTP.activate(colleague, generate_totp_secret())
+    browser = sign_in(support)
+
+    browser.post(page_of(colleague), {"email": "mine@portal.example", "name": "Support"})
+    browser.post("/admin/accounts/user/", {"action": "turn_off_two_step", "_selected_action": [colleague.pk]})
+
+    assert Authenticator.objects.get().user.email == colleague.email
+
+
+def test_only_a_superuser_changes_what_support_may_do(sign_in, support, superuser):
+    team = Group.objects.create(name="Help desk")
+    support.user_permissions.set(Permission.objects.filter(content_type__app_label="auth"))
+    page, words = f"/admin/auth/group/{team.pk}/change/", {"name": "All", "permissions": [Permission.objects.last().pk]}
+
+    assert [sign_in(who).post(page, words).status_code for who in (support, superuser)] == [403, 302]
 
 
 def test_support_who_may_only_look_cannot_close_accounts(sign_in, support, head):
