@@ -39,7 +39,8 @@ def _about_the_time(starts_at):
 def _about_clashes(meeting, invited, by):
     invited = {user.pk: user for user in invited.people}
     clashes = Meeting.objects.at_the_time_of(meeting).filter(group__in=members.groups_that_tell(list(invited)))
-    for other in clashes.prefetch_related("group")[:CLASHES_NAMED]:
+    # With a LIMIT, PostgreSQL may walk through every council's meetings by date.
+    for other in list(clashes.prefetch_related("group"))[:CLASHES_NAMED]:
         busy = [invited[user.pk] for user in members.who_is_told(other.group) if user.pk in invited]
         names = listed([*map(str, busy[:3]), *([f"{len(busy) - 3} more"] if len(busy) > 3 else [])])
         have = "has" if len(busy) == 1 else "have"
