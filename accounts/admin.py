@@ -116,5 +116,5 @@ class SupportGroupAdmin(GroupAdmin):
     """Django's groups, which say what support staff may do."""
 
     def has_change_permission(self, request, obj=None):
-        """Anyone else could give their own group every right."""
+        """Only superusers: anyone else could give their own group every right."""
         return request.user.is_superuser

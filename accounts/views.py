@@ -43,7 +43,7 @@ def back_from_organisation(request, provider_id):
 
 @public
 def sign_out_at_organisation(request, provider_id):
-    """Close allauth's addresses for this. The portal doesn't offer it, and they fail while the organisation is away."""
+    """Not offered. This hides allauth's pages for it, which fail when the organisation can't be reached."""
     raise Http404
 
 

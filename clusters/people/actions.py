@@ -94,7 +94,8 @@ def join(invitation, *, name, password):
     """Create the account of the invited person, with the post that the `invitation` is for; return them. What else they
     are invited to waits for their answer. Raises ValidationError if the invitation can't be used."""
     if post := post_of(invitation):
-        Post.objects.select_for_update(no_key=True).filter(pk=post.pk).first()  # before the person, as everywhere
+        # Lock it before the person, as everywhere. `locked()` would fail if erasing them has just deleted it.
+        Post.objects.select_for_update(no_key=True).filter(pk=post.pk).first()
     user = accounts.accept(invitation, name=name, password=password)
     if post:
         accept(post, by=user)

@@ -51,5 +51,5 @@ class Text(Outgoing):
         indexes = [*Outgoing.Meta.indexes, models.Index(fields=["about"], name="text_about")]
 
     def __str__(self):
-        """Without its words: support staff see this."""
+        """Leaves out the message, because support staff see this."""
         return f"Text {self.pk}"
