@@ -76,6 +76,7 @@ def test_a_restored_portal_has_everything_and_writes_to_nobody_until_it_may(orig
     print(f"backed up in {backed_up - began:.1f} s, restored in {time.monotonic() - backed_up:.1f} s")
 
     assert copy.rows() == original.rows() | {"outbox_hold": 1}
+    assert sql(copy.database_url, "SELECT 1 FROM pg_stats WHERE tablename = 'clusters_school'")
     files = named_files()
     assert files
     assert all((copy.media / name).read_bytes() == (original.media / name).read_bytes() for name in files)

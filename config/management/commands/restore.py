@@ -45,6 +45,8 @@ class Command(BaseCommand):
         load("data")
         load("post-data")
         call_command("migrate", verbosity=0)
+        with connection.cursor() as cursor:
+            cursor.execute("ANALYZE")  # a backup has no statistics, and without them PostgreSQL chooses slow plans
         files = [file for file in (backup / "files").rglob("*") if file.is_file()]
         for file in files:
             with file.open("rb") as content:
