@@ -53,7 +53,7 @@ def deliver():
         with get_connection() as connection:
             for _ in range(AT_ONCE):
                 connection.open()  # anew, if the last email broke it off
-                email = Email.objects.urgent().claim() or Email.objects.claim()
+                email = _claim_next()
                 if email is None:
                     return
                 _deliver(email, connection)
@@ -62,6 +62,14 @@ def deliver():
         caches["notices"].set(AWAY, type(error).__name__, timeout=60)  # beat tries again before that
     else:
         deliver.delay()
+
+
+def _claim_next():
+    urgent = Email.objects.urgent()
+    # Asked for just one, PostgreSQL may walk through the whole queue to find that there is none.
+    if urgent.due().count() and (email := urgent.claim()):
+        return email
+    return Email.objects.claim()
 
 
 def _deliver(email, connection):
