@@ -118,3 +118,5 @@ class SupportGroupAdmin(GroupAdmin):
     def has_change_permission(self, request, obj=None):
         """Only superusers: anyone else could give their own group every right."""
         return request.user.is_superuser
+
+    has_add_permission = has_delete_permission = has_change_permission

@@ -133,6 +133,15 @@ def test_only_a_superuser_changes_what_support_may_do(sign_in, support, superuse
     assert [sign_in(who).post(page, words).status_code for who in (support, superuser)] == [403, 302]
 
 
+def test_only_a_superuser_deletes_or_adds_a_group_of_rights(sign_in, support, superuser):
+    team = Group.objects.create(name="Help desk")
+    support.user_permissions.set(Permission.objects.filter(content_type__app_label="auth"))
+
+    for page, words in [(f"{team.pk}/delete", {"post": "yes"}), ("add", {"name": "Help desk"})]:
+        answers = [sign_in(who).post(f"/admin/auth/group/{page}/", words) for who in (support, superuser)]
+        assert [each.status_code for each in answers] == [403, 302]
+
+
 def test_support_who_may_only_look_cannot_close_accounts(sign_in, support, head):
     support.user_permissions.set(Permission.objects.filter(codename="view_user"))
 
