@@ -24,8 +24,10 @@ class PortalAdminSite(AdminSite):
         super().register([each for each in models if each._meta.app_label not in OWNERS_ALONE], admin_class, **options)
 
     def get_urls(self):
-        """Without Django's redirect to the page of any row of any model: a ticket's address is its secret link."""
-        return [each for each in super().get_urls() if getattr(each, "name", "") != "view_on_site"]
+        """Without Django's redirect to the page of any row of any model: a ticket's address is its secret link.
+        And without autocomplete, which no form here uses and which fails on a hand-made address."""
+        left_out = {"view_on_site", "autocomplete"}
+        return [each for each in super().get_urls() if getattr(each, "name", "") not in left_out]
 
     @method_decorator(public)
     @method_decorator(secure_admin_login)

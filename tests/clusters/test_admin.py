@@ -76,6 +76,10 @@ def test_support_cannot_guess_hidden_text_by_filtering(support, guess):
     assert support.get(f"/admin/{guess}").status_code == 400
 
 
+def test_there_is_no_autocomplete(support):
+    assert support.get("/admin/autocomplete/?app_label=accounts&model_name=user&field_name=posts").status_code == 404
+
+
 def test_the_filters_beside_each_list_work(support):
     for model in [*MODELS, User]:
         page = address("changelist", model)
