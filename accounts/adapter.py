@@ -14,6 +14,7 @@ from allauth.mfa.stages import AuthenticateStage
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from allauth.socialaccount.providers.base import AuthProcess
 from django.conf import settings
+from django.core.exceptions import ValidationError
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -202,8 +203,11 @@ class SocialAccountAdapter(DefaultSocialAccountAdapter):
             if invitation is None:
                 return None
             name = user.name or organisations.name_of(sociallogin)
-            user = actions.accept(invitation, name=name, password=None)
-        return user, address
+            try:
+                user = actions.accept(invitation, name=name, password=None)
+            except ValidationError:  # withdrawn just now, or used in another tab
+                user = User.objects.who_joined_once().filter(email=address).first()
+        return (user, address) if user else None
 
 
 class SecondStep(AuthenticateStage):

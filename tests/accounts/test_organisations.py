@@ -25,6 +25,7 @@ from tests import factories
 from tests.clusters.permissions.test_two_step import code
 from tests.pages import confirm_by_code, text
 from tests.ports import free_port
+from tests.together import overlapping
 
 VOUCHED_FOR = {"email_verified": True}
 
@@ -125,6 +126,26 @@ def test_an_invitation_that_was_withdrawn_lets_nobody_in(client, provider, invit
     actions.withdraw(invited.invitations.get())
 
     assert "You need an invitation" in text(press(client))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_invitation_that_is_withdrawn_at_the_same_moment_lets_nobody_in(client, provider, invited):
+    provider(email=invited.email, **VOUCHED_FOR)
+
+    _, page = overlapping(lambda: actions.withdraw(invited.invitations.get()), lambda: text(press(client)))
+
+    assert "You need an invitation" in page
+
+
+@pytest.mark.django_db(transaction=True)
+def test_someone_who_joins_in_another_tab_at_the_same_moment_is_signed_in(client, provider, invited):
+    provider(email=invited.email, **VOUCHED_FOR)
+
+    _, page = overlapping(
+        lambda: actions.accept(invited.invitations.get(), name="A. Tate", password=None), lambda: text(press(client))
+    )
+
+    assert "Are you head teacher at Brook Lane Primary School?" in page
 
 
 @pytest.mark.parametrize(("said", "address"), [({}, ""), ({"hd": "mossbank.example"}, "head@mossbank.example")])
