@@ -22,6 +22,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.links import absolute, mailbox
+from common.tasks import BATCH_SECONDS
 from outbox import rendering
 from outbox.models import Email
 from outbox.tokens import token_for
@@ -45,10 +46,12 @@ ABOUT_THE_PORTAL = re.compile(
 
 @shared_task(expires=15, time_limit=1800)
 def deliver():
-    """Send what is due. Several workers may do so at once."""
+    """Send what is due. Several workers may do so at once. After a few seconds it queues itself for the rest, so that
+    a slow mail server doesn't keep them from texts and reminders."""
     Email.objects.drop_late()
     if not Email.objects.due().exists():
         return
+    until = time.monotonic() + BATCH_SECONDS
     try:
         with get_connection() as connection:
             for _ in range(AT_ONCE):
@@ -57,6 +60,8 @@ def deliver():
                 if email is None:
                     return
                 _deliver(email, connection)
+                if time.monotonic() > until:
+                    break
     except OSError as error:
         logger.warning("The mail server is away, so emails wait: %s", error)
         caches["notices"].set(AWAY, type(error).__name__, timeout=60)  # beat tries again before that

@@ -18,7 +18,7 @@ PATIENCE = 10
 TRY_AGAIN = timedelta(seconds=40)
 
 
-@shared_task(expires=15, time_limit=1800)
+@shared_task(expires=60, time_limit=1800)  # it must outlast the many calls of `deliver` that may be ahead of it
 def deliver_texts():
     """Send what is due. Several workers may do so at once."""
     if not settings.NOTIFY_KEY:
@@ -29,7 +29,8 @@ def deliver_texts():
         if not _deliver(text, notify):
             return  # beat asks again soon
     for text in Text.objects.on_their_way():
-        _follow(text, notify)
+        if not _follow(text, notify):
+            return
 
 
 def _deliver(text, notify):
@@ -60,16 +61,20 @@ def _deliver(text, notify):
 
 
 def _follow(text, notify):
-    """Write down whether `text` has reached a phone. While nobody knows, ask again later."""
+    """Write down whether `text` has reached a phone, and say whether Notify answered. While nobody knows, ask again
+    later."""
     this, now = Text.objects.filter(pk=text.pk), timezone.now()
+    later = now + timedelta(minutes=5)
     try:
         status = next((each["status"] for each in _taken(text, notify)), "")
     except APIError:
-        status = ""
+        this.update(next_try_at=later)
+        return False
     if status.endswith("failure"):
         this.update(state=Text.State.FAILED, last_error=status)
     else:
-        this.update(**{"expires_at": now} if status == "delivered" else {"next_try_at": now + timedelta(minutes=5)})
+        this.update(**{"expires_at": now} if status == "delivered" else {"next_try_at": later})
+    return True
 
 
 def _taken(text, notify):

@@ -1,4 +1,4 @@
-"""A country's daily summaries arrive in the outbox at once. Sending one must not mean reading them all."""
+"""A country's daily summaries arrive in the outbox at once. That must slow down neither sending nor other tasks."""
 
 from datetime import timedelta
 
@@ -9,9 +9,17 @@ from django.utils import timezone
 from devtools.services import TEST_SETTINGS
 from outbox import delivery
 from outbox.models import Email
+from tests import notify_server
 from tests.trials.field import sql
 
 pytestmark = pytest.mark.trial
+TEXT_SOMEONE = """
+from outbox.texts.delivery import deliver_texts
+user = User.objects.create(email="caretaker@schools.example")
+Mobile.objects.create(user=user, number="+447700900123")
+Text.objects.create(recipient=user, body="Can you come?")
+deliver_texts.delay()
+"""
 
 
 def copies(number, **changed):
@@ -54,7 +62,7 @@ def test_looking_for_urgent_emails_does_not_read_the_queue(db, monkeypatch, mail
 
     delivery.deliver()
 
-    assert len(mailoutbox) == delivery.AT_ONCE
+    assert mailoutbox
     assert emails_read() - before < 20_000
 
 
@@ -64,3 +72,22 @@ def emails_read():
             "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables WHERE relname = 'outbox_email'"
         )
         return cursor.fetchone()[0]
+
+
+def test_a_text_does_not_wait_for_a_slow_mail_server(own_field):
+    own_field.sink.kill()
+    own_field.sink.wait()
+    own_field.start_sink(milliseconds=2000)  # Exchange Online takes 30 emails a minute
+    with notify_server.running() as (url, texts):
+        own_field.environment |= {
+            "NOTIFY_URL": url,
+            "NOTIFY_KEY": notify_server.KEY,
+            "NOTIFY_TEMPLATE": notify_server.TEMPLATE,
+        }
+        own_field.start_worker()
+        own_field.seed(2_000, seconds=100)
+        own_field.wait(own_field.taken, 60, "the first email")
+
+        assert own_field.run("manage.py", "shell", "-c", TEXT_SOMEONE).wait() == 0
+
+        own_field.wait(lambda: texts, 40, "the text")

@@ -1,5 +1,6 @@
 """Texts leave through GOV.UK Notify's own client, to a number that its owner has confirmed."""
 
+import socket
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -102,6 +103,19 @@ def test_it_is_known_whether_a_text_reached_a_phone(send, taken, ending, state):
     assert sent.state == state
     assert not Text.objects.on_their_way().exists()
     assert Text.objects.get(state="withdrawn") == earlier
+
+
+def test_the_worker_stops_asking_about_texts_when_notify_is_silent(send, taken, settings, monkeypatch):
+    for _ in range(3):
+        send()
+    delivery.deliver_texts()
+    monkeypatch.setattr(delivery, "PATIENCE", 0.2)
+
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        settings.NOTIFY_URL = f"http://127.0.0.1:{silent.getsockname()[1]}"
+        try_again()
+
+    assert Text.objects.on_their_way().count() == 2
 
 
 def test_it_gives_up_when_it_is_too_late_or_something_changed(send, taken, reader):
