@@ -130,14 +130,14 @@ def _with_health(authority):
     organiser has joined), `is_asked` (whether one is invited), `meets_at` and `unsent` (the meeting whose minutes are
     late). Those that lack something come first."""
     helps = Q(job=Job.CLERK) | Q(job=Job.ORGANISER, group__kind=Group.Kind.CLUSTER)
-    helpers = Post.objects.current().accepted().filter(helps, group=OuterRef("pk"))
-    asked = Post.objects.not_expired().filter(helps, group=OuterRef("pk"))
+    # Without the authority, PostgreSQL may read every council's posts.
+    helpers = Post.objects.filter(helps, group=OuterRef("pk"), group__authority=authority)
     ahead = Meeting.objects.upcoming().filter(group=OuterRef("pk")).values("starts_at")
     unsent = Meeting.objects.with_late_minutes().filter(group=OuterRef("pk")).values("pk")
     groups = Group.objects.active().of_authority(authority).filter(kind__in=KINDS)
     groups = groups.annotate(
-        has_help=Exists(helpers),
-        is_asked=Exists(asked),
+        has_help=Exists(helpers.current().accepted()),
+        is_asked=Exists(helpers.not_expired()),
         meets_at=Subquery(ahead[:1]),
         unsent=Subquery(unsent[:1]),
     )
