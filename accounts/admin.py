@@ -98,7 +98,11 @@ class InvitationAdmin(ReadOnlyAdmin):
     exclude = ["token_hash"]
     actions = ["withdraw"]
 
-    @admin.action(description="Withdraw the invitations", permissions=["view"])
+    def has_withdraw_permission(self, request):
+        """Those who may close accounts."""
+        return request.user.has_perm("accounts.change_user")
+
+    @admin.action(description="Withdraw the invitations", permissions=["withdraw"])
     def withdraw(self, request, chosen):
         """Withdraw each chosen invitation that is open."""
         for invitation in chosen.open():

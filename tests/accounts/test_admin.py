@@ -194,6 +194,16 @@ def test_an_invitation_is_withdrawn_and_never_shows_its_token(sign_in, superuser
     assert Invitation.objects.get().problem == "withdrawn"
 
 
+def test_support_who_may_only_look_cannot_withdraw_an_invitation(sign_in, support, superuser):
+    support.user_permissions.set(Permission.objects.filter(codename="view_invitation"))
+    actions.invite("new@moss.example", "Head teacher", purpose="head teacher", by=superuser)
+
+    words = {"action": "withdraw", "_selected_action": [Invitation.objects.get().pk]}
+    sign_in(support).post("/admin/accounts/invitation/", words)
+
+    assert Invitation.objects.open().exists()
+
+
 def invited_head(cast, email):
     return people.offer(cast.brook_lane, job=Job.HEAD, email=email, name="New head", by=cast.officer)
 
