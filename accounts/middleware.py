@@ -1,8 +1,12 @@
-"""What people see while the cache can't be reached."""
+"""What people see when signing in, or changing how they do, can't go ahead."""
 
 import logging
 
-from django.shortcuts import render
+from allauth.account.adapter import get_adapter
+from allauth.core.exceptions import ReauthenticationRequired
+from django.contrib import messages
+from django.shortcuts import redirect, render
+from django.utils.http import urlencode
 from kombu.exceptions import OperationalError as BrokerAway
 from redis.exceptions import ConnectionError as CacheAway
 from redis.exceptions import TimeoutError as CacheSlow
@@ -25,3 +29,27 @@ class CacheAwayMiddleware:
             return None
         logger.error("The cache is away: %s", exception)
         return render(request, "accounts/cache_away.html", status=503)
+
+
+class ForgetUnconfirmedForms:
+    """A form that leads to "Is it you?" must be sent again. allauth would keep it, and act on it once the owner has
+    confirmed who they are, though a passer-by may have sent it."""
+
+    # These work only with a secret from a page that asked first, and opening it again would make another.
+    KEPT = {"mfa_activate_totp", "mfa_add_webauthn"}
+
+    def __init__(self, get_response):
+        self.get_response = get_response
+
+    def __call__(self, request):
+        return self.get_response(request)
+
+    def process_exception(self, request, exception):
+        """A redirect to "Is it you?", or None to leave the exception to allauth, whose middleware must stand above."""
+        is_unconfirmed = isinstance(exception, ReauthenticationRequired) and request.method == "POST"
+        if not is_unconfirmed or request.resolver_match.view_name in self.KEPT:
+            return None
+        if not (methods := get_adapter().get_reauthentication_methods(request.user)):
+            return None
+        messages.warning(request, "Nothing has changed yet. Confirm that it’s you, then try again.")
+        return redirect(f"{methods[0]['url']}?{urlencode({'next': request.get_full_path()})}")

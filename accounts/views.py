@@ -2,14 +2,13 @@
 
 import logging
 
-from allauth.account.views import logout, password_set
-from allauth.core.exceptions import ReauthenticationRequired
+from allauth.account.views import logout
 from allauth.mfa.adapter import get_adapter
 from allauth.socialaccount.providers.openid_connect import views as openid_connect
 from django.conf import settings as portal
 from django.http import Http404, HttpResponse
 from django.middleware.csrf import rotate_token
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 
 from accounts import organisations
 from accounts.forms import NameForm
@@ -54,18 +53,6 @@ def _unless_away(view, request, provider_id):
     except OSError as error:
         logger.warning("The organisation %s can't be reached for signing in: %s", provider_id, type(error).__name__)
         return render(request, "socialaccount/authentication_error.html", status=401)  # as allauth does
-
-
-@signed_in
-def set_password(request):
-    """allauth's page for a first password. One that is sent too late must be typed again: allauth would keep it in the
-    session as plain text, and set it once the owner has confirmed who they are, whoever typed it."""
-    try:
-        return password_set(request)
-    except ReauthenticationRequired:
-        if request.method == "POST":
-            return redirect("account_set_password")
-        raise
 
 
 @signed_in

@@ -94,6 +94,7 @@ MIDDLEWARE = [
     "allauth.account.middleware.AccountMiddleware",
     "clusters.permissions.two_step.RequireTwoStepVerification",
     "accounts.middleware.CacheAwayMiddleware",
+    "accounts.middleware.ForgetUnconfirmedForms",
     "django_htmx.middleware.HtmxMiddleware",
     "config.middleware.NotFoundPageInDebug",
 ]

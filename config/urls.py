@@ -6,7 +6,6 @@ from django.urls import include, path, re_path
 
 from accounts.views import (
     back_from_organisation,
-    set_password,
     sign_in_at_organisation,
     sign_out,
     sign_out_at_organisation,
@@ -25,7 +24,6 @@ urlpatterns = [
     path("readyz", views.readyz, name="readyz"),
     path("metrics", monitoring.metrics, name="metrics"),
     path("", include("home.urls")),
-    path("account/password/set/", set_password, name="account_set_password"),
     path("account/logout/", sign_out, name="account_logout"),
     path("account/oidc/<provider_id>/login/", sign_in_at_organisation, name="openid_connect_login"),
     path("account/oidc/<provider_id>/login/callback/", back_from_organisation, name="openid_connect_callback"),

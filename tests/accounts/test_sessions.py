@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from allauth.usersessions.models import UserSession
 from django.contrib.sessions.models import Session
 from django.core import mail
@@ -12,6 +13,7 @@ from django.core.cache import caches
 from django.utils import timezone
 
 from accounts import tasks
+from tests.clusters.permissions import test_two_step
 from tests.factories import PASSWORD
 from tests.pages import confirm_by_code, text
 
@@ -85,7 +87,9 @@ def test_someone_without_a_password_enters_a_code_before_changing_their_address(
         asked = client.post("/account/email/", {"email": "new@elsewhere.example", "action_add": ""}, follow=True)
         assert "Is it you?" in text(asked)
         assert len(mail.outbox) == 1
-        confirm_by_code(client, asked)
+        assert "Use another address" in text(confirm_by_code(client, asked))
+        assert len(mail.outbox) == 2  # a passer-by may have typed the address
+        client.post("/account/email/", {"email": "new@elsewhere.example", "action_add": ""})
 
     assert [email.to for email in mail.outbox[1:]] == [[head.email], ["new@elsewhere.example"]]
 
@@ -99,6 +103,14 @@ def test_a_password_that_is_sent_before_confirming_is_neither_kept_nor_set(sign_
     assert "violet" not in str(browser.session.items())
     assert confirm_by_code(browser, asked).request["PATH_INFO"] == "/account/password/set/"
     assert browser.post("/account/password/set/", typed).url == "/account/settings/"
+
+
+def test_confirming_does_not_turn_off_two_step_verification_for_a_passer_by(sign_in, head):
+    TOTP.activate(head, secret := generate_totp_secret())
+    browser, page = sign_in(head), "/account/2fa/totp/deactivate/"
+
+    assert browser.post(browser.post(page).url, {"code": test_two_step.code(secret)}).url == page
+    assert head.authenticator_set.exists()
 
 
 def test_codes_go_only_to_ones_own_address_and_stop_after_ten_attempts(browser, head):

@@ -17,7 +17,6 @@ PAGES = table(
                                   anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 accessibility                     yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 account_logout                    yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
-account_set_password              in   no  no   no  no  no  no   no   no  no    no   no   no    no   no    no  no
 clusters:open_invitation          yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:join                     -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
 accounts:name                     in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
