@@ -80,6 +80,7 @@ class Nation(Tables):
         self.load_meetings()
         self.load_minutes()
         self.load_emails()
+        self.load_news()
         sharing.load_resources(self)
         self.load_costs()
         sharing.load_training(self)
@@ -323,6 +324,19 @@ class Nation(Tables):
             created_at="m.starts_at - interval '30 days'",
             sent_at="m.starts_at - interval '30 days'",
             expires_at="m.starts_at",
+        )
+
+    def load_news(self):
+        """Three lines for every head teacher's daily summary, which is due."""
+        self.fill(
+            "outbox_news",
+            f"{series('s', self.schools)}, {series('n', 3)}",
+            reader_id=self.person(f"{self.school0} + s"),
+            about="'nation.news:' || s / 10 * 3 + n",
+            title="'A meeting of your cluster'",
+            url="'/'",
+            line="'Another school is coming.'",
+            created_at="now() - interval '4 days'",
         )
 
     def load_costs(self):
