@@ -4,21 +4,23 @@ from django.db import transaction
 
 from clusters import history
 from clusters.models import School
-from common import constraints
+from common import constraints, editing
 from ledger.finance.models import FinanceSettings, OwnCode
 from ledger.recharges import emails
 
 
 @transaction.atomic
-def save_settings(settings, codes, *, by):
+def save_settings(settings, codes, *, seen_pay_to=None, by):
     """Save the FinanceSettings of a school, and its own `codes` in place of the former ones. Those who
-    pay it are told of new bank details."""
+    pay it are told of new bank details. Raises editing.Overtaken if someone changed those from `seen_pay_to`."""
     School.objects.select_for_update(no_key=True).get(pk=settings.school_id)
-    before = FinanceSettings.of_school(settings.school).pay_to
+    before = FinanceSettings.of_school(settings.school)
+    if seen_pay_to not in (None, before.pay_to):
+        raise editing.Overtaken(before)
     constraints.save(settings)
     OwnCode.objects.filter(school=settings.school).delete()
     OwnCode.objects.bulk_create(codes)
     history.record("changed the finance settings", by=by, school=settings.school)
-    if settings.pay_to.splitlines() != before.splitlines():
+    if settings.pay_to.splitlines() != before.pay_to.splitlines():
         history.record(f"changed how others pay the school to “{settings.pay_to}”", by=by, school=settings.school)
-        emails.school_pay_to_changed(settings, before, by=by)
+        emails.school_pay_to_changed(settings, before.pay_to, by=by)

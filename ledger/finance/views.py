@@ -17,7 +17,9 @@ def finance(request, school):
     return form_page(
         request,
         FinanceForm(request.POST or None, instance=FinanceSettings.of_school(school)),
-        lambda form: actions.save_settings(form.instance, form.cleaned_data.get("codes", []), by=request.user),
+        lambda form: actions.save_settings(
+            form.instance, form.cleaned_data.get("codes", []), seen_pay_to=form.initial["pay_to"], by=request.user
+        ),
         title="Finance settings",
         lead=f"For {school}",
         happens=[

@@ -4,16 +4,19 @@ from django.db import transaction
 
 from clusters import history
 from clusters.models import Group
-from common import constraints, dates
+from common import constraints, dates, editing
 from ledger.models import PaymentTerms
 from ledger.recharges import emails
 
 
 @transaction.atomic
-def set_terms(terms, *, by):
-    """Save the PaymentTerms of a group."""
+def set_terms(terms, *, seen_pay_to=None, by):
+    """Save the PaymentTerms of a group. Raises editing.Overtaken if someone changed its bank details from
+    `seen_pay_to`."""
     Group.objects.locked().get(pk=terms.group_id)
     before = PaymentTerms.of_group(terms.group)
+    if seen_pay_to not in (None, before.pay_to):
+        raise editing.Overtaken(before)
     constraints.save(terms)
     history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)
     if terms.pay_to.splitlines() != before.pay_to.splitlines():

@@ -208,3 +208,21 @@ def test_bank_details_that_are_put_back_at_the_same_moment_leave_a_trace(cast):
         overlapping(partial(save, new, by=cast.lender), partial(save, old, by=cast.organiser))
 
     assert HistoryLine.objects.filter(text__endswith="to “Old account”").count() == 2
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("model", [FinanceSettings, PaymentTerms])
+def test_the_later_of_two_who_save_bank_details_at_once_chooses_what_to_keep(cast, sign_in, model):
+    if model is FinanceSettings:
+        row, page = model.objects.create(school=cast.brook_lane), reverse("ledger:finance", args=[cast.brook_lane.pk])
+        save = partial(save_settings, row, [], by=cast.lender)
+    else:
+        row, page = model.objects.create(group=cast.cluster), reverse("ledger:terms", args=[cast.cluster.slug])
+        save = partial(set_terms, row, by=cast.lender)
+    client, row.pay_to = sign_in(cast.organiser), "First account"
+
+    _, refused = overlapping(save, partial(press, client, client.get(page), pay_to="Second account"))
+
+    assert "Someone else saved this at the same moment" in words(refused)
+    assert "Someone else changed this" in words(press(client, refused))
+    assert model.objects.get().pay_to == "First account"
