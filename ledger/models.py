@@ -106,7 +106,8 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
     def for_guard(self):
         """With its shares, the schools' answers, and who paid the supplier."""
         lines = Prefetch("shares", Share.objects.with_answers()), Prefetch("paid_lines", PaidLine.objects.by_member())
-        return self.select_related("group", "credit_note", "decision__meeting__group").prefetch_related(*lines)
+        rows = self.select_related("group", "credit_note", "corrects", "decision__meeting__group")
+        return rows.prefetch_related(*lines)
 
     def latest_first(self):
         return self.order_by("-invoiced_on", "-pk")

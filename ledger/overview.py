@@ -169,8 +169,10 @@ class Overview:
     @cached_property
     def to_ask_again(self):
         """ "Moss Bank and Brook Lane", if all have agreed but these would now pay more; otherwise empty."""
-        if self.invoice.status != "Agreed" or self.invoice.corrects_id:  # a correction would take 4 more queries
+        if self.invoice.status != "Agreed":
             return ""
+        if not any(share.vat_pence for share in self.shares):
+            return ""  # this saves 4 queries for a correction
         recharges = new_recharges(self.invoice, self.shares, self.paid)
         schools = [str(school) for school in who_pays_more_than_asked(self.shares, recharges)]
         return listed(schools) if schools else ""

@@ -20,7 +20,7 @@ from tests.ledger.pages import of, row_of
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
 from tests.ledger.recharges.test_sheets_and_reminders import small_amounts_wait
 from tests.ledger.test_histories import Run
-from tests.pages import confirm, submit, text, words
+from tests.pages import confirm, queries, submit, text, words
 
 
 def for_one_school(seven, pence, **more):
@@ -303,3 +303,21 @@ def test_an_invoice_does_not_look_ready_if_schools_must_be_asked_again(seven, si
 
     assert "Schools that would now pay VAT must agree again" in to_leaver
     assert "School 103" not in to_leaver
+
+
+@pytest.mark.parametrize("joining", [1, 5])
+def test_a_correction_does_not_look_ready_if_schools_must_be_asked_again(seven, sign_in, joining):
+    invoice = seven.issued(net_pence=100_00, vat_pence=20_00, parts={seven.schools[1]: 1})
+    parts = dict.fromkeys(seven.schools[1 : 2 + joining], 1)
+    page = seven.agreed(correct(invoice, parts=parts, reason="Joined late", by=seven.organiser)).get_absolute_url()
+    client = sign_in(seven.organiser)
+    assert "Issue the recharges" in words(client.get(page))
+    School.objects.filter(pk=seven.schools[2].pk).update(authority=factories.authority("803", "Another council"))
+
+    shown = words(client.get(page))
+
+    assert "School 103 would now pay VAT" in shown
+    assert f"{invoice} Needs agreeing again" in shown
+    assert "withdraw this correction, then make it again" in shown
+    assert "Issue the recharges" not in shown
+    assert queries(client, page) == 10
