@@ -3,7 +3,7 @@
 import copy
 
 from django.core.exceptions import ValidationError
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.utils import timezone
 
 from clusters.models import School
@@ -194,6 +194,10 @@ def move(request, booking):
 @requires(Permission.BOOKING_DECIDE, on=Booking)
 def decide(request, booking):
     """Approve or reject what a school asked for, with the following weeks."""
+    # The email links to the first week. If that is cancelled or has begun, the others may still wait.
+    waiting = booking.why_closed and Booking.objects.all_weeks(booking).to_decide().first()
+    if waiting and request.method == "GET":
+        return redirect("resources:decide", waiting.pk)
     asked = actions.times_of(booking)
 
     def answer(form):

@@ -16,7 +16,7 @@ from resources.home import waiting_for
 from resources.models import Booking, Resource
 from resources.tasks import warn_of_closures
 from tests import factories
-from tests.pages import confirm, hidden, queries, send, text
+from tests.pages import confirm, hidden, press, queries, send, text
 from tests.resources.helpers import at, boxes, page
 
 UNTIL = date(2027, 2, 12)
@@ -109,6 +109,16 @@ def test_the_other_weeks_are_still_one_thing_to_do_without_the_first(cast, swimm
     actions.cancel(swimming, reason="Not the first week", by=cast.sbm)
 
     assert [f"{each.starts_at:%-d %b}" for each in Booking.objects.to_decide()] == ["4 Feb"]
+
+
+def test_the_request_leads_to_the_other_weeks_once_the_first_is_cancelled(cast, swimming, sign_in):
+    actions.cancel(swimming, reason="Not the first week", by=cast.sbm)
+    client = sign_in(cast.lender)
+
+    press(client, client.get(page("decide", swimming), follow=True), decision="approve")
+
+    assert days(state="booked", school=cast.moss_bank) == ["4 Feb", "11 Feb"]
+    assert "Not the first week" in text(client.get(page("decide", swimming)))
 
 
 def test_all_weeks_are_cancelled_in_one_email_when_the_sharing_stops(cast, swimming, minibus, told):
