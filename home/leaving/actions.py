@@ -61,6 +61,7 @@ def _ask_for_new_owner(followup, post, *, by):
     to = [person for person in others if person.has_perm(Permission.FOLLOWUP_ANSWER, followup)]
     to = to or members.officers_of(followup.meeting.group.authority)
     line = f"{post.user} is leaving {post.school}. Choose who does this instead"
+    outbox.take_back(line, about=followup)  # the leaving may have been saved before
     outbox.tell(line, to=to, about=followup, must_act=True, by=by)
 
 

@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters.models import Post
 from clusters.people.actions import accept
 from clusters.permissions.table import Job, Permission
+from home.leaving.actions import leave
 from outbox.models import Email
 from tests import factories
 from tests.pages import day_in, press, send, text, today_in
@@ -255,3 +256,11 @@ def test_a_chair_who_leaves_is_not_asked_to_hand_on_the_actions_of_others(cast, 
 
     assert action.text in shown
     assert "Order the badges" not in shown
+
+
+def test_saving_twice_asks_once_for_someone_to_take_an_action(cast, action, news_to):
+    for _ in range(2):
+        post = cast.member.posts.get(school=cast.moss_bank)
+        leave(post, ends_on=timezone.localdate() + timedelta(days=20), successors={}, owners={}, by=cast.officer)
+
+    assert sum("Choose who does this instead" in line for line in news_to(cast.organiser)) == 1
