@@ -7,7 +7,9 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts.models import User
+from clusters.models import Succession
 from clusters.people import actions as people
+from clusters.successions import actions as successions
 from funding.panel import actions as panel
 from ledger import actions as ledger
 from ledger.corrections import actions as corrections
@@ -107,6 +109,24 @@ def test_an_academy_can_object_to_what_its_school_missed(cast, now, sign_in, ema
 
     assert emails_to(cast.member)[-1].template.endswith("missed")
     assert "We have our own" in words(sign_in(cast.organiser).get(decision.get_absolute_url()))
+
+
+def test_each_school_of_a_split_can_object_to_what_the_old_one_missed(cast, now):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
+    now.move_to("2026-11-24T17:00Z")
+    attendance.record(meeting, cast.brook_lane, is_here=True, by=cast.organiser)
+    decisions.record(meeting, text="We share a therapist", by=cast.organiser)
+    infants = converts(cast.moss_bank, by=cast.officer)
+    juniors = factories.school("Moss Bank Juniors", opened_on=infants.opened_on)
+    link = Succession.objects.create(predecessor_id=cast.moss_bank.pk, successor=juniors, successor_urn=juniors.urn)
+    successions.confirm(link, by=cast.officer)
+    now.shift(timedelta(days=3))
+    minutes.send(meeting, by=fresh(cast.organiser))
+
+    for school in infants, juniors:
+        decisions.reply(Decision.objects.get(), school, choice=Reply.Choice.OBJECT, reason="Too dear", by=cast.member)
+
+    assert Reply.objects.count() == 2
 
 
 @pytest.mark.parametrize("lowers", [True, False])
