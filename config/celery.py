@@ -25,7 +25,8 @@ app.conf.beat_schedule = {
     "common-worker": {"task": "common.tasks.worker_is_here", "schedule": 60},
     "funding-panels": {"task": "funding.tasks.tell_panels", "schedule": 3600},
     "funding-reviews": {"task": "funding.tasks.ask_for_reviews", "schedule": 3600},
-    "outbox-deliver": {"task": "outbox.delivery.deliver", "schedule": 15},
+    # Its other calls expire after 15 seconds, which on a busy morning is before their turn.
+    "outbox-deliver": {"task": "outbox.delivery.deliver", "schedule": 15, "options": {"expires": 60}},
     "outbox-texts": {"task": "outbox.texts.delivery.deliver_texts", "schedule": 15},
     "outbox-summaries": {"task": "outbox.tasks.summaries", "schedule": 300},
     "partnerships-audits": {"task": "partnerships.tasks.remind_and_close_audits", "schedule": 600},

@@ -1,5 +1,14 @@
 """The portal's Celery application with a beat that ticks every second, so that a test need not wait for minutes."""
 
+import time
+
 from config.celery import app
 
-app.conf.beat_schedule = {"outbox-deliver": {"task": "outbox.delivery.deliver", "schedule": 1}}
+app.conf.beat_schedule = {"outbox-deliver": app.conf.beat_schedule["outbox-deliver"] | {"schedule": 1}}
+
+
+@app.task
+def busy():
+    """A task with no end of batches."""
+    time.sleep(5)
+    busy.delay()

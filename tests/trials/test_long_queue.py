@@ -91,3 +91,12 @@ def test_a_text_does_not_wait_for_a_slow_mail_server(own_field):
         assert own_field.run("manage.py", "shell", "-c", TEXT_SOMEONE).wait() == 0
 
         own_field.wait(lambda: texts, 40, "the text")
+
+
+def test_emails_leave_while_other_tasks_keep_the_workers_busy(field):
+    field.run("-c", "from tests.trials.app import busy; [busy.delay() for _ in range(10)]").wait()
+    field.seed(1).wait()
+    field.start_beat()
+    field.start_worker()
+
+    field.wait_until_settled(1, seconds=60)
