@@ -35,8 +35,9 @@ class ForgetUnconfirmedForms:
     """A form that leads to "Is it you?" must be sent again. allauth would keep it, and act on it once the owner has
     confirmed who they are, though a passer-by may have sent it."""
 
-    # These work only with a secret from a page that asked first, and opening it again would make another.
-    KEPT = {"mfa_activate_totp", "mfa_add_webauthn"}
+    # It works only with a secret from a page that asked first, and opening that again would make another.
+    # Adding a key is different: allauth also accepts the challenge for signing in, which anyone can get.
+    KEPT = {"mfa_activate_totp"}
 
     def __init__(self, get_response):
         self.get_response = get_response

@@ -1,5 +1,6 @@
 """How long a session lasts, and its cookies."""
 
+import json
 import re
 from datetime import timedelta
 
@@ -7,10 +8,12 @@ import pytest
 import time_machine
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
 from allauth.usersessions.models import UserSession
+from cryptography.hazmat.primitives.asymmetric import ec
 from django.contrib.sessions.models import Session
 from django.core import mail
 from django.core.cache import caches
 from django.utils import timezone
+from fido2 import cose, utils, webauthn
 
 from accounts import tasks
 from tests.clusters.permissions import test_two_step
@@ -110,6 +113,33 @@ def test_confirming_does_not_turn_off_two_step_verification_for_a_passer_by(sign
     browser, page = sign_in(head), "/account/2fa/totp/deactivate/"
 
     assert browser.post(browser.post(page).url, {"code": test_two_step.code(secret)}).url == page
+    assert head.authenticator_set.exists()
+
+
+def new_key(options):
+    """What a browser sends to add a key, made with the challenge in `options`."""
+    public = cose.ES256.from_cryptography_key(ec.generate_private_key(ec.SECP256R1()).public_key())
+    key = webauthn.AttestedCredentialData.create(bytes(16), b"key", public)
+    flags = webauthn.AuthenticatorData.FLAG
+    data = webauthn.AuthenticatorData.create(utils.sha256(b"testserver"), flags.UP | flags.UV | flags.AT, 0, key)
+    response = webauthn.AuthenticatorAttestationResponse(
+        client_data=webauthn.CollectedClientData.create("webauthn.create", options["challenge"], "https://testserver"),
+        attestation_object=webauthn.AttestationObject.create("none", data, {}),
+    )
+    return {"credential": json.dumps(dict(webauthn.RegistrationResponse(raw_id=b"key", response=response)))}
+
+
+def test_confirming_does_not_add_the_key_of_a_passer_by(client, head):
+    """allauth accepts the challenge for signing in, which anyone can get, for adding a key too."""
+    offered = client.get("/account/2fa/webauthn/login/", headers={"Accept": "application/json"}).json()
+    page, key = "/account/2fa/webauthn/add/", new_key(offered["request_options"]["publicKey"])
+    test_two_step.sign_in_by_password(client, head)
+
+    with time_machine.travel(timezone.now() + timedelta(minutes=10)):
+        confirmed = client.post(client.post(page, key).url, {"password": PASSWORD}, follow=True)
+        assert not head.authenticator_set.exists()
+        client.post(page, new_key(confirmed.context["js_data"]["creation_options"]["publicKey"]))
+
     assert head.authenticator_set.exists()
 
 
