@@ -6,6 +6,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
+from clusters.models import Succession
 from meetings.agenda import actions as agenda
 from meetings.attendance.register import asked_afterwards, schools_away
 from meetings.decisions import emails
@@ -112,7 +113,8 @@ def reply(decision, school, *, choice, reason="", by):
     meeting = Meeting.objects.locked(decision.meeting)
     if why := decision.why_closed:
         raise ValidationError(why)
-    if school not in schools_away(meeting):
+    away = schools_away(meeting)
+    if school not in away:
         raise ValidationError(f"{school} was at the meeting, so it has had its say.")
     given = reply_of(school, to=decision)
     had_objected, reason = given.is_objection, reason if choice == Reply.Choice.OBJECT else ""
@@ -121,8 +123,7 @@ def reply(decision, school, *, choice, reason="", by):
     given.choice, given.reason, given.given_by, given.given_at = choice, reason, by, timezone.now()
     given.full_clean()
     given.save()
-    former = school.predecessions.completed()
-    replaced = decision.replies.filter(school__in=former.values("predecessor"))  # its academy speaks for it now
+    replaced = _replaced_by(school, decision, away)
     had_objected = had_objected or any(each.is_objection for each in replaced)
     replaced.delete()
     verb = "objected to" if given.is_objection else "agreed with"
@@ -132,3 +133,12 @@ def reply(decision, school, *, choice, reason="", by):
     elif had_objected:
         emails.objects_no_more(given, by=by)
     return given
+
+
+def _replaced_by(school, decision, away):
+    """The replies of the closed schools for which `school` speaks now. After a split, the old school's reply stands
+    until each new school among those `away` has given its own."""
+    links = Succession.objects.completed()
+    waiting = links.filter(successor__in=away).exclude(successor__in=decision.replies.values("school"))
+    former = links.filter(successor=school).exclude(predecessor__in=waiting.values("predecessor"))
+    return decision.replies.filter(school__in=former.values("predecessor"))

@@ -95,11 +95,16 @@ def test_an_invitation_to_a_panel_must_be_sent_again_once_its_sender_has_left(ca
     assert budget.panel.get().accepted_at
 
 
-def test_an_academy_can_object_to_what_its_school_missed(cast, now, sign_in, emails_to):
+def missed_meeting(cast, now):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
     now.move_to("2026-11-24T17:00Z")
     attendance.record(meeting, cast.brook_lane, is_here=True, by=cast.organiser)
     decisions.record(meeting, text="We share a therapist", by=cast.organiser)
+    return meeting
+
+
+def test_an_academy_can_object_to_what_its_school_missed(cast, now, sign_in, emails_to):
+    meeting = missed_meeting(cast, now)
     academy = converts(cast.moss_bank, by=cast.officer)
     now.shift(timedelta(days=3))
     minutes.send(meeting, by=fresh(cast.organiser))
@@ -111,15 +116,17 @@ def test_an_academy_can_object_to_what_its_school_missed(cast, now, sign_in, ema
     assert "We have our own" in words(sign_in(cast.organiser).get(decision.get_absolute_url()))
 
 
-def test_each_school_of_a_split_can_object_to_what_the_old_one_missed(cast, now):
-    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-24")
-    now.move_to("2026-11-24T17:00Z")
-    attendance.record(meeting, cast.brook_lane, is_here=True, by=cast.organiser)
-    decisions.record(meeting, text="We share a therapist", by=cast.organiser)
+def split_moss_bank(cast):
     infants = converts(cast.moss_bank, by=cast.officer)
     juniors = factories.school("Moss Bank Juniors", opened_on=infants.opened_on)
     link = Succession.objects.create(predecessor_id=cast.moss_bank.pk, successor=juniors, successor_urn=juniors.urn)
     successions.confirm(link, by=cast.officer)
+    return infants, juniors
+
+
+def test_each_school_of_a_split_can_object_to_what_the_old_one_missed(cast, now):
+    meeting = missed_meeting(cast, now)
+    infants, juniors = split_moss_bank(cast)
     now.shift(timedelta(days=3))
     minutes.send(meeting, by=fresh(cast.organiser))
 
@@ -127,6 +134,20 @@ def test_each_school_of_a_split_can_object_to_what_the_old_one_missed(cast, now)
         decisions.reply(Decision.objects.get(), school, choice=Reply.Choice.OBJECT, reason="Too dear", by=cast.member)
 
     assert Reply.objects.count() == 2
+
+
+def test_an_objection_stands_until_each_school_of_a_split_has_replied(cast, now, sign_in, news_to):
+    minutes.send(missed_meeting(cast, now), by=cast.organiser)
+    decision = Decision.objects.get()
+    decisions.reply(decision, cast.moss_bank, choice=Reply.Choice.OBJECT, reason="Too dear", by=cast.member)
+    infants, juniors = split_moss_bank(cast)
+    now.shift(timedelta(days=3))
+
+    for school, stands in (infants, True), (juniors, False):
+        decisions.reply(decision, school, choice=Reply.Choice.AGREE, by=cast.member)
+
+        assert ("Too dear" in words(sign_in(cast.organiser).get(decision.get_absolute_url()))) == stands
+        assert any("no longer objects" in line for line in news_to(cast.organiser)) != stands
 
 
 @pytest.mark.parametrize("lowers", [True, False])
