@@ -7,12 +7,11 @@ from common.forms import LinesField
 from ledger.codes import CfrCode
 from ledger.finance.files import USUAL, columns_for
 from ledger.finance.models import FinanceSettings, OwnCode
-from ledger.recharges.forms import PayToForm
 
 LONGEST_CODE = 30
 
 
-class FinanceForm(SharedForm, PayToForm):
+class FinanceForm(SharedForm, forms.ModelForm):
     columns = forms.MultipleChoiceField(
         label="Columns of your file",
         widget=forms.CheckboxSelectMultiple,

@@ -6,11 +6,10 @@ from django.utils import timezone
 from common.editing import SharedForm
 from common.forms import DateField, PoundsField
 from ledger.models import PaymentTerms
-from ledger.recharges.forms import PayToForm
 from meetings.decisions.forms import DecisionField, ask_which_decision
 
 
-class TermsForm(SharedForm, PayToForm):
+class TermsForm(SharedForm, forms.ModelForm):
     small_up_to_pence = PoundsField(
         label="Settle small amounts with the next recharge, up to",
         called="the amount",

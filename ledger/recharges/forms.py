@@ -1,4 +1,4 @@
-"""Mark several recharges as paid, and say how others pay a school or a group."""
+"""Mark several recharges as paid."""
 
 from django import forms
 from django.utils import timezone
@@ -28,14 +28,3 @@ class PaidForm(forms.Form):
     def __init__(self, *args, recharges, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["recharge"].queryset = Recharge.objects.filter(pk__in=[recharge.pk for recharge in recharges])
-
-
-class PayToForm(forms.ModelForm):
-    """Of a row with bank details. A page that was open while a colleague changed them doesn't undo that."""
-
-    def __init__(self, *args, **kwargs):
-        super().__init__(*args, **kwargs)
-        self.fields["pay_to"].show_hidden_initial = True
-
-    def clean_pay_to(self):
-        return self.cleaned_data["pay_to"] if "pay_to" in self.changed_data else self.instance.pay_to

@@ -224,5 +224,19 @@ def test_the_later_of_two_who_save_bank_details_at_once_chooses_what_to_keep(cas
     _, refused = overlapping(save, partial(press, client, client.get(page), pay_to="Second account"))
 
     assert "Someone else saved this at the same moment" in words(refused)
-    assert "Someone else changed this" in words(press(client, refused))
+    asked = press(client, refused)
+    assert "Someone else changed this" in words(asked)
     assert model.objects.get().pay_to == "First account"
+    press(client, asked, keep_pay_to="yours")
+    assert model.objects.get().pay_to == "Second account"
+
+
+def test_whoever_sees_a_colleagues_bank_details_can_put_the_old_ones_back(cast, sign_in):
+    PaymentTerms.objects.create(group=cast.cluster, pay_to="Old account")
+    client = sign_in(cast.organiser)
+    page = client.get(reverse("ledger:terms", args=[cast.cluster.slug]))
+    PaymentTerms.objects.update(pay_to="Wrong account")
+
+    press(client, press(client, page, pay_to="New account"), pay_to="Old account", keep_pay_to="yours")
+
+    assert PaymentTerms.objects.get().pay_to == "Old account"
