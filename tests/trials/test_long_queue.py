@@ -52,9 +52,10 @@ def test_postgresql_learns_of_a_queue_that_is_a_small_part_of_all_emails(own_fie
 def test_looking_for_urgent_emails_does_not_read_the_queue(db, monkeypatch, mailoutbox):
     """The summaries that were sent a month ago expire in this hour, so PostgreSQL expects many urgent emails."""
     monkeypatch.setattr(delivery.deliver, "delay", lambda: None)  # one batch is enough
-    Email.objects.create(address="head@schools.example", subject="Your summary", body="Hello")
     soon = timezone.now() + timedelta(minutes=30)
     with connection.cursor() as cursor:
+        cursor.execute("TRUNCATE outbox_email")  # so that the rollback leaves no dead rows or row count behind
+        Email.objects.create(address="head@schools.example", subject="Your summary", body="Hello")
         cursor.execute(copies(1_000, state="'sent'", sent_at="created_at", expires_at=f"'{soon}'"))
         cursor.execute(copies(20_000))
         cursor.execute("ANALYZE outbox_email")
