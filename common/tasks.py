@@ -15,6 +15,8 @@ WORKER_SEEN = "worker-seen"
 BATCH_ROWS, BATCH_SECONDS = 500, 5
 BATCH_IS_LOST_AFTER = 120
 """Seconds. Then the task may begin again."""
+LONGEST_SILENCE = 300
+"""Seconds that connecting may take: a server behind a closed firewall times out once for each of its addresses."""
 
 A_LONG_WEEKEND = timedelta(days=4)
 """For how long the worker may be away before someone who has joined is missed."""
@@ -31,6 +33,16 @@ def soon(task, **arguments):
         task.delay(**arguments)
     except Exception as error:  # whatever the broker's client raises, what there is to do waits in the database
         logger.warning("The broker is away, so %s waits: %s", task.name, error)
+
+
+def alone(action, *, task):
+    """Call `action()`, unless another worker is doing so for `task`: a silent server must not keep them all waiting."""
+    cache, under_way = caches["notices"], f"alone:{task.name}"
+    if cache.add(under_way, True, timeout=LONGEST_SILENCE):
+        try:
+            action()
+        finally:
+            cache.delete(under_way)
 
 
 def for_each(rows, action, **options):

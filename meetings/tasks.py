@@ -2,6 +2,7 @@
 
 import logging
 import time
+from functools import partial
 from imaplib import IMAP4
 from itertools import takewhile
 
@@ -57,8 +58,9 @@ def take_replies():
     """Keep what people answered with the buttons of their own calendar, where there is a mailbox for it. A copy
     that is on hold leaves it to the portal that may still be running."""
     if settings.REPLY_MAILBOX_URL and not Hold.objects.exists():
+        read = partial(mailbox.for_each_new, replies.take, largest=replies.LARGEST, is_expected=read_reply_address)
         try:
-            mailbox.for_each_new(replies.take, largest=replies.LARGEST, is_expected=read_reply_address)
+            tasks.alone(read, task=take_replies)
         except (OSError, IMAP4.error) as error:
             logger.warning("The mailbox for replies can't be read, so they wait: %s", error)
 

@@ -433,6 +433,23 @@ def test_a_mailbox_that_is_away_stops_nothing(db, settings, caplog):
     assert "secret" not in caplog.text
 
 
+def test_only_one_worker_waits_for_a_silent_mailbox(db, settings, monkeypatch):
+    settings.REPLY_MAILBOX_URL, tries = "imap://replies:secret@127.0.0.1:9/INBOX", []
+
+    def hang(address, *_):
+        tries.append(address)
+        if len(tries) == 1:
+            tasks.take_replies()  # beat's next call
+        raise TimeoutError
+
+    monkeypatch.setattr("socket.create_connection", hang)
+    tasks.take_replies()
+    assert len(tries) == 1
+
+    tasks.take_replies()
+    assert len(tries) == 2
+
+
 def test_a_new_head_declines_what_the_one_who_left_had_accepted(cast, meeting, pressed, now):
     answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
     now.shift(timedelta(days=1))
