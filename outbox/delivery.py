@@ -22,7 +22,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.links import absolute, mailbox
-from common.tasks import BATCH_SECONDS
+from common.tasks import BATCH_SECONDS, LONGEST_SILENCE, alone
 from outbox import rendering
 from outbox.models import Email
 from outbox.tokens import token_for
@@ -47,13 +47,21 @@ ABOUT_THE_PORTAL = re.compile(
 @shared_task(expires=15, time_limit=1800)
 def deliver():
     """Send what is due. Several workers may do so at once. After a few seconds it queues itself for the rest, so that
-    a slow mail server doesn't keep them from texts and reminders."""
+    a slow mail server doesn't keep them from texts and reminders. While it is away, only one of them tries."""
     Email.objects.drop_late()
     if not Email.objects.due().exists():
         return
+    if caches["notices"].get(AWAY):
+        alone(_deliver_batch, task=deliver)
+    else:
+        _deliver_batch()
+
+
+def _deliver_batch():
     until = time.monotonic() + BATCH_SECONDS
     try:
         with get_connection() as connection:
+            caches["notices"].delete(AWAY)
             for _ in range(AT_ONCE):
                 connection.open()  # anew, if the last email broke it off
                 email = _claim_next()
@@ -64,7 +72,7 @@ def deliver():
                     break
     except OSError as error:
         logger.warning("The mail server is away, so emails wait: %s", error)
-        caches["notices"].set(AWAY, type(error).__name__, timeout=60)  # beat tries again before that
+        caches["notices"].set(AWAY, type(error).__name__, timeout=LONGEST_SILENCE)  # it must outlast the next try
     else:
         deliver.delay()
 

@@ -174,6 +174,27 @@ def test_a_mail_server_that_is_away_costs_no_try_and_is_named_once_emails_are_la
     caches["notices"].delete(AWAY)
 
 
+def test_only_one_worker_tries_a_silent_mail_server_again(send, reader, settings, monkeypatch):
+    settings.EMAIL_BACKEND, tries = "django.core.mail.backends.smtp.EmailBackend", []
+    send([reader])
+
+    def hang(address, *_):
+        tries.append(address)
+        if len(tries) == 2:
+            deliver()  # beat's next call
+        raise TimeoutError
+
+    monkeypatch.setattr("socket.create_connection", hang)
+    deliver()
+    deliver()
+    assert len(tries) == 2
+
+    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
+    deliver()
+    assert len(mail.outbox) == 1
+    assert not caches["notices"].get(AWAY)
+
+
 def test_strangers_who_type_wrong_addresses_raise_no_alarm(send, mail_server):
     for number in range(6):
         send(f"data-554@{number}.schools.example")
