@@ -61,8 +61,8 @@ def _deliver(text, notify):
 
 
 def _follow(text, notify):
-    """Write down whether `text` has reached a phone, and say whether Notify answered. While nobody knows, ask again
-    later."""
+    """Write down whether `text` has reached a phone. While nobody knows, ask again later. Returns False if Notify
+    is silent or refuses."""
     this, now = Text.objects.filter(pk=text.pk), timezone.now()
     later = now + timedelta(minutes=5)
     try:
