@@ -1,4 +1,4 @@
-"""What people see when signing in, or changing how they do, can't go ahead."""
+"""What happens while the cache can't be reached, and to a form that is sent before "Is it you?" is answered."""
 
 import logging
 
@@ -35,7 +35,7 @@ class ForgetUnconfirmedForms:
     """A form that leads to "Is it you?" must be sent again. allauth would keep it, and act on it once the owner has
     confirmed who they are, though a passer-by may have sent it."""
 
-    # It works only with a secret from a page that asked first, and opening that again would make another.
+    # Setting up an app needs the QR code of a page that has asked already. Opening it again would show a new code.
     # Adding a key is different: allauth also accepts the challenge for signing in, which anyone can get.
     KEPT = {"mfa_activate_totp"}
 

@@ -4,7 +4,7 @@ PostgreSQL makes the rows itself, with triggers off, in a few minutes. An author
 smaller nation is fewer authorities. Nobody of the nation can sign in: pages are measured as people of the demo.
 """
 
-from bench import sharing
+from bench import emails, sharing
 from bench.copies import Copies
 from bench.tables import (
     CHAIR,
@@ -79,8 +79,8 @@ class Nation(Tables):
         self.load_groups()
         self.load_meetings()
         self.load_minutes()
-        self.load_emails()
-        self.load_news()
+        emails.load_emails(self)
+        emails.load_news(self)
         sharing.load_resources(self)
         self.load_costs()
         sharing.load_training(self)
@@ -286,57 +286,6 @@ class Nation(Tables):
             file_name="'quotes.pdf'",
             text=f"repeat('Two days a week of ' || {topic} || ', with travel between schools. ', 20)",
             read_at="starts_at",
-        )
-
-    def load_emails(self):
-        """To the head teachers of five schools about each past meeting of a cluster; and about each meeting ahead to
-        everyone but those who came in lately, as if the portal had invited them."""
-        self.fill(
-            "outbox_email",
-            """meetings_meeting m JOIN nation g ON g.id = m.group_id JOIN clusters_group c ON c.id = g.id
-            JOIN clusters_membership s ON s.group_id = g.id
-            JOIN clusters_post p ON p.school_id = s.school_id AND p.job = ANY (c.seats)
-            WHERE m.starts_at > now() AND p.accepted_at < now() - interval '4 days'""",
-            recipient_id="p.user_id",
-            sender_id="m.booked_by_id",
-            address="'head@nation.example'",
-            about="'meetings.meeting:' || m.id",
-            template="'meetings/emails/invitation'",
-            subject="m.title",
-            body="'You are invited to a meeting of your group.'",
-            state="'sent'",
-            created_at="now() - interval '5 days'",
-            sent_at="now() - interval '5 days'",
-            expires_at="m.starts_at",
-        )
-        self.fill(
-            "outbox_email",
-            """meetings_meeting m JOIN nation g ON g.id = m.group_id AND NOT governs, generate_series(0, 4) k
-            WHERE m.starts_at < now()""",
-            recipient_id=self.person(self.member("k")),
-            sender_id="m.booked_by_id",
-            address="'head@nation.example'",
-            about="'meetings.meeting:' || m.id",
-            template="'meetings/emails/invitation'",
-            subject="m.title",
-            body="repeat('You are invited to a meeting of your cluster. ', 20)",
-            state="'sent'",
-            created_at="m.starts_at - interval '30 days'",
-            sent_at="m.starts_at - interval '30 days'",
-            expires_at="m.starts_at",
-        )
-
-    def load_news(self):
-        """Three lines for every head teacher's daily summary, which is due."""
-        self.fill(
-            "outbox_news",
-            f"{series('s', self.schools)}, {series('n', 3)}",
-            reader_id=self.person(f"{self.school0} + s"),
-            about="'nation.news:' || s / 10 * 3 + n",
-            title="'A meeting of your cluster'",
-            url="'/'",
-            line="'Another school is coming.'",
-            created_at="now() - interval '4 days'",
         )
 
     def load_costs(self):

@@ -15,8 +15,8 @@ WORKER_SEEN = "worker-seen"
 BATCH_ROWS, BATCH_SECONDS = 500, 5
 BATCH_IS_LOST_AFTER = 120
 """Seconds. Then the task may begin again."""
-LONGEST_SILENCE = 300
-"""Seconds that connecting may take: a server behind a closed firewall times out once for each of its addresses."""
+CONNECTING_SECONDS = 300
+"""How long connecting may take: a server behind a closed firewall times out once for each of its addresses."""
 
 A_LONG_WEEKEND = timedelta(days=4)
 """For how long the worker may be away before someone who has joined is missed."""
@@ -38,7 +38,7 @@ def soon(task, **arguments):
 def alone(action, *, task):
     """Call `action()`, unless another worker is doing so for `task`: a silent server must not keep them all waiting."""
     cache, under_way = caches["notices"], f"alone:{task.name}"
-    if cache.add(under_way, True, timeout=LONGEST_SILENCE):
+    if cache.add(under_way, True, timeout=CONNECTING_SECONDS):
         try:
             action()
         finally:

@@ -25,7 +25,7 @@ app.conf.beat_schedule = {
     "common-worker": {"task": "common.tasks.worker_is_here", "schedule": 60},
     "funding-panels": {"task": "funding.tasks.tell_panels", "schedule": 3600},
     "funding-reviews": {"task": "funding.tasks.ask_for_reviews", "schedule": 3600},
-    # Its other calls expire after 15 seconds, which on a busy morning is before their turn.
+    # Other calls of `deliver` expire after 15 seconds. This one lasts, so that emails leave while workers are busy.
     "outbox-deliver": {"task": "outbox.delivery.deliver", "schedule": 15, "options": {"expires": 60}},
     "outbox-texts": {"task": "outbox.texts.delivery.deliver_texts", "schedule": 15},
     "outbox-summaries": {"task": "outbox.tasks.summaries", "schedule": 300},

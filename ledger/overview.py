@@ -172,7 +172,7 @@ class Overview:
         if self.invoice.status != "Agreed":
             return ""
         if not any(share.vat_pence for share in self.shares):
-            return ""  # this saves 4 queries for a correction
+            return ""  # only VAT can raise a share, and a correction takes 4 queries to check
         recharges = new_recharges(self.invoice, self.shares, self.paid)
         schools = [str(school) for school in who_pays_more_than_asked(self.shares, recharges)]
         return listed(schools) if schools else ""

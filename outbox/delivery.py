@@ -22,7 +22,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.links import absolute, mailbox
-from common.tasks import BATCH_SECONDS, LONGEST_SILENCE, alone
+from common.tasks import BATCH_SECONDS, CONNECTING_SECONDS, alone
 from outbox import rendering
 from outbox.models import Email
 from outbox.tokens import token_for
@@ -47,7 +47,7 @@ ABOUT_THE_PORTAL = re.compile(
 @shared_task(expires=15, time_limit=1800)
 def deliver():
     """Send what is due. Several workers may do so at once. After a few seconds it queues itself for the rest, so that
-    a slow mail server doesn't keep them from texts and reminders. While it is away, only one of them tries."""
+    a slow mail server doesn't keep them from texts and reminders. While the server is away, only one worker tries."""
     Email.objects.drop_late()
     if not Email.objects.due().exists():
         return
@@ -72,14 +72,14 @@ def _deliver_batch():
                     break
     except OSError as error:
         logger.warning("The mail server is away, so emails wait: %s", error)
-        caches["notices"].set(AWAY, type(error).__name__, timeout=LONGEST_SILENCE)  # it must outlast the next try
+        caches["notices"].set(AWAY, type(error).__name__, timeout=CONNECTING_SECONDS)  # it must outlast the next try
     else:
         deliver.delay()
 
 
 def _claim_next():
     urgent = Email.objects.urgent()
-    # Asked for just one, PostgreSQL may walk through the whole queue to find that there is none.
+    # Not `exists()`: with a LIMIT, PostgreSQL may read the whole queue to find that none is urgent.
     if urgent.due().count() and (email := urgent.claim()):
         return email
     return Email.objects.claim()

@@ -9,6 +9,6 @@ app.conf.beat_schedule = {"outbox-deliver": app.conf.beat_schedule["outbox-deliv
 
 @app.task
 def busy():
-    """A task with no end of batches."""
+    """Keep a worker for as long as a batch does, again and again."""
     time.sleep(5)
     busy.delay()
