@@ -2,7 +2,8 @@
 
 import logging
 
-from allauth.account.views import logout
+from allauth.account.decorators import reauthentication_required
+from allauth.account.views import EmailView, logout
 from allauth.mfa.adapter import get_adapter
 from allauth.socialaccount.providers.openid_connect import views as openid_connect
 from django.conf import settings as portal
@@ -86,3 +87,10 @@ def name(request):
         back="accounts:settings",
         back_name="Your account",
     )
+
+
+@signed_in
+@reauthentication_required
+def email(request):
+    """Change one's address with allauth, which by itself asks "Is it you?" only after the new one has been typed."""
+    return EmailView.as_view()(request)

@@ -6,6 +6,7 @@ from django.urls import include, path, re_path
 
 from accounts.views import (
     back_from_organisation,
+    email,
     sign_in_at_organisation,
     sign_out,
     sign_out_at_organisation,
@@ -24,6 +25,7 @@ urlpatterns = [
     path("readyz", views.readyz, name="readyz"),
     path("metrics", monitoring.metrics, name="metrics"),
     path("", include("home.urls")),
+    path("account/email/", email, name="account_email"),
     path("account/logout/", sign_out, name="account_logout"),
     path("account/oidc/<provider_id>/login/", sign_in_at_organisation, name="openid_connect_login"),
     path("account/oidc/<provider_id>/login/callback/", back_from_organisation, name="openid_connect_callback"),

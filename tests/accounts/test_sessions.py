@@ -97,6 +97,19 @@ def test_someone_without_a_password_enters_a_code_before_changing_their_address(
     assert [email.to for email in mail.outbox[1:]] == [[head.email], ["new@elsewhere.example"]]
 
 
+def test_the_page_for_a_new_address_asks_who_it_is_before_anything_is_typed(sign_in, head):
+    head.set_unusable_password()
+    head.save()
+    browser = sign_in(head)
+
+    asked = browser.get("/account/email/", follow=True)
+    assert "Is it you?" in text(asked)
+    assert "Use another address" in text(confirm_by_code(browser, asked))
+    browser.post("/account/email/", {"email": "new@elsewhere.example", "action_add": ""})
+
+    assert mail.outbox[-1].to == ["new@elsewhere.example"]
+
+
 def test_a_password_that_is_sent_before_confirming_is_neither_kept_nor_set(sign_in, head):
     head.set_unusable_password()
     head.save()

@@ -11,11 +11,12 @@ from tests.matrix.outcomes import table
 
 # Pages with a token ask for nothing else: whoever has the email, or the calendar's address, is let in. The invitation
 # is one that was never written, and no organisation signs people in. Sending an email again is a press of a button,
-# which nobody can open as a page. Nobody in the cast has a way to confirm who they are, which a first password takes.
+# which nobody can open as a page. Nobody in the cast has a way to confirm who they are, which a new address takes.
 PAGES = table(
     """
                                   anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 accessibility                     yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
+account_email                     in   no  no   no  no  no  no   no   no  no    no   no   no    no   no    no  no
 account_logout                    yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:open_invitation          yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:join                     -    -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   -
