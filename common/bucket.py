@@ -3,9 +3,11 @@
 import logging
 
 from boto3.exceptions import Boto3Error
+from boto3.s3.transfer import TransferConfig
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 from django.core.exceptions import ValidationError
+from s3transfer.exceptions import RetriesExceededError
 from storages.backends.s3 import S3Storage
 
 from common.storage import NO_ROOM, FilesAwayError
@@ -19,7 +21,11 @@ class Bucket(S3Storage):
     def get_default_settings(self):
         """A server that is away is given up after seconds."""
         patience = Config(connect_timeout=3, read_timeout=20, retries={"total_max_attempts": 2})
-        return super().get_default_settings() | {"file_overwrite": False, "client_config": patience}
+        return super().get_default_settings() | {
+            "file_overwrite": False,
+            "client_config": patience,
+            "transfer_config": TransferConfig(num_download_attempts=1),  # or a download waits five times as long
+        }
 
     def save(self, name, content, max_length=None):
         """Keep `content`. Raises ValidationError if the bucket doesn't take it."""
@@ -32,8 +38,8 @@ class Bucket(S3Storage):
     def open(self, name, mode="rb"):
         """The file. Raises FilesAwayError if the bucket doesn't answer."""
         try:
-            return super().open(name, mode)
-        except (BotoCoreError, ClientError) as fault:
+            return super().open(name, mode).open()  # the first only checks that it exists, the second fetches it
+        except (BotoCoreError, ClientError, RetriesExceededError) as fault:
             raise FilesAwayError from fault
 
     def trouble(self):

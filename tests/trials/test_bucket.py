@@ -3,6 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 from django.test import Client
+from django.urls import reverse
 
 from common.bucket import Bucket
 from documents import actions
@@ -10,7 +11,7 @@ from documents.models import Document
 from meetings.agenda import actions as agenda
 from meetings.models import AgendaItem, Paper
 from meetings.tasks import read_papers
-from tests import factories
+from tests import factories, stalling_server
 from tests.documents.files import PDF, checked
 from tests.trials.field import ask
 
@@ -73,3 +74,24 @@ def test_a_paper_is_read_later_if_the_bucket_is_away(cast, storage, monkeypatch)
     read_papers()
 
     assert Paper.objects.unread().exists()
+
+
+@pytest.fixture
+def paper(cast):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
+    return agenda.add(AgendaItem(meeting=meeting, text="Budget"), paper=checked(), by=cast.organiser).papers.get()
+
+
+def bucket_at(url):
+    return Bucket(bucket_name="documents", endpoint_url=url, access_key="portal", secret_key="secret")
+
+
+def test_a_bucket_that_breaks_off_a_file_counts_as_away(cast, paper, sign_in, monkeypatch):
+    client = sign_in(cast.organiser)
+    client.raise_request_exception = False
+    with stalling_server.running() as url:
+        monkeypatch.setattr(Paper.file.field, "storage", bucket_at(url))
+        read_papers()
+        response = client.get(reverse("meetings:paper", args=[paper.pk]))
+
+    assert (response.status_code, Paper.objects.unread().count()) == (503, 1)
