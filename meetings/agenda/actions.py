@@ -1,10 +1,11 @@
 """Prepare a meeting: say what it talks about, add papers, and what schools that can't come think."""
 
 import re
+from contextlib import suppress
 from functools import partial
 from itertools import groupby
 
-from django.core.exceptions import ValidationError
+from django.core.exceptions import SuspiciousFileOperation, ValidationError
 from django.db import transaction
 from django.utils import timezone
 
@@ -12,7 +13,6 @@ from clusters import history
 from clusters.models import Group
 from clusters.permissions.table import Permission
 from common import editing
-from common.storage import FilesAwayError
 from common.wording import count
 from documents.text import text_of
 from meetings.agenda.models import AgendaItem, Paper, View
@@ -209,12 +209,11 @@ def read_paper(paper):
     """Keep what `paper` says, for the search. Tried once: a file that stops a worker must not stop the next one.
     Raises FilesAwayError if it can't be fetched, which isn't a try."""
     row = Paper.objects.filter(pk=paper.pk)
-    if row.unread().update(read_at=timezone.now()):
-        try:
+    with suppress(OSError, SuspiciousFileOperation):  # `text_of` logs these
+        paper.file.open()  # before it is marked: the task's time may run out while it waits for the bucket
+    with paper.file:
+        if row.unread().update(read_at=timezone.now()):
             row.update(text=text_of(paper))
-        except FilesAwayError:
-            row.update(read_at=None)
-            raise
 
 
 @transaction.atomic

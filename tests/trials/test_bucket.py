@@ -2,6 +2,7 @@
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.db import connection
 from django.test import Client
 from django.urls import reverse
 
@@ -95,3 +96,19 @@ def test_a_bucket_that_breaks_off_a_file_counts_as_away(cast, paper, sign_in, mo
         response = client.get(reverse("meetings:paper", args=[paper.pk]))
 
     assert (response.status_code, Paper.objects.unread().count()) == (503, 1)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_paper_stays_unread_while_the_worker_waits_for_the_bucket(paper, monkeypatch):
+    """The task's time limit may kill the worker then."""
+    unread = []
+
+    def look():
+        unread.append(Paper.objects.unread().count())
+        connection.close()
+
+    with stalling_server.running(look) as url:
+        monkeypatch.setattr(Paper.file.field, "storage", bucket_at(url))
+        read_papers()
+
+    assert unread == [1]
