@@ -11,6 +11,7 @@ from pypdf import PdfReader, PdfWriter
 
 from common import pdf, separate
 from common.facts import facts
+from common.storage import FilesAwayError
 
 logger = logging.getLogger(__name__)
 
@@ -39,6 +40,9 @@ def _contents(papers):
             size += paper.size
             try:
                 contents[paper] = paper.file.read()
+            except FilesAwayError:  # waiting for each paper in turn would take minutes
+                logger.exception("Paper %s and those after it can't be fetched for a pack.", paper.pk)
+                break
             except Exception:  # whatever the storage raises for one file must not keep people from the others
                 logger.exception("Paper %s can't be put into a pack.", paper.pk)
     return contents

@@ -10,6 +10,7 @@ from common.bucket import Bucket
 from documents import actions
 from documents.models import Document
 from meetings.agenda import actions as agenda
+from meetings.agenda.pack import pack_of
 from meetings.models import AgendaItem, Paper
 from meetings.tasks import read_papers
 from tests import factories, stalling_server
@@ -112,3 +113,13 @@ def test_a_paper_stays_unread_while_the_worker_waits_for_the_bucket(paper, monke
         read_papers()
 
     assert unread == [1]
+
+
+def test_a_pack_waits_for_the_bucket_only_once(paper, monkeypatch):
+    factories.paper(paper.item, "second.pdf", PDF)
+    waits = []
+    with stalling_server.running(lambda: waits.append(1)) as url:
+        monkeypatch.setattr(Paper.file.field, "storage", bucket_at(url))
+        assert pack_of(paper.item.meeting).read().startswith(b"%PDF")
+
+    assert len(waits) == 1
