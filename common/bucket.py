@@ -42,6 +42,13 @@ class Bucket(S3Storage):
         except (BotoCoreError, ClientError, RetriesExceededError) as fault:
             raise FilesAwayError from fault
 
+    def delete(self, name):
+        """Delete the file. A failure is only logged: its row is already gone, and the nightly check names the file."""
+        try:
+            super().delete(name)
+        except (BotoCoreError, ClientError):
+            logger.exception("%s can't be deleted from the bucket", name)
+
     def trouble(self):
         """Why uploads fail; empty if they don't."""
         try:

@@ -123,3 +123,12 @@ def test_a_pack_waits_for_the_bucket_only_once(paper, monkeypatch):
         assert pack_of(paper.item.meeting).read().startswith(b"%PDF")
 
     assert len(waits) == 1
+
+
+def test_a_paper_is_removed_while_the_bucket_is_away(cast, paper, monkeypatch, django_capture_on_commit_callbacks):
+    monkeypatch.setattr(Paper.file.field, "storage", bucket_at("http://127.0.0.1:9"))
+
+    with django_capture_on_commit_callbacks(execute=True):
+        agenda.remove_paper(Paper.objects.get(), by=cast.organiser)
+
+    assert not Paper.objects.exists()
