@@ -7,6 +7,7 @@ from boto3.s3.transfer import TransferConfig
 from botocore.config import Config
 from botocore.exceptions import BotoCoreError, ClientError
 from django.core.exceptions import ValidationError
+from django.utils.functional import cached_property
 from s3transfer.exceptions import RetriesExceededError
 from storages.backends.s3 import S3Storage
 
@@ -52,7 +53,13 @@ class Bucket(S3Storage):
     def trouble(self):
         """Why uploads fail; empty if they don't."""
         try:
-            self.connection.meta.client.head_bucket(Bucket=self.bucket_name)
+            self._impatient.connection.meta.client.head_bucket(Bucket=self.bucket_name)
         except (BotoCoreError, ClientError) as fault:
             return f"The bucket of files does not answer: {type(fault).__name__}."
         return ""
+
+    @cached_property
+    def _impatient(self):
+        """The same bucket for /readyz and /metrics, which must answer within a few seconds."""
+        patience = Config(connect_timeout=2, read_timeout=2, retries={"total_max_attempts": 2})
+        return S3Storage(bucket_name=self.bucket_name, client_config=patience)

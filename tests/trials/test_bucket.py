@@ -1,5 +1,8 @@
 """Documents in a bucket of a real S3 server: private, the same for everyone, and refused in words while it is away."""
 
+import socket
+import time
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import connection
@@ -132,3 +135,14 @@ def test_a_paper_is_removed_while_the_bucket_is_away(cast, paper, monkeypatch, d
         agenda.remove_paper(Paper.objects.get(), by=cast.organiser)
 
     assert not Paper.objects.exists()
+
+
+def test_readyz_does_not_wait_long_for_a_silent_bucket(monkeypatch):
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        monkeypatch.setenv("AWS_ENDPOINT_URL", f"http://127.0.0.1:{silent.getsockname()[1]}")
+        monkeypatch.setenv("AWS_ACCESS_KEY_ID", "portal")
+        monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "secret")
+        began = time.monotonic()
+
+        assert "ReadTimeoutError" in Bucket(bucket_name="documents").trouble()
+        assert time.monotonic() - began < 20
