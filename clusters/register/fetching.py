@@ -49,6 +49,8 @@ def _download(url, path):
     try:
         with urlopen(url, timeout=PATIENCE) as response, path.open("wb") as file:  # noqa: S310
             shutil.copyfileobj(response, file)
+            if file.tell() < int(response.headers.get("Content-Length", 0)):
+                raise ConnectionError("The download of the register broke off.")
     except HTTPError as error:
         if error.code == 404:
             return False

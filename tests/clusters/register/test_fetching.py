@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from clusters.models import ImportRun, School
 from clusters.tasks import read_fetched, read_file, update_register
-from tests import factories, register_files
+from tests import factories, register_files, stalling_server
 from tests.together import at_once
 
 
@@ -52,6 +52,13 @@ def test_the_latest_file_is_brought_in_once_a_week(db, publish):
     ImportRun.objects.update(file_on=timezone.localdate() - timedelta(days=7))
     fetch()
     assert School.objects.get(urn=900001).name == "Newer Name"
+
+
+def test_half_a_download_is_not_brought_in(cast, settings):
+    with stalling_server.running() as settings.REGISTER_URL, pytest.raises(OSError, match="broke off"):
+        update_register()
+
+    assert not ImportRun.objects.exists()
 
 
 def test_nothing_is_fetched_unless_the_council_turns_it_on(db, publish, settings):
