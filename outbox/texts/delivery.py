@@ -9,6 +9,7 @@ from django.utils import timezone
 from notifications_python_client import NotificationsAPIClient
 from notifications_python_client.errors import APIError
 
+from common.tasks import alone
 from outbox.texts.models import Mobile, Text
 
 logger = logging.getLogger(__name__)
@@ -20,9 +21,12 @@ TRY_AGAIN = timedelta(seconds=40)
 
 @shared_task(expires=60, time_limit=1800)  # it must outlast the many calls of `deliver` that may be ahead of it
 def deliver_texts():
-    """Send what is due. Several workers may do so at once."""
-    if not settings.NOTIFY_KEY:
-        return
+    """Send what is due. One worker does so at a time, so that emails still leave while Notify is silent."""
+    if settings.NOTIFY_KEY:
+        alone(_deliver_due, task=deliver_texts)
+
+
+def _deliver_due():
     Text.objects.drop_late()
     notify = NotificationsAPIClient(settings.NOTIFY_KEY, settings.NOTIFY_URL, PATIENCE)
     while text := Text.objects.claim():

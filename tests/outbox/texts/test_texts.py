@@ -118,6 +118,23 @@ def test_the_worker_stops_asking_about_texts_when_notify_is_silent(send, taken, 
     assert Text.objects.on_their_way().count() == 2
 
 
+def test_only_one_worker_waits_for_a_silent_notify(send, taken, monkeypatch):
+    send()
+    send()
+
+    def hang(*_, **__):
+        delivery.deliver_texts()  # another worker
+        raise TimeoutError
+
+    with monkeypatch.context() as briefly:
+        briefly.setattr("urllib3.util.connection.create_connection", hang)
+        delivery.deliver_texts()
+    assert sorted(Text.objects.values_list("attempts", flat=True)) == [0, 1]
+
+    try_again()
+    assert len(taken) == 2
+
+
 def test_it_gives_up_when_it_is_too_late_or_something_changed(send, taken, reader):
     Text.objects.filter(pk=send().pk).update(expires_at=timezone.now())
     send()
