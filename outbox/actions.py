@@ -185,7 +185,8 @@ def send_again(email):
     """Queue an email that failed once more. Raises ValidationError if it can't be sent again, also if its reader has
     left a job since: it may no longer be meant for them."""
     queued = Email.objects.failed().filter(pk=email.pk, sent_at=None).exclude(recipient__is_active=False)
-    again = {"state": Email.State.QUEUED, "attempts": 0, "next_try_at": timezone.now(), "last_error": ""}
+    again = {"state": Email.State.QUEUED, "next_try_at": timezone.now(), "last_error": ""}
+    again |= {"attempts": 0, "unconfirmed_attempts": 0}
     if _has_left_since(email) or not queued.update(**again):
         raise ValidationError(f"The email to {email.reader} can’t be sent again. Please contact them.")
     transaction.on_commit(lambda: tasks.soon(deliver))

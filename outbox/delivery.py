@@ -8,7 +8,7 @@ import logging
 import re
 import time
 from datetime import timedelta
-from smtplib import SMTPDataError, SMTPRecipientsRefused
+from smtplib import SMTPDataError, SMTPRecipientsRefused, SMTPServerDisconnected
 
 from anymail.exceptions import AnymailRequestsAPIError
 from celery import shared_task
@@ -20,6 +20,7 @@ from django.db import connections
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
+from requests import ReadTimeout
 
 from common.links import absolute, mailbox
 from common.tasks import BATCH_SECONDS, CONNECTING_SECONDS, alone
@@ -34,6 +35,8 @@ AT_ONCE = 50
 TRY_AGAIN = timedelta(seconds=40)
 """After an email was refused for now. Soon, because nobody can tell a full mailbox from a mail server in trouble."""
 TRIES = timedelta(days=2) // TRY_AGAIN
+UNCONFIRMED_TRIES = 13
+"""Each try that the server neither confirms nor refuses may deliver a copy. So the wait doubles, for about two days."""
 LONGEST_WAIT = timedelta(minutes=3)
 """Beat asks for emails to be sent every 15 seconds; one that is due for so long means that none goes out."""
 AWAY = "mail-server-away"
@@ -94,18 +97,28 @@ def _deliver(email, connection):
         connection.send_messages([message_of(email)])
     except Exception as error:  # each backend has its own; one email that cannot be sent must not stop the others
         connection.close()
-        has_failed = _is_final(error) or email.attempts >= TRIES
-        if has_failed or email.attempts == 1:
-            logger.warning("Email %s was not sent: %s", email.pk, type(error).__name__)
-        this.filter(state=Email.State.QUEUED).update(
-            state=Email.State.FAILED if has_failed else Email.State.QUEUED,
-            next_try_at=timezone.now() + TRY_AGAIN,
-            last_error=str(error)[:500],
-        )
+        _put_off(email, error)
     else:
         body = "" if email.is_secret else rendering.without_secrets(email.body)
         _write_down(this, state=Email.State.SENT, sent_at=timezone.now(), last_error="", body=body)
         logger.info("Email %s was sent.", email.message_id)
+
+
+def _put_off(email, error):
+    """Note why `email` wasn't sent, and when to try again, if at all."""
+    wait, unconfirmed = TRY_AGAIN, email.unconfirmed_attempts
+    if isinstance(error, SMTPServerDisconnected | ReadTimeout):  # smtplib reports a timeout as a disconnection
+        wait *= 2**unconfirmed
+        unconfirmed += 1
+    has_failed = _is_final(error) or email.attempts >= TRIES or unconfirmed >= UNCONFIRMED_TRIES
+    if has_failed or email.attempts == 1:
+        logger.warning("Email %s was not sent: %s", email.pk, type(error).__name__)
+    Email.objects.filter(pk=email.pk, state=Email.State.QUEUED).update(
+        state=Email.State.FAILED if has_failed else Email.State.QUEUED,
+        next_try_at=timezone.now() + wait,
+        unconfirmed_attempts=unconfirmed,
+        last_error=str(error)[:500],
+    )
 
 
 def _write_down(emails, **what):

@@ -80,6 +80,9 @@ class Email(Outgoing):
     day = models.DateField(null=True, help_text="Shown as a calendar leaf beside the first heading")
     attachments = models.JSONField(default=list, help_text="[name, content type, text] of each")
     message_id = models.UUIDField(default=uuid.uuid4, unique=True)
+    unconfirmed_attempts = models.SmallIntegerField(
+        default=0, db_default=0, help_text="The mail server didn’t answer, so each may have delivered a copy"
+    )
 
     objects = EmailQuerySet.as_manager()
 

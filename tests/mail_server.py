@@ -1,5 +1,6 @@
 """A mail server for tests that answers as the reader's address says: 550@… refuses, hangs-up-after-data@… hangs up."""
 
+import asyncio
 from base64 import b64encode
 from email import message_from_bytes, policy
 
@@ -51,6 +52,8 @@ class Script:
         self.bodies_seen.append(envelope.content)
         if local == "hangs-up-after-data":
             return self._hang_up(server)
+        if local == "silent-after-data":
+            await asyncio.Event().wait()
         if local.startswith("data-"):
             return f"{local[5:]} The content answers {local[5:]}"
         self.taken.append(message_from_bytes(envelope.content, policy=policy.default))

@@ -150,6 +150,33 @@ def test_an_email_is_tried_for_two_days_then_its_sender_can_send_it_again(send, 
         outbox.send_again(email)
 
 
+def test_an_email_that_is_never_confirmed_is_tried_less_and_less_often_for_two_days(send, mail_server, reader):
+    email = send("hangs-up-after-data@schools.example", by=reader)
+
+    def seconds_after_a_try():
+        Email.objects.update(next_try_at=timezone.now())
+        deliver()
+        return round((Email.objects.get().next_try_at - timezone.now()).total_seconds(), -1)
+
+    waits = [seconds_after_a_try() for _ in range(14)]
+
+    assert (len(mail_server.bodies_seen), Email.objects.get().state) == (13, "failed")
+    assert waits[:3] == [40, 80, 160]
+    assert sum(waits[:12]) // 3600 == 45
+    outbox.send_again(email)
+    assert seconds_after_a_try() == 40
+
+
+def test_a_server_that_confirms_too_late_counts_as_not_confirming_but_a_refusal_does_not(send, mail_server, settings):
+    settings.EMAIL_TIMEOUT = 1
+    send("450@schools.example")
+    send("silent-after-data@schools.example")
+
+    deliver()
+
+    assert list(Email.objects.order_by("pk").values_list("attempts", "unconfirmed_attempts")) == [(1, 0), (1, 1)]
+
+
 def test_only_the_chosen_email_is_sent_again(send):
     chosen, other = send("one@schools.example"), send("other@schools.example")
     Email.objects.update(state="failed")

@@ -2,6 +2,7 @@
 
 import json
 import os
+import socket
 import subprocess
 import sys
 import threading
@@ -98,3 +99,17 @@ def test_what_a_provider_refuses_for_good_is_not_tried_again(provider, template,
         "unknown@schools.example": "failed",
         "head@schools.example": "sent",
     }
+
+
+def test_a_silent_provider_may_have_sent_the_email_but_one_that_is_away_has_not(template, settings, db):
+    settings.EMAIL_BACKEND = "anymail.backends.postmark.EmailBackend"
+    name = template("Subject\n\nBody")
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        address = f"http://127.0.0.1:{silent.getsockname()[1]}/"
+        settings.ANYMAIL = {"POSTMARK_SERVER_TOKEN": "secret", "POSTMARK_API_URL": address, "REQUESTS_TIMEOUT": 0.2}
+        outbox.send(name, to="first@schools.example")
+        deliver()
+    outbox.send(name, to="second@schools.example")
+    deliver()
+
+    assert list(Email.objects.order_by("pk").values_list("attempts", "unconfirmed_attempts")) == [(1, 1), (1, 0)]
