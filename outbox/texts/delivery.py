@@ -23,18 +23,25 @@ TRY_AGAIN = timedelta(seconds=40)
 def deliver_texts():
     """Send what is due. One worker does so at a time, so that emails still leave while Notify is silent."""
     if settings.NOTIFY_KEY:
-        alone(_deliver_due, task=deliver_texts)
+        alone(_send_and_follow, task=deliver_texts)
 
 
-def _deliver_due():
+def _send_and_follow():
     Text.objects.drop_late()
     notify = NotificationsAPIClient(settings.NOTIFY_KEY, settings.NOTIFY_URL, PATIENCE)
+    if not _send_due(notify):
+        return  # beat asks again soon
+    for text in Text.objects.on_their_way():
+        if not (_follow(text, notify) and _send_due(notify)):  # no other worker sends new ones meanwhile
+            return
+
+
+def _send_due(notify):
+    """Returns False if Notify is silent."""
     while text := Text.objects.claim():
         if not _deliver(text, notify):
-            return  # beat asks again soon
-    for text in Text.objects.on_their_way():
-        if not _follow(text, notify):
-            return
+            return False
+    return True
 
 
 def _deliver(text, notify):

@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import time_machine
 from django.utils import timezone
+from notifications_python_client import NotificationsAPIClient
 
 from outbox import actions as outbox
 from outbox.models import Mobile, Text
@@ -133,6 +134,23 @@ def test_only_one_worker_waits_for_a_silent_notify(send, taken, monkeypatch):
 
     try_again()
     assert len(taken) == 2
+
+
+def test_a_new_text_does_not_wait_until_notify_was_asked_about_all_earlier_ones(send, taken, monkeypatch):
+    send()
+    send()
+    delivery.deliver_texts()
+    ask, taken_by_then = NotificationsAPIClient.get_all_notifications, []
+
+    def ask_while_a_text_is_written(notify, **about):
+        taken_by_then.append(len(taken))
+        send()
+        return ask(notify, **about)
+
+    monkeypatch.setattr(NotificationsAPIClient, "get_all_notifications", ask_while_a_text_is_written)
+    try_again()
+
+    assert taken_by_then == [2, 3]
 
 
 def test_it_gives_up_when_it_is_too_late_or_something_changed(send, taken, reader):
