@@ -10,12 +10,14 @@ from ledger.recharges import emails
 
 
 @transaction.atomic
-def save_settings(settings, codes, *, seen_pay_to=None, by):
+def save_settings(settings, codes, *, seen, by):
     """Save the FinanceSettings of a school, and its own `codes` in place of the former ones. Those who
-    pay it are told of new bank details. Raises editing.Overtaken if someone changed those from `seen_pay_to`."""
+    pay it are told of new bank details. Raises editing.Overtaken if the settings were changed after version `seen`."""
     School.objects.select_for_update(no_key=True).get(pk=settings.school_id)
     before = FinanceSettings.of_school(settings.school)
-    if seen_pay_to not in (None, before.pay_to):
+    if settings.pk:
+        editing.claim(settings, seen=seen)
+    elif before.pk:
         raise editing.Overtaken(before)
     constraints.save(settings)
     OwnCode.objects.filter(school=settings.school).delete()

@@ -18,6 +18,7 @@ class FinanceSettings(models.Model):
     )
     vat_number = models.CharField("VAT registration number", max_length=20, blank=True)
     columns = ArrayField(models.CharField(max_length=20), default=list, blank=True)
+    version = models.PositiveIntegerField(default=1, db_default=1, editable=False)
 
     def __str__(self):
         return f"Finance settings of {self.school}"

@@ -18,7 +18,7 @@ def finance(request, school):
         request,
         FinanceForm(request.POST or None, instance=FinanceSettings.of_school(school)),
         lambda form: actions.save_settings(
-            form.instance, form.cleaned_data.get("codes", []), seen_pay_to=form.initial["pay_to"], by=request.user
+            form.instance, form.cleaned_data.get("codes", []), seen=form.seen, by=request.user
         ),
         title="Finance settings",
         lead=f"For {school}",

@@ -10,12 +10,13 @@ from ledger.recharges import emails
 
 
 @transaction.atomic
-def set_terms(terms, *, seen_pay_to=None, by):
-    """Save the PaymentTerms of a group. Raises editing.Overtaken if someone changed its bank details from
-    `seen_pay_to`."""
+def set_terms(terms, *, seen, by):
+    """Save the PaymentTerms of a group. Raises editing.Overtaken if they were changed after version `seen`."""
     Group.objects.locked().get(pk=terms.group_id)
     before = PaymentTerms.of_group(terms.group)
-    if seen_pay_to not in (None, before.pay_to):
+    if terms.pk:
+        editing.claim(terms, seen=seen)
+    elif before.pk:
         raise editing.Overtaken(before)
     constraints.save(terms)
     history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)

@@ -35,6 +35,7 @@ class PaymentTerms(models.Model):
     closed_until = models.DateField(
         "books closed up to", null=True, blank=True, help_text="Nothing is issued with an earlier posting date"
     )
+    version = models.PositiveIntegerField(default=1, db_default=1, editable=False)
 
     class Meta:
         constraints = [

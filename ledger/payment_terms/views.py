@@ -20,7 +20,7 @@ def terms(request, group):
     return form_page(
         request,
         TermsForm(request.POST or None, instance=terms, decisions=decisions),
-        lambda form: actions.set_terms(form.instance, seen_pay_to=form.initial["pay_to"], by=request.user),
+        lambda form: actions.set_terms(form.instance, seen=form.seen, by=request.user),
         title="Days to pay, and closing the year",
         lead=f"For {group}. Amounts and due dates of recharges already issued won’t change.",
         happens=["If you change how members pay, their head teachers and business managers get an email"],

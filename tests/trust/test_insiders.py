@@ -1,6 +1,7 @@
 """One person alone moves no money to themselves without somebody else hearing of it."""
 
 from copy import copy
+from datetime import date
 from functools import partial
 
 import pytest
@@ -23,7 +24,7 @@ from ledger.payment_terms.actions import set_terms
 from ledger.shares import actions as shares
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.pages import press, submit, words
+from tests.pages import day_in, press, submit, words
 from tests.together import overlapping
 from tests.trust.costs import Costs
 
@@ -96,7 +97,7 @@ def test_new_bank_details_are_announced_before_the_recharges_are_issued_too(cast
     agreed(cast, paid_by=cast.college, net_pence=100_00, by=cast.organiser)
     told()
 
-    save_settings(FinanceSettings(school=cast.college, pay_to="20-00-00 12345678"), [], by=cast.principal)
+    save_settings(FinanceSettings(school=cast.college, pay_to="20-00-00 12345678"), [], seen=1, by=cast.principal)
 
     assert {cast.sbm.email, cast.principal.email} <= told().keys()
 
@@ -108,7 +109,7 @@ def test_and_to_a_school_that_joins_by_a_correction(cast, told):
     corrections.add(invoice, parts=parts, reason="Joined late", by=cast.organiser)
     told()
 
-    save_settings(FinanceSettings(school=cast.college, pay_to="20-00-00 12345678"), [], by=principal)
+    save_settings(FinanceSettings(school=cast.college, pay_to="20-00-00 12345678"), [], seen=1, by=principal)
 
     assert latecomer.email in told()
 
@@ -205,7 +206,7 @@ def test_bank_details_that_are_put_back_at_the_same_moment_leave_a_trace(cast):
     for save, old in (partial(save_settings, codes=[]), of_school), (set_terms, of_group):
         new = copy(old)
         new.pay_to = "New account"
-        overlapping(partial(save, new, by=cast.lender), partial(save, old, by=cast.organiser))
+        overlapping(partial(save, new, seen=1, by=cast.lender), partial(save, old, seen=2, by=cast.organiser))
 
     assert HistoryLine.objects.filter(text__endswith="to “Old account”").count() == 2
 
@@ -215,10 +216,10 @@ def test_bank_details_that_are_put_back_at_the_same_moment_leave_a_trace(cast):
 def test_the_later_of_two_who_save_bank_details_at_once_chooses_what_to_keep(cast, sign_in, model):
     if model is FinanceSettings:
         row, page = model.objects.create(school=cast.brook_lane), reverse("ledger:finance", args=[cast.brook_lane.pk])
-        save = partial(save_settings, row, [], by=cast.lender)
+        save = partial(save_settings, row, [], seen=1, by=cast.lender)
     else:
         row, page = model.objects.create(group=cast.cluster), reverse("ledger:terms", args=[cast.cluster.slug])
-        save = partial(set_terms, row, by=cast.lender)
+        save = partial(set_terms, row, seen=1, by=cast.lender)
     client, row.pay_to = sign_in(cast.organiser), "First account"
 
     _, refused = overlapping(save, partial(press, client, client.get(page), pay_to="Second account"))
@@ -229,6 +230,36 @@ def test_the_later_of_two_who_save_bank_details_at_once_chooses_what_to_keep(cas
     assert model.objects.get().pay_to == "First account"
     press(client, asked, keep_pay_to="yours")
     assert model.objects.get().pay_to == "Second account"
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("has_row", [True, False])
+def test_terms_saved_at_the_same_moment_do_not_reopen_the_books(cast, sign_in, has_row):
+    if has_row:
+        PaymentTerms.objects.create(group=cast.cluster)
+    client, day = sign_in(cast.organiser), date(2026, 8, 31)
+    save = partial(submit, client, "ledger:terms", cast.cluster.slug)
+
+    _, refused = overlapping(partial(save, **day_in("closed_until", day)), partial(save, days_to_pay="14"))
+
+    assert "Someone else saved this at the same moment" in words(refused)
+    press(client, refused)
+    assert PaymentTerms.objects.values_list("days_to_pay", "closed_until").get() == (14, day)
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("has_row", [True, False])
+def test_finance_settings_saved_at_the_same_moment_are_both_kept(cast, sign_in, has_row):
+    if has_row:
+        FinanceSettings.objects.create(school=cast.brook_lane)
+    client = sign_in(cast.organiser)
+    save = partial(submit, client, "ledger:finance", cast.brook_lane.pk)
+
+    _, refused = overlapping(partial(save, vat_number="GB123"), partial(save, pay_to="New account"))
+
+    assert "Someone else saved this at the same moment" in words(refused)
+    press(client, refused)
+    assert FinanceSettings.objects.values_list("vat_number", "pay_to").get() == ("GB123", "New account")
 
 
 def test_whoever_sees_a_colleagues_bank_details_can_put_the_old_ones_back(cast, sign_in):

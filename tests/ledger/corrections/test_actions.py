@@ -240,7 +240,7 @@ class OneSchool:
     def __init__(self, seven):
         self.seven, self.parts, self.by = seven, {seven.schools[1]: 1}, seven.organiser
         decision = factories.decision(seven.cluster, self.by)
-        set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=self.by)
+        set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=self.by)
 
     def issued(self, pence):
         return self.seven.issued(net_pence=pence, vat_pence=0, parts=self.parts)

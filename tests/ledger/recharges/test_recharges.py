@@ -124,7 +124,7 @@ def test_late_payers_beyond_the_first_batch_are_reminded_too(seven, time_machine
 def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):
     decision = factories.decision(seven.cluster, seven.organiser)
     terms = PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision)
-    set_terms(terms, by=seven.organiser)
+    set_terms(terms, seen=1, by=seven.organiser)
     small = seven.issued(net_pence=1_400, vat_pence=0).recharges.get(debtor_school=seven.schools[1])
     assert small.status == "With the next recharge"
 
@@ -133,12 +133,12 @@ def test_small_amounts_wait_for_the_next_recharge_if_the_group_agreed(seven):
     assert following.left_pence == 17_857 + 200
     assert Recharge.objects.get(pk=small.pk).included_in == following
     with pytest.raises(ValidationError, match="Choose the decision"):
-        set_terms(PaymentTerms(group=factories.cluster(), small_up_to_pence=500), by=seven.organiser)
+        set_terms(PaymentTerms(group=factories.cluster(), small_up_to_pence=500), seen=1, by=seven.organiser)
 
 
 def test_a_small_amount_that_is_cancelled_comes_off_the_recharge_that_included_it(seven, emails_to):
     decision = factories.decision(seven.cluster, seven.organiser)
-    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=seven.organiser)
     small = seven.issued(net_pence=1_400, vat_pence=0)
     assert "£2.00 is settled with the next recharge" in emails_to(seven.heads[1])[-1].text
     seven.issued(net_pence=70_000, vat_pence=0)
@@ -151,7 +151,7 @@ def test_a_small_amount_that_is_cancelled_comes_off_the_recharge_that_included_i
 
 def test_a_small_amount_that_was_paid_with_another_is_paid_back_only_if_the_payee_says_so(seven, steward):
     decision = factories.decision(seven.cluster, seven.organiser)
-    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=seven.organiser)
     small = seven.issued(net_pence=1_400, vat_pence=0)
     seven.pay(seven.issued().recharges.get(debtor_school=seven.schools[1]))
 
@@ -161,7 +161,7 @@ def test_a_small_amount_that_was_paid_with_another_is_paid_back_only_if_the_paye
 
 def test_nothing_is_issued_into_a_closed_period(seven):
     yesterday = timezone.localdate() - timedelta(days=1)
-    set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), seen=1, by=seven.organiser)
     invoice = seven.agreed()
 
     with pytest.raises(ValidationError, match="The books are closed up to"):
@@ -333,7 +333,7 @@ def test_the_invoice_for_a_fee_says_how_to_pay(seven, steward, emails_to):
     assert "Ask the organisers of East cluster how to pay." in on_paper(fee)
 
     seven.schools[1].memberships.update(ends_on=timezone.localdate())
-    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), seen=1, by=seven.organiser)
 
     assert "Sort code 12-34-56" in on_paper(fee)
     for person in (steward, seven.heads[1]):
@@ -345,7 +345,7 @@ def test_who_owes_a_fee_is_not_sent_the_bank_details_of_another_group(seven, tol
     other = factories.partnership("Learning partnership", seven.schools[0])
     told()
 
-    set_terms(PaymentTerms(group=other, pay_to="Sort code 65-43-21"), by=seven.organiser)
+    set_terms(PaymentTerms(group=other, pay_to="Sort code 65-43-21"), seen=1, by=seven.organiser)
 
     assert told().keys() == {seven.heads[0].email, seven.organiser.email}
 
@@ -353,7 +353,7 @@ def test_who_owes_a_fee_is_not_sent_the_bank_details_of_another_group(seven, tol
 def test_a_page_that_was_open_puts_no_old_bank_details_back(seven, sign_in):
     client = sign_in(seven.organiser)
     opened = client.get(page("terms", seven.cluster))
-    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), seen=1, by=seven.organiser)
 
     press(client, opened, days_to_pay=14)
 
@@ -429,7 +429,7 @@ def test_a_journal_that_gives_money_back_says_how_much_is_left_of_it(seven):
 def test_a_page_that_was_open_does_not_reopen_books_that_were_closed_meanwhile(seven, sign_in):
     client, yesterday = sign_in(seven.organiser), timezone.localdate() - timedelta(days=1)
     opened = client.get(page("terms", seven.cluster))
-    set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), seen=1, by=seven.organiser)
 
     press(client, opened, days_to_pay="45")
 
@@ -469,7 +469,7 @@ def test_members_of_a_closed_group_hear_of_new_bank_details_before_its_last_fee(
     fee = seven.agreed(into_fund=seven.fund(), vat_pence=0)
     close_group(seven.cluster, reason="Merged", by=seven.organiser)
 
-    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, pay_to="Sort code 12-34-56"), seen=1, by=seven.organiser)
 
     assert "Sort code 12-34-56" in on_paper(actions.issue(fee, by=seven.organiser).recharges.first())
     assert "East cluster has changed how you pay it" in [each.subject for each in emails_to(seven.heads[1])]

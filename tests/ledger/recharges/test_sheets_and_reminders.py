@@ -21,7 +21,7 @@ from tests.pages import press, text, words
 
 def small_amounts_wait(seven):
     decision = factories.decision(seven.cluster, seven.organiser)
-    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=seven.organiser)
 
 
 def journal(client, recharge):

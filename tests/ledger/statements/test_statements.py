@@ -258,7 +258,7 @@ def test_what_is_cancelled_and_added_again_after_the_year_end_counts_once_in_the
 
 def test_a_small_refund_that_is_deducted_in_april_leaves_the_old_year_as_it_was(seven, time_machine):
     decision = factories.decision(seven.cluster, seven.organiser)
-    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), by=seven.organiser)
+    set_terms(PaymentTerms(group=seven.cluster, small_up_to_pence=500, decision=decision), seen=1, by=seven.organiser)
     school, invoice = seven.schools[1], seven.issued(net_pence=70_000, vat_pence=0)
     seven.pay(invoice.recharges.get(debtor_school=school))
     seven.issued(correct(invoice, totals=(67_200, 0), parts=seven.parts, reason="Discount", by=seven.organiser))
