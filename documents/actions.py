@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group
-from common import constraints
+from common import constraints, editing
 from documents.models import Document, Version
 from outbox import actions as outbox
 
@@ -40,10 +40,11 @@ def replace(document, upload, *, seen, is_quiet=False, by):
 
 
 @transaction.atomic
-def change(document, *, by):
-    """Save the title, kind and readers that `document` carries. Raises ValidationError for a title that is taken."""
-    before = Document.objects.locked(document)
-    constraints.save(document, update_fields=["title", "kind", "reach"])
+def change(document, *, seen, by):
+    """Save the title, kind and readers that `document` carries. Raises ValidationError for a title that is taken, and
+    editing.Overtaken if they were changed after version `seen`."""
+    before = editing.claim(document, seen=seen)
+    constraints.save(document, update_fields=["title", "kind", "reach", "version"])
     changes = [f"changed the document “{before}”"]
     if before.title != document.title:
         changes.append(f"now “{document}”")

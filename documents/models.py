@@ -125,6 +125,8 @@ class Document(models.Model):
     withdrawn_by = models.ForeignKey(
         settings.AUTH_USER_MODEL, on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="+"
     )
+    version = models.PositiveIntegerField(default=1, db_default=1, editable=False)
+    """Counts changes to the title, kind and readers, for common.editing. Its files are `versions`."""
     words = searched(title="title")
 
     objects = DocumentQuerySet.as_manager()

@@ -129,7 +129,7 @@ def change(request, document):
     return form_page(
         request,
         ChangeForm(request.POST or None, instance=document),
-        lambda form: actions.change(form.instance, by=request.user),
+        lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title=f"Change {document}",
         lead=f"Nobody gets an email. If it’s public, anyone can save version {newest.number} ({newest.file_name}).",
         back=_list(document.group),

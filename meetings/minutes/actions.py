@@ -306,7 +306,7 @@ def share_with_governors(meeting, pdf, *, by):
         documents.replace(document, upload, seen=document.versions.first().number, is_quiet=True, by=by)
         if document.reach == Document.Reach.MEMBERS:
             document.reach = Document.Reach.GOVERNORS
-            documents.change(document, by=by)
+            documents.change(document, seen=document.version, by=by)
     else:
         is_taken = meeting.group.documents.not_withdrawn().filter(title=_title(meeting)).exists()
         title = _title(meeting, when=dates.moment if is_taken else dates.day)

@@ -1,5 +1,7 @@
 """Documents keep all their versions, and tell the group's people."""
 
+from functools import partial
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -11,7 +13,8 @@ from documents.models import Document, Version
 from outbox.models import News
 from tests import factories
 from tests.documents.files import checked
-from tests.together import at_once
+from tests.pages import press, submit
+from tests.together import at_once, overlapping
 
 
 @pytest.fixture
@@ -93,7 +96,7 @@ def test_a_title_is_taken_until_its_document_is_withdrawn(cast, constitution):
 def test_the_history_says_what_changed(cast, constitution):
     constitution.title, constitution.reach = "Rules", "members"
 
-    actions.change(constitution, by=cast.organiser)
+    actions.change(constitution, seen=1, by=cast.organiser)
 
     assert history(cast.cluster)[-1] == "changed the document “Constitution”, now “Rules”, for members only"
 
@@ -114,3 +117,15 @@ def test_a_closed_group_takes_no_new_file(cast, constitution):
 def test_the_database_keeps_no_other_kind_of_document(cast, wrong):
     with pytest.raises(IntegrityError), transaction.atomic():
         factories.document(cast.cluster, cast.organiser, **wrong)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_new_title_at_the_same_moment_does_not_make_it_public_again(cast, constitution, sign_in):
+    client = sign_in(cast.organiser)
+    save = partial(submit, client, "documents:change", constitution.pk)
+
+    _, refused = overlapping(partial(save, reach="members"), partial(save, title="Rules"))
+
+    assert not Document.objects.get().is_public
+    press(client, refused)
+    assert Document.objects.values_list("title", "reach").get() == ("Rules", "members")
