@@ -7,11 +7,10 @@ from clusters import actions as groups
 from clusters import history
 from clusters.models import Group
 from clusters.permissions.table import Permission
-from common import constraints
+from common import constraints, editing
 from common.money import pounds
 from common.wording import listed
 from funding import emails
-from funding.models import Budget
 from ledger.funds.actions import NOT_ENOUGH, enter, left_in, open_fund, rename
 from ledger.models import Fund
 
@@ -42,9 +41,10 @@ def give(budgets, *, by):
 
 
 @transaction.atomic
-def change(budget, *, by):
-    """Save what was changed on `budget`. Raises ValidationError if less would be left than was awarded."""
-    before = Budget.objects.locked(budget)
+def change(budget, *, seen, by):
+    """Save what was changed on `budget`. Raises ValidationError if less would be left than was awarded, and
+    editing.Overtaken if it was changed after version `seen`."""
+    before = editing.claim(budget, seen=seen)
     purse, rest = before.purse(), budget.amount_pence - budget.reserve_pence
     if purse.from_reserve > budget.reserve_pence:
         problem = f"{pounds(purse.from_reserve)} of the reserve has already been awarded. Enter that or more."

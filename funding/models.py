@@ -147,6 +147,7 @@ class Budget(models.Model):
     has_votes = models.BooleanField("the panel votes", default=True)
     has_scores = models.BooleanField("the panel gives each request a score from 1 to 5", default=False)
     fund = models.OneToOneField("ledger.Fund", on_delete=models.PROTECT, related_name="budget", editable=False)
+    version = models.PositiveIntegerField(default=1, db_default=1, editable=False)
 
     objects = BudgetQuerySet.as_manager()
 

@@ -74,7 +74,7 @@ def change_budget(request, budget):
     return _budget_page(
         request,
         BudgetForm(request.POST or None, instance=budget),
-        lambda form: actions.change(form.instance, by=request.user),
+        lambda form: actions.change(form.instance, seen=form.seen, by=request.user),
         title=f"Change {budget}",
         back=budget,
     )

@@ -106,7 +106,9 @@ def build(made, *, officer):
         )
         budget = budgets.set_up(budget, by=officer)
         posts = [each.posts.get(job="head") for each, _ in heads(PRIMARY[north.name])]
-        panel.choose(budget, posts, reserve=[post for post in posts if post.user == chair], by=chair)
+        panel.choose(
+            budget, posts, reserve=[post for post in posts if post.user == chair], seen=budget.version, by=chair
+        )
         for member in budget.panel.all():
             panel.accept(member)
         rounds.plan([Round(budget=budget, closes_on=closes, panel_on=meets) for closes, meets in days], by=chair)

@@ -7,7 +7,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission, Role
-from common import constraints, ordering
+from common import constraints, editing, ordering
 from common.money import pounds
 from common.wording import count
 from funding.models import Budget, FundingRequest, PanelMember, Remark, Vote
@@ -24,10 +24,14 @@ SENT_BACK = "This request has just been sent back to the school."
 
 
 @transaction.atomic
-def choose(budget, posts, *, reserve=(), by):
+def choose(budget, posts, *, reserve=(), seen, by):
     """Let the people of `posts` be the panel of `budget`, those of `reserve` also award from the reserve. Who is new is
-    asked first: nobody appoints themselves, but the chair of the group belongs to its panel."""
-    budget = Budget.objects.locked(budget)
+    asked first: nobody appoints themselves, but the chair of the group belongs to its panel.
+
+    Raises editing.Overtaken if `budget` or its panel was changed after version `seen`.
+    """
+    editing.claim(budget, seen=seen)
+    budget.save(update_fields=["version"])
     chosen, reserve = {post.user_id: post for post in posts}, {post.user_id for post in reserve}
     for member in budget.panel.still_there().exclude(person__in=chosen).for_listing():
         emails.taken_off(member, by=by)

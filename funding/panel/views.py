@@ -185,7 +185,7 @@ def choose_panel(request, budget):
     return form_page(
         request,
         PanelForm(request.POST or None, budget=budget),
-        lambda form: actions.choose(budget, **form.cleaned_data, by=request.user),
+        lambda form: actions.choose(budget, **form.cleaned_data, seen=budget.version, by=request.user),
         title=f"Who decides about {budget}?",
         happens=[
             "Everyone who is new is asked by email first",

@@ -11,7 +11,8 @@ from funding.formula import work_out
 from funding.models import Budget
 from tests import factories
 from tests.funding.conftest import give_money
-from tests.pages import confirm, day_in, queries, submit, text
+from tests.pages import confirm, day_in, press, queries, submit, text
+from tests.together import overlapping
 
 
 def test_the_money_lies_in_a_fund_of_the_group_and_follows_a_change(money, cast):
@@ -19,7 +20,7 @@ def test_the_money_lies_in_a_fund_of_the_group_and_follows_a_change(money, cast)
     assert (money.budget.purse().left, money.budget.purse().reserve_left) == (900_000, 100_000)
 
     money.budget.amount_pence = 800_000
-    actions.change(money.budget, by=cast.officer)
+    actions.change(money.budget, seen=1, by=cast.officer)
 
     assert money.budget.fund.balance() == 800_000
 
@@ -121,10 +122,10 @@ def test_the_fund_takes_the_new_name_of_its_budget(money, cast):
     cast.cluster.funds.create(name="Fees")
     money.budget.name = "Fees"
     with pytest.raises(ValidationError, match="already has a fund with this name"):
-        actions.change(money.budget, by=cast.officer)
+        actions.change(money.budget, seen=1, by=cast.officer)
 
     money.budget.name = "Inclusion money"
-    actions.change(money.budget, by=cast.officer)
+    actions.change(money.budget, seen=1, by=cast.officer)
 
     assert Budget.objects.get().fund.name == "Inclusion money"
 
@@ -137,4 +138,17 @@ def test_neither_the_amount_nor_the_reserve_falls_below_what_was_awarded(money, 
     for amount, reserve, refusal in [(150_000, 49_999, "£500.00 of the reserve"), (149_999, 50_000, "be £1,500.00")]:
         money.budget.amount_pence, money.budget.reserve_pence = amount, reserve
         with pytest.raises(ValidationError, match=refusal):
-            actions.change(money.budget, by=cast.organiser)
+            actions.change(money.budget, seen=1, by=cast.organiser)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_change_at_the_same_moment_does_not_put_back_money_that_was_cut(money, cast, sign_in):
+    client = sign_in(cast.officer)
+    cut = submit(client, "funding:change_budget", money.budget.pk, amount_pence="8000")
+    other = submit(client, "funding:change_budget", money.budget.pk, conditions="Infants")
+
+    _, refused = overlapping(lambda: confirm(client, cut), lambda: confirm(client, other))
+
+    assert money.budget.fund.balance() == 800_000
+    confirm(client, press(client, refused))
+    assert Budget.objects.values_list("conditions", "amount_pence").get() == ("Infants", 800_000)

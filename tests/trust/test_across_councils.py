@@ -155,6 +155,6 @@ def test_a_school_that_comes_to_hold_a_budget_is_told_how_much(cast, news_to):
     budget = give_money(cast).budget
     budget.holder = cast.moss_bank
 
-    budgets.change(budget, by=cast.organiser)
+    budgets.change(budget, seen=1, by=cast.organiser)
 
     assert f"{cast.moss_bank} holds {budget.amount}" in str(news_to(cast.member))

@@ -160,7 +160,7 @@ def test_who_holds_a_budget_and_how_it_is_awarded_do_not_change_unseen(cast, new
     budget, chair = give_money(cast).budget, cast.of_cluster.chair
     budget.has_votes, budget.holder = False, cast.brook_lane
 
-    funding.change(budget, by=cast.organiser)
+    funding.change(budget, seen=1, by=cast.organiser)
 
     said = f"{cast.brook_lane} holds the money and the panel doesn’t vote"
     assert HistoryLine.objects.latest("pk").text.endswith(said)

@@ -84,12 +84,12 @@ def test_the_list_of_what_one_owes_warns_of_a_closed_school(cast, now, sign_in):
 def test_an_invitation_to_a_panel_must_be_sent_again_once_its_sender_has_left(cast):
     budget, seat = give_money(cast).budget, [cast.third.posts.get()]
     office = factories.post(factories.person(), cast.cluster)
-    panel.choose(budget, seat, reserve=seat, by=office.user)
+    panel.choose(budget, seat, reserve=seat, seen=budget.version, by=office.user)
     people.end(office, by=cast.officer)
 
     with pytest.raises(ValidationError, match="no longer chooses"):
         panel.accept(budget.panel.get())
-    panel.choose(budget, seat, by=cast.organiser)
+    panel.choose(budget, seat, seen=budget.version, by=cast.organiser)
     panel.accept(budget.panel.get())
 
     assert budget.panel.get().accepted_at

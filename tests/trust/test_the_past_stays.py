@@ -76,7 +76,12 @@ def test_the_votes_of_an_award_stay_when_the_panel_changes(cast, sign_in):
     panel.vote(request, person=cast.third, is_for=False, score=1, by=cast.third)
     panel.decide(request, outcome="no", reason="Not this year", by=cast.organiser)
 
-    panel.choose(money.budget, [cast.organiser.posts.get(job="head"), cast.sbm.posts.get()], by=cast.organiser)
+    panel.choose(
+        money.budget,
+        [cast.organiser.posts.get(job="head"), cast.sbm.posts.get()],
+        seen=money.budget.version,
+        by=cast.organiser,
+    )
     panel.accept(money.budget.panel.get(person=cast.sbm))
 
     said = words(sign_in(cast.organiser).get(request.get_absolute_url()))

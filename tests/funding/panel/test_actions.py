@@ -1,6 +1,7 @@
 """Who decides, and how much there is to award."""
 
 from decimal import Decimal
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -17,7 +18,7 @@ from funding.requests.actions import send_back
 from ledger.funds.actions import enter
 from outbox.models import Email
 from tests import factories
-from tests.pages import hidden, text
+from tests.pages import hidden, submit, text
 from tests.together import overlapping
 
 
@@ -25,12 +26,12 @@ def test_nobody_puts_themselves_on_a_panel_and_others_are_asked_first(money, cas
     own, other = cast.organiser.posts.get(school=cast.brook_lane), cast.member.posts.get()
 
     with pytest.raises(ValidationError, match="Only the chair or another organiser"):
-        actions.choose(money.budget, [own, other], by=cast.organiser)
+        actions.choose(money.budget, [own, other], seen=1, by=cast.organiser)
     on_panel = money.sits(cast.organiser, cast.brook_lane)
     with pytest.raises(ValidationError, match="let you award from the reserve"):
-        actions.choose(money.budget, [own, other], reserve=[own], by=cast.organiser)
+        actions.choose(money.budget, [own, other], reserve=[own], seen=1, by=cast.organiser)
     on_panel.delete()
-    actions.choose(money.budget, [other], reserve=[other], by=cast.organiser)
+    actions.choose(money.budget, [other], reserve=[other], seen=1, by=cast.organiser)
 
     member = money.budget.panel.get()
     assert (member.person, member.accepted_at, member.awards_reserve) == (cast.member, None, True)
@@ -191,9 +192,9 @@ def test_only_the_school_that_asked_reads_that_it_can_disagree(cast, money, emai
 
 def test_someone_taken_off_the_panel_before_they_answer_is_told_and_not_invited(cast, money, emails_to, news_to):
     third, member = cast.third.posts.get(), cast.member.posts.get()
-    choose(money.budget, [third, member], by=cast.organiser)
+    choose(money.budget, [third, member], seen=money.budget.version, by=cast.organiser)
 
-    choose(money.budget, [member], by=cast.organiser)
+    choose(money.budget, [member], seen=money.budget.version, by=cast.organiser)
 
     assert emails_to(cast.third)[-1].state != Email.State.QUEUED
     assert "invitation to the panel was withdrawn" in news_to(cast.third)[-1]
@@ -244,7 +245,7 @@ def test_a_refused_cut_keeps_the_balance_from_those_who_may_not_see_the_fund(mon
     assert sign_in(cast.officer).get(money.budget.fund.get_absolute_url()).status_code == 404
 
     with pytest.raises(ValidationError, match=r"^[^£]*enough[^£]*$"):
-        change(money.budget, by=cast.officer)
+        change(money.budget, seen=1, by=cast.officer)
 
 
 def test_a_request_is_decided_once_and_gets_no_more_than_it_asks(money, cast):
@@ -279,7 +280,18 @@ def test_whoever_leaves_while_the_panel_is_being_saved_stays_off_it(money, cast)
 
     overlapping(
         lambda: actions.decline(member, by=cast.member),
-        lambda: choose(money.budget, [cast.member.posts.get()], by=cast.organiser),
+        lambda: choose(money.budget, [cast.member.posts.get()], seen=money.budget.version, by=cast.organiser),
     )
 
     assert not money.budget.panel.accepted().exists()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_panel_saved_at_the_same_moment_does_not_let_someone_award_from_the_reserve_again(money, cast, sign_in):
+    money.sits(cast.member, awards_reserve=True)
+    save = partial(submit, sign_in(cast.organiser), "funding:choose_panel", money.budget.pk)
+
+    _, refused = overlapping(partial(save, reserve=[]), save)
+
+    assert not money.budget.panel.get().awards_reserve
+    assert "Someone else saved this at the same moment" in text(refused)

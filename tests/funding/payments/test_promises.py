@@ -50,7 +50,7 @@ def test_a_smaller_budget_does_not_take_it_out(money, fund, cast):
     money.budget.amount_pence -= 1
 
     with pytest.raises(ValidationError, match=r"SEND money has £0\.00 left"):
-        budgets.change(money.budget, by=cast.organiser)
+        budgets.change(money.budget, seen=1, by=cast.organiser)
 
 
 def test_what_is_due_is_paid_even_if_the_fund_is_short_of_a_later_part(money, fund, cast):
