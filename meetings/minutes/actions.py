@@ -10,7 +10,7 @@ from clusters import history, members
 from clusters.models import Group
 from clusters.permissions.people import people_with
 from clusters.permissions.table import GROUP_ROLES
-from common import dates
+from common import dates, editing
 from documents import actions as documents
 from documents import uploads
 from documents.models import Document
@@ -126,13 +126,14 @@ def take_over(meeting, notes, found, *, by):
 
 
 @transaction.atomic
-def write_confidential_part(part, *, title, text, readers, before="", by):
+def write_confidential_part(part, *, title, text, readers, before="", seen=(), by):
     """Keep what only its `readers` and `by` may know. `before` is the text that `by` was shown: what others have
     written in the meantime stays. Nobody is told, and no history says so.
 
-    Raises ValidationError once the minutes are agreed.
+    Raises ValidationError once the minutes are agreed, and editing.Overtaken if its readers are no longer those `seen`.
     """
     lock_minutes(part.meeting, by=by)
+    _check_readers(part, seen, by=by)
     stored = ConfidentialPart.objects.filter(pk=part.pk).first()
     part.title, part.text = title, merge(before, stored.text if stored else "", text)
     part.changed_by, part.changed_at = by, timezone.now()
@@ -143,10 +144,18 @@ def write_confidential_part(part, *, title, text, readers, before="", by):
 
 
 @transaction.atomic
-def set_readers(part, *, readers, by):
-    """Choose who else reads `part`, also once the minutes are agreed."""
+def set_readers(part, *, readers, seen, by):
+    """Choose who else reads `part`, also once the minutes are agreed. Raises editing.Overtaken if its readers are no
+    longer those `seen`."""
     Meeting.objects.locked(part.meeting)
+    _check_readers(part, seen, by=by)
     part.readers.set({*readers, by})
+
+
+def _check_readers(part, seen, *, by):
+    """A part has no version to claim, because the database refuses changes to its row once the minutes are agreed."""
+    if part.pk and set(part.readers.all()) != {*seen, by}:
+        raise editing.Overtaken(ConfidentialPart.objects.get(pk=part.pk))
 
 
 def possible_readers(part, *, by):

@@ -300,7 +300,7 @@ def _confidential_part(request, part):
 
     def act(form):
         save = actions.set_readers if only_readers else actions.write_confidential_part
-        save(part, **form.cleaned_data, by=request.user)
+        save(part, **form.cleaned_data, seen=form.seen, by=request.user)
         return redirect("meetings:minutes", part.meeting_id)
 
     return form_page(

@@ -15,6 +15,7 @@ from meetings.models import CalendarAddress, ConfidentialPart, Minutes
 from outbox.models import Email, News
 from tests.pages import press, text
 from tests.pages import send as fill_in
+from tests.together import overlapping
 
 SECRET = "Complaint about Mr Grey"
 
@@ -117,10 +118,24 @@ def test_readers_that_a_colleague_chose_are_kept(cast, sign_in, minutes):
     part = write_confidential_part(empty, title="Complaint", text="Heard.", readers=[clerk, cast.organiser], by=chair)
     client = sign_in(chair)
     opened = client.get(reverse("meetings:confidential_part", args=[part.pk]))
-    set_readers(part, readers=[chair], by=clerk)
+    set_readers(part, readers=[chair], seen=part.readers.all(), by=clerk)
 
     press(client, opened, title="A complaint")
 
     part.refresh_from_db()
     assert (part.title, set(part.readers.all())) == ("A complaint", {chair, clerk})
     assert part.text == "Heard."
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("is_agreed", [True, False])
+def test_a_reader_who_is_removed_at_the_same_moment_stays_removed(cast, sign_in, part, is_agreed):
+    Minutes.objects.update(agreed_at=timezone.now() if is_agreed else None)
+    client = sign_in(cast.of_cluster.chair)
+    opened = client.get(reverse("meetings:confidential_part", args=[part.pk]))
+
+    _, refused = overlapping(lambda: press(client, opened, readers=[]), lambda: press(client, opened))
+
+    assert cast.member not in part.readers.all()
+    assert "Saved." in text(press(client, refused))
+    assert cast.member not in part.readers.all()
