@@ -5,7 +5,7 @@ from datetime import date
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import F, Q
 from django.utils import timezone
 from django.utils.text import slugify
 
@@ -99,7 +99,7 @@ def _news_for_members(group, before):
 def use(group, features, *, by):
     """Let `features` be what `group` uses, and nothing else. What it has on record stays."""
     Group.objects.lock_open(group)
-    Group.objects.filter(pk=group.pk).update(features=features)
+    Group.objects.filter(pk=group.pk).update(features=features, version=F("version") + 1)
     names = ", ".join(features) or "nothing"
     history.record(f"chose what the group uses: {names}", by=by, group=group, about=group)
 

@@ -276,7 +276,8 @@ def _move(part, authority):
     waiting = Transfer.objects.undecided().filter(school__in=members_)
     waiting.filter(to_authority=part.authority).delete()
     waiting.update(from_authority=part.authority)
-    Group.objects.filter(pk__in=[group.pk for group in part.its_groups]).update(authority=part.authority)
+    groups = Group.objects.filter(pk__in=[group.pk for group in part.its_groups])
+    groups.update(authority=part.authority, version=F("version") + 1)
     moving = School.objects.filter(pk__in=[member.pk for member in members_])
     # Each council numbers its own schools. The next register file brings a new number.
     taken = part.authority.schools.values("establishment_number")

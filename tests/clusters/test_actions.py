@@ -140,6 +140,13 @@ def test_opening_again_brings_its_people_back_and_tells_them(cast, closed, told)
         actions.reopen(cast.cluster, by=cast.officer)
 
 
+def test_an_edit_begun_before_does_not_undo_what_the_group_uses(cast):
+    actions.use(Group.objects.get(pk=cast.cluster.pk), [Group.Feature.FUNDING], by=cast.organiser)
+
+    with pytest.raises(editing.Overtaken):
+        actions.change(cast.cluster, seen=1, by=cast.organiser)
+
+
 def test_an_edit_begun_before_does_not_open_it_by_accident(cast, closed):
     cast.cluster.purpose = "To meet"
 

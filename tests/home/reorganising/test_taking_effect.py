@@ -8,11 +8,13 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from clusters.actions import change
 from clusters.models import Group, HistoryLine, ImportRun, LocalAuthority, Post, Reorganisation, School, Transfer
 from clusters.permissions.table import Job
 from clusters.register import actions as register
 from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
+from common.editing import Overtaken
 from config.tasks import reorganise
 from meetings.models import Term
 from meetings.tasks import invite_newcomers
@@ -269,3 +271,11 @@ def test_only_the_register_files_of_the_council_that_ends_move(cast, tomorrow):
     midnight()
 
     assert dict(ImportRun.objects.values_list("file_name", "authority__code")) == {"Ashworth": "802", "Third": "803"}
+
+
+def test_an_edit_begun_before_does_not_move_a_group_back(cast, tomorrow):
+    merge(cast, tomorrow)
+    midnight()
+
+    with pytest.raises(Overtaken):
+        change(cast.cluster, seen=1, by=cast.organiser)
