@@ -77,6 +77,7 @@ def send(booking, news, *, weeks=(), before="", by):
         day=dates.in_london(booking.starts_at).date(),
         booking=booking,
         weeks=weeks,
+        later_weeks_stay=booking.is_off and not weeks and Booking.objects.later_weeks(booking).exists(),
         before=before,
         kind=without_room and without_room._meta.verbose_name,
         another=_elsewhere(booking) if _is_out_of_reach(booking) else booking.resource.get_absolute_url(),

@@ -157,7 +157,7 @@ def booking(request, booking):
     """One booking: when, for whom, what it costs, whether it's approved."""
     context = {
         "booking": booking,
-        "rows": _rows(booking, actions.times_of(booking)[1:]),
+        "later_weeks": Booking.objects.later_weeks(booking),
         "answers_for": booking.answers_for(request.user),
         "delivery": booking.booked_by == request.user and Email.objects.about(booking).delivery(),
     }

@@ -243,3 +243,16 @@ def test_a_request_that_is_held_up_goes_only_while_a_week_is_undecided(cast, swi
 
     assert due(cast.lender) == ["Booked", "Cancelled", "Approved"]
     assert due(cast.sbm) == ["Cancelled", "Approved"]
+
+
+def test_a_cancelled_week_leads_to_the_later_ones_and_says_that_they_stay(cast, swimming, sign_in, emails_to):
+    client, stay = sign_in(cast.sbm), "The later weeks aren’t affected."
+    second, third = Booking.objects.later_weeks(swimming)
+
+    shown = text(send(client, page("cancel", swimming), reason="Ill"))
+
+    assert stay in shown
+    assert f'<a href="{third.get_absolute_url()}">{third.when}</a> (waiting for approval)' in shown
+    assert stay in emails_to(cast.lender)[-1].text
+    assert stay not in text(send(client, page("cancel", second), reason="No pool", later_too="on"))
+    assert stay not in emails_to(cast.lender)[-1].text
