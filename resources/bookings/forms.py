@@ -101,7 +101,9 @@ class BookingForm(SlotForm):
         if self.is_outside and not self.errors:
             self.add_error("start", f"You chose {whole.hours} above. Enter times within that, or choose others")
         first, last = cleaned.get("date"), cleaned.get("until")
-        if first and last and not first < last < first + (weekly.MOST + 1) * weekly.WEEK:
+        if first and last and last <= first:
+            self.add_error("until", "The last day must be after the first")
+        elif first and last and last >= first + (weekly.MOST + 1) * weekly.WEEK:
             self.add_error("until", "The last day must be within a year of the first")
         return cleaned
 

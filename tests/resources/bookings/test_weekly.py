@@ -52,13 +52,13 @@ def test_exceptions_are_shown_before_anything_is_booked(cast, minibus, draft, si
     assert Booking.objects.filter(purpose="Trip").count() == 3
 
 
-@pytest.mark.parametrize("until", ["13 1 2027", "12 2 2028"])
-def test_a_last_day_with_the_wrong_year_is_pointed_out(cast, minibus, sign_in, until):
+@pytest.mark.parametrize(("until", "must_be"), [("13 1 2027", "after"), ("12 2 2028", "within a year of")])
+def test_a_last_day_with_the_wrong_year_is_pointed_out(cast, minibus, sign_in, until, must_be):
     typed = {"date": "2027-01-14"} | boxes("until", until) | {"start": "10am", "end": "midday"}
 
     answer = send(sign_in(cast.sbm), minibus.get_absolute_url(), **typed, purpose="Trip")
 
-    assert "The last day must be within a year of the first" in text(answer)
+    assert f"The last day must be {must_be} the first" in text(answer)
 
 
 def test_the_owner_decides_once_for_all_weeks(cast, swimming, emails_to):
