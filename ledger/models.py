@@ -307,12 +307,14 @@ class SharedInvoice(models.Model):
 
     @property
     def how_it_is_split(self):
-        """ "By places booked. Places booked on IOSH, 2 November 2026"."""
+        """ "By places booked on IOSH, 2 November 2026", or "By exact amounts. What both schools agreed"."""
         if self.split == self.Split.EQUAL:
             return self.get_split_display()
         day = dates.short_day(self.weights_on) if self.weights_on else ""
-        source = ", ".join(filter(None, [self.weights_source[:1].upper() + self.weights_source[1:], day]))
-        return ". ".join(filter(None, [self.get_split_display(), source]))
+        split, source = self.get_split_display(), ", ".join(filter(None, [self.weights_source, day]))
+        if source.startswith(split.removeprefix("By ").removeprefix("use: ")):
+            return f"By {source}"
+        return ". ".join(filter(None, [split, source[:1].upper() + source[1:]]))
 
     @property
     def reason_for_the_correction(self):

@@ -27,7 +27,7 @@ def test_each_school_is_asked_about_its_own_share_alone(seven, emails_to):
     assert "Invoice date: Thursday 14 January 2027" in email.text
     assert "Supplier: Safety First" in email.text
     assert "Total: £1,250.00 plus £250.00 VAT" in email.text
-    assert "How it is split: By places booked. Places booked, 2 November 2026" in email.text
+    assert "How it is split: By places booked, 2 November 2026" in email.text
     assert "School 102’s share: £178.58 plus £35.72 VAT" in email.text
     assert "That’s 2 of 14, by places booked" in email.text
     assert "Pay £178.58 to School 101 by journal." in email.text
@@ -248,3 +248,16 @@ def test_answers_to_automatic_recharges_do_not_go_to_someone_who_may_have_left(s
     invoice = seven.invoice(split="exact", net_pence=1000, vat_pence=0)
     actions.issue_agreed(invoice, parts={b: (1000, 0)}, payers={a: (1000, 0)}, agreed_by={b: seven.heads[1]}, by=gone)
     assert emails_to(seven.heads[1])[-1].reply_to == ""
+
+
+@pytest.mark.parametrize(
+    ("split", "source", "said"),
+    [
+        ("pupils", "pupils on roll in the school register", "By pupils on roll in the school register"),
+        ("use", "hours, days or miles used", "By hours, days or miles used"),
+        ("exact", "what both schools agreed", "By exact amounts. What both schools agreed"),
+        ("places", "", "By places booked"),
+    ],
+)
+def test_how_it_is_split_is_said_once(split, source, said):
+    assert SharedInvoice(split=split, weights_source=source).how_it_is_split == said
