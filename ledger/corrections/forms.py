@@ -55,6 +55,10 @@ class CorrectionForm(SharesForm, forms.Form):
 
     def clean(self):
         cleaned = super().clean()
+        for row in self.rows:
+            is_left_out = not (row.now.takes_part or cleaned.get(row.takes_part.name))
+            if is_left_out and cleaned.get(row.figure.name) and row.figure.name in self.changed_data:
+                self.add_error(row.figure.name, f"Tick {row.school}, or remove its figure")
         self.parts = self.chosen_parts()
         if self.chosen_split == Split.EXACT:
             self.parts = {school: self.sign * (net or 0) for school, net in self.parts.items()}

@@ -90,7 +90,7 @@ def test_what_is_refused_keeps_all_that_was_typed(seven, sign_in, invoice, typed
     typed |= {"figure_school_103": "5"}
 
     refused = client.post(page("correct", invoice), {**typed, "figure_school_101": "many", "reason": ""})
-    del typed["takes_school_108"]
+    del typed["takes_school_108"], typed["figure_school_108"]
     unchanged = client.post(page("correct", invoice), {**typed, "figure_school_103": "2"})
 
     assert 'name="figure_school_103" value="5"' in text(refused)
@@ -147,3 +147,11 @@ def test_queries_of_correcting(seven, sign_in, late, schools):
     invoice = seven.issued(parts=dict.fromkeys(seven.schools[:schools], 1))
 
     assert queries(sign_in(seven.organiser), page("correct", invoice)) == 9
+
+
+def test_a_figure_for_a_school_that_is_not_ticked_is_pointed_out(seven, sign_in, invoice, typed):
+    del typed["takes_school_108"]
+
+    refused = sign_in(seven.organiser).post(page("correct", invoice), typed | {"net": "1,400"})
+
+    assert "Tick School 108, or remove its figure" in text(refused)
