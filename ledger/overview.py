@@ -126,6 +126,8 @@ class Overview:
             return recharge.status, STATES.get(recharge.status, "none")
         if not share.needs_agreement:
             paid = any(line.school_id == share.school_id for line in self.paid)
+            if self.invoice.corrects_id and not paid:
+                return "No need to agree", "none"
             return ("Paid the supplier", "yes") if paid else ("Nothing to pay", "none")
         if share.answer and share.answer.is_agreed:
             return "Agreed", "yes"

@@ -155,3 +155,10 @@ def test_a_figure_for_a_school_that_is_not_ticked_is_pointed_out(seven, sign_in,
     refused = sign_in(seven.organiser).post(page("correct", invoice), typed | {"net": "1,400"})
 
     assert "Tick School 108, or remove its figure" in text(refused)
+
+
+def test_a_share_that_falls_is_not_called_nothing_to_pay(seven, sign_in, invoice, late):
+    parts = dict.fromkeys([*seven.schools, late], 2)
+    change = correct(invoice, totals=(125_000, 25_000), parts=parts, reason="One more", by=seven.organiser)
+
+    assert "No need to agree" in row_of(sign_in(seven.organiser).get(change.get_absolute_url()), "School 102")
