@@ -27,6 +27,10 @@ def add(form):
     ADDED.append(form.cleaned_data)
 
 
+def refuse(form):
+    raise ValidationError("It has to stay.")
+
+
 def check(form):
     return {"rows": [("Topic", form.cleaned_data["title"])], "happens": ["Everyone gets an email"], "button": "Add it"}
 
@@ -55,5 +59,6 @@ urlpatterns = [
     path("checked/", new_topic, {"check": check}),
     path("closed/", new_topic, {"refusal": "The agenda is closed."}),
     path("either/", new_topic, {"instead": ("Leave it out", lambda form: ADDED.append("nothing"), "It’s left out.")}),
+    path("stays/", new_topic, {"instead": ("Leave it out", refuse, "")}),
     path("", include(portal)),
 ]
