@@ -83,6 +83,8 @@ def to_confirm(request):
         press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
         # What was left unticked stays so, or one more press would confirm it.
         return redirect(reverse("ledger:to_confirm", query={"left": "yes"} if len(chosen) < len(payments) else None))
+    if invoice := request.GET.get("invoice"):
+        payments = [payment for payment in payments if str(payment.recharge.invoice_id) == invoice]
     context = {"payments": payments, "are_ticked": "left" not in request.GET}
     return render(request, "ledger/payments/to_confirm.html", context)
 

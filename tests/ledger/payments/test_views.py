@@ -1,5 +1,7 @@
 """The pages on which a payment is recorded, confirmed and undone."""
 
+import re
+
 import pytest
 from django.urls import reverse
 
@@ -146,3 +148,15 @@ def test_a_payment_that_was_unticked_stays_unticked(seven, sign_in):
     assert f'id="p{missing.pk}">' in text(shown)
     assert page("undo_payment", missing) in text(shown)
     assert "Why" in words(payee.get(page("undo_payment", missing)))
+
+
+def test_the_button_on_an_invoice_offers_only_its_own_payments(seven, sign_in):
+    client, invoices = sign_in(seven.heads[0]), [seven.issued(), seven.issued()]
+    for invoice, reference in zip(invoices, ["JNL 1", "JNL 2"], strict=True):
+        record(invoice.recharges.get(debtor_school=seven.schools[1]), reference=reference, by=seven.heads[1])
+    (address,) = re.findall(r'href="([^"]+)">Confirm 1 payment', text(client.get(invoices[0].get_absolute_url())))
+
+    shown = client.get(address)
+
+    assert re.findall(r"JNL \d", words(shown)) == ["JNL 1"]
+    assert "These aren’t confirmed." in words(press(client, shown))
