@@ -1,6 +1,6 @@
 """One shared invoice as someone sees it: its status, each school's share, and what they may answer."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.utils.functional import cached_property
 
@@ -15,7 +15,7 @@ from common.wording import listed
 from ledger.corrections.actions import shares_now
 from ledger.models import Recharge, Share
 from ledger.parties import manages_money, paid_supplier, speaks_for, works_at
-from ledger.payments.actions import asked_to_confirm
+from ledger.payments.actions import asked_to_confirm_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.asking import who_pays_more_than_asked
 from ledger.shares.models import with_silence
@@ -102,6 +102,12 @@ class Overview:
         return self._sign * (self.invoice.net_pence + sum(each.net_pence for each in self._issued_corrections))
 
     @property
+    def facts(self):
+        """Those of the invoice, whose total doesn't include its corrections."""
+        total = "Original total" if any(each.total for each in self._issued_corrections) else "Total"
+        return [replace(fact, label=total) if fact.name == "total" else fact for fact in self.invoice.facts()]
+
+    @property
     def _sign(self):
         return -1 if self.invoice.is_payout else 1
 
@@ -158,10 +164,14 @@ class Overview:
 
     @property
     def to_confirm(self):
-        """How many payments of it the person is asked to confirm."""
-        if not any(recharge.to_confirm_pence for recharge in self.recharges):
-            return 0
-        return sum(payment.recharge.invoice_id == self.invoice.pk for payment in asked_to_confirm(self.user))
+        """The payments of it and of its corrections that the person is asked to confirm."""
+        return asked_to_confirm_for([*self.recharges, *self.unpaid], self.user)
+
+    @property
+    def to_pay(self):
+        """The recharges and refunds that the person's own schools have to pay by a day."""
+        owed = (each for each in [*self.unpaid, *self.refunds] if each.unrecorded_pence and each.due_on)
+        return [each for each in owed if speaks_for(each.payer, self.user)]
 
     @property
     def who_issues(self):

@@ -116,7 +116,6 @@ def detail(request, invoice):
     context = {
         "invoice": invoice,
         "overview": overview,
-        "facts": invoice.facts(),
         "files": invoice.files.all(),
         "changes": [change for change in changes if request.user.has_perm(Permission.INVOICE_VIEW, change)],
     }

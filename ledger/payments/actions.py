@@ -195,6 +195,12 @@ def asked_to_confirm(user):
     return [payment for payment in payments if _is_asked(user, payment, holders)]
 
 
+def asked_to_confirm_for(recharges, user):
+    """Those of `asked_to_confirm` that pay one of `recharges`."""
+    waiting = {recharge.pk for recharge in recharges if recharge.to_confirm_pence}
+    return [payment for payment in asked_to_confirm(user) if payment.recharge_id in waiting] if waiting else []
+
+
 def side_to_confirm(payment, holders):
     """The party whose people are asked to confirm `payment`: whoever is paid, or if only they could say so, and one of
     them recorded it already, whoever pays. `holders` are the head teachers and business managers of each payee."""

@@ -83,9 +83,9 @@ def to_confirm(request):
         press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
         # What was left unticked stays so, or one more press would confirm it.
         return redirect(reverse("ledger:to_confirm", query={"left": "yes"} if len(chosen) < len(payments) else None))
-    if invoice := request.GET.get("invoice"):
-        payments = [payment for payment in payments if str(payment.recharge.invoice_id) == invoice]
-    context = {"payments": payments, "are_ticked": "left" not in request.GET}
+    named = [payment for payment in payments if str(payment.pk) in request.GET.get("only", "").split(",")]
+    is_the_rest = "left" in request.GET or ("only" in request.GET and not named)
+    context = {"payments": named or payments, "are_ticked": not is_the_rest}
     return render(request, "ledger/payments/to_confirm.html", context)
 
 

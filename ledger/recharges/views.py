@@ -171,6 +171,7 @@ def recharge(request, recharge):
     context = {
         "recharge": recharge,
         "payments": rows,
+        "to_confirm": payments.asked_to_confirm_for([recharge], request.user),
         "included": recharge.includes.for_listing(),
         "schools": _whose_books(recharge, request.user),
     }

@@ -321,3 +321,32 @@ def test_a_correction_does_not_look_ready_if_schools_must_be_asked_again(seven, 
     assert "withdraw this correction, then make it again" in shown
     assert "Issue the recharges" not in shown
     assert queries(client, page) == 10
+
+
+def test_a_corrected_invoice_calls_its_total_the_original_one_and_leads_to_all_payments(seven, sign_in):
+    invoice, payer = for_one_school(seven, 100_00), sign_in(seven.heads[1])
+    assert "Total £100.00" in words(payer.get(invoice.get_absolute_url()))
+    more = corrected(seven, invoice, 130_00).recharges.get()
+
+    shown = words(payer.get(invoice.get_absolute_url()))
+
+    assert "Original total £100.00" in shown
+    assert "See how to pay £100.00" in shown
+    assert "See how to pay £30.00" in shown
+    record(more, reference="JNL 1", by=seven.heads[1])
+    assert "Confirm 1 payment" in words(sign_in(seven.heads[0]).get(invoice.get_absolute_url()))
+
+
+def test_a_small_amount_that_waits_is_not_to_be_paid_yet(seven, sign_in):
+    small_amounts_wait(seven)
+
+    assert "See how to pay" not in words(sign_in(seven.heads[1]).get(for_one_school(seven, 3_00).get_absolute_url()))
+
+
+def test_a_lower_share_is_not_said_with_plus_and_minus(seven, emails_to):
+    parts = {seven.schools[1]: 1}
+    invoice = seven.issued(net_pence=100_00, vat_pence=20_00, parts=parts)
+
+    seven.issued(correct(invoice, totals=(50_00, 10_00), parts=parts, reason="Misprint", by=seven.organiser))
+
+    assert f"changes by {pounds(-50_00)} and {pounds(-10_00)} VAT" in emails_to(seven.heads[1])[-1].text

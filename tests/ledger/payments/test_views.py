@@ -72,7 +72,7 @@ def test_queries_of_a_payment(seven, sign_in, recharges):
     recharge, client = invoice.recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
 
     pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[recharge])]
-    assert [queries(client, url) for url in pages] == [5, 3, 4]
+    assert [queries(client, url) for url in pages] == [7, 3, 4]
     assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 4
 
 
@@ -150,13 +150,31 @@ def test_a_payment_that_was_unticked_stays_unticked(seven, sign_in):
     assert "Why" in words(payee.get(page("undo_payment", missing)))
 
 
-def test_the_button_on_an_invoice_offers_only_its_own_payments(seven, sign_in):
+@pytest.mark.parametrize("name", ["detail", "recharge"])
+def test_the_button_on_an_invoice_or_a_recharge_offers_only_its_own_payments(seven, sign_in, name):
     client, invoices = sign_in(seven.heads[0]), [seven.issued(), seven.issued()]
     for invoice, reference in zip(invoices, ["JNL 1", "JNL 2"], strict=True):
         record(invoice.recharges.get(debtor_school=seven.schools[1]), reference=reference, by=seven.heads[1])
-    (address,) = re.findall(r'href="([^"]+)">Confirm 1 payment', text(client.get(invoices[0].get_absolute_url())))
+    start = page(name, invoices[0] if name == "detail" else invoices[0].recharges.get(debtor_school=seven.schools[1]))
+    (address,) = re.findall(r'href="([^"]+)">Confirm 1 payment', text(client.get(start)))
 
     shown = client.get(address)
 
     assert re.findall(r"JNL \d", words(shown)) == ["JNL 1"]
+    assert "Confirm 1 payment" not in words(sign_in(seven.heads[1]).get(start))
+    assert queries(client, start) <= 12
     assert "These aren’t confirmed." in words(press(client, shown))
+    assert "These aren’t confirmed." in words(client.get(address))  # after Back, the other one isn't ticked
+
+
+def test_an_invoice_leads_a_school_to_what_it_has_still_to_pay(seven, sign_in):
+    invoice, payer = seven.issued(), sign_in(seven.heads[1])
+    recharge = invoice.recharges.get(debtor_school=seven.schools[1])
+    record(recharge, pence=100_00, reference="JNL 1", by=seven.heads[1])
+
+    shown = text(payer.get(page("detail", invoice)))
+
+    assert re.findall(r'href="([^"]+)">See how to pay (£[\d.]+)', shown) == [(page("recharge", recharge), "£78.58")]
+    assert "See how to pay" not in words(sign_in(seven.heads[0]).get(page("detail", invoice)))
+    record(recharge, pence=78_58, reference="JNL 2", by=seven.heads[1])
+    assert "See how to pay" not in words(payer.get(page("detail", invoice)))
