@@ -241,6 +241,15 @@ def test_the_address_changes_once_the_new_one_is_confirmed(client, head, typed):
     assert sign_in_by_password(Client(), "new@mossbank.example").url == "/"
 
 
+def test_cancelling_a_new_address_after_a_while_does_not_ask_who_it_is(client, head):
+    sign_in_by_password(client)
+    page = client.post("/account/email/", {"email": "new@mossbank.example", "action_add": ""}, follow=True)
+    cancel = re.search(r'href="([^"]+)">Cancel', page.content.decode())[1]
+
+    with time_machine.travel(timezone.now() + timedelta(minutes=6)):
+        assert head.email in text(client.get(cancel))
+
+
 def test_changing_the_address_asks_again_who_it_is_after_a_while(client, head):
     sign_in_by_password(client)
     session = client.session
