@@ -108,7 +108,8 @@ def _put_off(email, error):
     """Note why `email` wasn't sent, and when to try again, if at all."""
     wait, unconfirmed = TRY_AGAIN, email.unconfirmed_attempts
     if isinstance(error, SMTPServerDisconnected | ReadTimeout):  # smtplib reports a timeout as a disconnection
-        wait *= 2**unconfirmed
+        time_left = email.expires_at - timezone.now()
+        wait = max(TRY_AGAIN, min(TRY_AGAIN * 2**unconfirmed, time_left / 2))  # or it would expire while it waits
         unconfirmed += 1
     has_failed = _is_final(error) or email.attempts >= TRIES or unconfirmed >= UNCONFIRMED_TRIES
     if has_failed or email.attempts == 1:

@@ -167,6 +167,15 @@ def test_an_email_that_is_never_confirmed_is_tried_less_and_less_often_for_two_d
     assert seconds_after_a_try() == 40
 
 
+def test_an_unconfirmed_email_is_tried_again_before_it_is_too_late(send, mail_server):
+    email = send("hangs-up-at-rcpt@schools.example", expires_at=timezone.now() + timedelta(hours=10))
+    Email.objects.update(unconfirmed_attempts=10)
+
+    deliver()
+
+    assert timezone.now() + timedelta(hours=1) < Email.objects.get().next_try_at < email.expires_at
+
+
 def test_a_server_that_confirms_too_late_counts_as_not_confirming_but_a_refusal_does_not(send, mail_server, settings):
     settings.EMAIL_TIMEOUT = 1
     send("450@schools.example")
