@@ -1,4 +1,4 @@
-"""A web server for tests that begins to send a file and never finishes."""
+"""A web server for tests that begins to send a file and then stalls."""
 
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -7,7 +7,8 @@ from threading import Thread
 
 @contextmanager
 def running(meanwhile=lambda: None):
-    """The address of a server that sends half of any file, calls `meanwhile()` and hangs up."""
+    """The address of a server that sends half of any file, calls `meanwhile()` and hangs up. If that returns
+    True, it sends the rest first."""
 
     class Stalling(BaseHTTPRequestHandler):
         def do_HEAD(self):
@@ -18,7 +19,8 @@ def running(meanwhile=lambda: None):
         def do_GET(self):
             self.do_HEAD()
             self.wfile.write(b"Half")
-            meanwhile()
+            if meanwhile():
+                self.wfile.write(b"Rest")
 
         def log_message(self, *_):
             """Say nothing."""

@@ -10,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from common.bucket import Bucket
+from config.management.commands import backup
 from documents import actions
 from documents.models import Document
 from meetings.agenda import actions as agenda
@@ -146,3 +147,12 @@ def test_readyz_does_not_wait_long_for_a_silent_bucket(monkeypatch):
 
         assert "ReadTimeoutError" in Bucket(bucket_name="documents").trouble()
         assert time.monotonic() - began < 20
+
+
+def test_a_backup_fetches_a_file_again_that_broke_off(paper, monkeypatch, tmp_path):
+    finishes = iter([False, True])
+    with stalling_server.running(lambda: next(finishes)) as url:
+        monkeypatch.setattr(backup, "default_storage", bucket_at(url))
+        backup.copy_files(tmp_path / "backup", None)
+
+    assert (tmp_path / "backup" / paper.file.name).read_bytes() == b"HalfRest"

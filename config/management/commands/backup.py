@@ -2,17 +2,21 @@
 
 import os
 import shutil
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from django.core.files.storage import default_storage
 from django.core.management.base import BaseCommand
 
+from common.storage import FilesAwayError
 from config import notices
 from config.copies import DOCUMENTS, named_files, run_postgres
 
 NAME = "portal-%Y-%m-%dT%H%M%SZ"
 NAMES = "portal-????-??-??T??????Z"
+TRIES = 5
+"""For each file: one download that breaks off among thousands must not cost the whole backup."""
 
 
 class Command(BaseCommand):
@@ -72,9 +76,16 @@ def copy_files(target, earlier):
             os.link(earlier / name, file)
             continue
         try:
-            with default_storage.open(name) as source, file.open("wb") as copy:
+            with _fetch(name) as source, file.open("wb") as copy:
                 shutil.copyfileobj(source, copy)
         except FileNotFoundError:
             # A file of the school register is deleted once it has been brought in, which may be now.
             missing += [name] if is_document else []
     return missing
+
+
+def _fetch(name):
+    for _ in range(TRIES - 1):
+        with suppress(FilesAwayError):
+            return default_storage.open(name)
+    return default_storage.open(name)
