@@ -312,6 +312,7 @@ def share_with_governors(meeting, pdf, *, by):
     meeting = Meeting.objects.locked(meeting)
     upload = uploads.check(ContentFile(pdf, f"minutes-{dates.in_london(meeting.starts_at).date()}.pdf"))
     if document := shared_copy_of(meeting):
+        document = Document.objects.locked(document)
         documents.replace(document, upload, seen=document.versions.first().number, is_quiet=True, by=by)
         if document.reach == Document.Reach.MEMBERS:
             document.reach = Document.Reach.GOVERNORS

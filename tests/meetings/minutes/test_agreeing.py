@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import HistoryLine
+from documents import actions as documents
 from meetings import actions as meetings
 from meetings.attendance.actions import record
 from meetings.decisions import actions as decisions
@@ -18,6 +19,7 @@ from meetings.minutes.actions import (
     agree,
     decline_correction,
     send,
+    share_with_governors,
     suggest_correction,
     write,
     write_confidential_part,
@@ -25,8 +27,10 @@ from meetings.minutes.actions import (
 from meetings.minutes.models import Correction
 from meetings.models import ConfidentialPart, Minutes
 from tests import factories
+from tests.documents.files import PDF
 from tests.pages import press, queries, submit, text, words
 from tests.pages import send as fill_in
+from tests.together import overlapping
 
 
 @pytest.fixture
@@ -278,3 +282,19 @@ def test_minutes_that_changed_while_the_page_was_open_are_not_shared(cast, sign_
     assert not cast.cluster.documents.exists()
     press(client, asked_again)
     assert cast.cluster.documents.exists()
+
+
+@pytest.mark.django_db(transaction=True)
+def test_minutes_are_shared_again_while_their_copy_is_renamed(cast, minutes):
+    copy = share_with_governors(minutes.meeting, PDF, by=cast.organiser)
+    copy.reach = "members"
+    copy.save()
+    copy.title = "Autumn"
+
+    overlapping(
+        lambda: documents.change(copy, seen=1, by=cast.organiser),
+        lambda: share_with_governors(minutes.meeting, PDF, by=cast.organiser),
+    )
+
+    copy.refresh_from_db()
+    assert (copy.title, copy.reach, copy.versions.count()) == ("Autumn", "governors", 2)
