@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from s3transfer.exceptions import RetriesExceededError
 from storages.backends.s3 import S3Storage
 
-from common.storage import NO_ROOM, FilesAwayError
+from common.storage import NO_ROOM, FileRefusedError, FilesAwayError
 
 logger = logging.getLogger(__name__)
 
@@ -40,7 +40,9 @@ class Bucket(S3Storage):
         """The file. Raises FilesAwayError if the bucket doesn't answer."""
         try:
             return super().open(name, mode).open()  # the first only checks that it exists, the second fetches it
-        except (BotoCoreError, ClientError, RetriesExceededError) as fault:
+        except ClientError as fault:
+            raise FileRefusedError from fault
+        except (BotoCoreError, RetriesExceededError) as fault:
             raise FilesAwayError from fault
 
     def delete(self, name):

@@ -18,6 +18,10 @@ class FilesAwayError(Exception):
     """The server that has the files doesn't answer."""
 
 
+class FileRefusedError(FilesAwayError):
+    """It answers with an error, which may be about this file alone."""
+
+
 class Folder(FileSystemStorage):
     """MEDIA_ROOT, on this machine's disk or a shared one."""
 

@@ -6,13 +6,13 @@ from threading import Thread
 
 
 @contextmanager
-def running(meanwhile=lambda: None):
+def running(meanwhile=lambda: None, *, refuses=()):
     """The address of a server that sends half of any file, calls `meanwhile()` and hangs up. If that returns
-    True, it sends the rest first."""
+    True, it sends the rest first. It answers 403 for the paths that it `refuses`."""
 
     class Stalling(BaseHTTPRequestHandler):
         def do_HEAD(self):
-            self.send_response(200)
+            self.send_response(403 if self.path in refuses else 200)
             self.send_header("Content-Length", "8")
             self.end_headers()
 

@@ -11,7 +11,7 @@ from pypdf import PdfReader, PdfWriter
 
 from common import pdf, separate
 from common.facts import facts
-from common.storage import FilesAwayError
+from common.storage import FileRefusedError, FilesAwayError
 
 logger = logging.getLogger(__name__)
 
@@ -40,6 +40,8 @@ def _contents(papers):
             size += paper.size
             try:
                 contents[paper] = paper.file.read()
+            except FileRefusedError:
+                logger.exception("The bucket refuses paper %s for a pack.", paper.pk)
             except FilesAwayError:  # waiting for each paper in turn would take minutes
                 logger.exception("Paper %s and those after it can't be fetched for a pack.", paper.pk)
                 break

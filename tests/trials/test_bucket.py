@@ -129,6 +129,16 @@ def test_a_pack_waits_for_the_bucket_only_once(paper, monkeypatch):
     assert len(waits) == 1
 
 
+def test_a_pack_goes_on_after_a_file_that_the_bucket_refuses(paper, monkeypatch):
+    factories.paper(paper.item, "second.pdf", PDF)
+    fetched = []
+    with stalling_server.running(lambda: fetched.append(1), refuses=[f"/documents/{paper.file.name}"]) as url:
+        monkeypatch.setattr(Paper.file.field, "storage", bucket_at(url))
+        pack_of(paper.item.meeting)
+
+    assert len(fetched) == 1
+
+
 def test_a_paper_is_removed_while_the_bucket_is_away(cast, paper, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(Paper.file.field, "storage", bucket_at("http://127.0.0.1:9"))
 
