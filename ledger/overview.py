@@ -170,7 +170,7 @@ class Overview:
     @property
     def to_pay(self):
         """The recharges and refunds that the person's own schools have to pay by a day."""
-        owed = (each for each in [*self.unpaid, *self.refunds] if each.unrecorded_pence and each.due_on)
+        owed = (each for each in {*self.unpaid, *self.refunds} if each.unrecorded_pence and each.due_on)
         return [each for each in owed if speaks_for(each.payer, self.user)]
 
     @property

@@ -331,9 +331,9 @@ def test_a_corrected_invoice_calls_its_total_the_original_one_and_leads_to_all_p
     shown = words(payer.get(invoice.get_absolute_url()))
 
     assert "Original total £100.00" in shown
-    assert "See how to pay £100.00" in shown
-    assert "See how to pay £30.00" in shown
+    assert "See what you owe" in shown
     record(more, reference="JNL 1", by=seven.heads[1])
+    assert "See how to pay £100.00" in words(payer.get(invoice.get_absolute_url()))
     assert "Confirm 1 payment" in words(sign_in(seven.heads[0]).get(invoice.get_absolute_url()))
 
 
