@@ -206,13 +206,29 @@ def _binding(contract):
 def leave_contract(request, member):
     """Take one's school out of a contract, after a page that says what it still owes."""
     school, contract = member.school, member.contract
+    if member.is_to_come and not member.ends_on:
+        return form_page(
+            request,
+            None,
+            lambda _: actions.leave(member, by=request.user),
+            title=f"Leave “{contract}”",
+            rows=[("Still owed for days not yet invoiced", pounds(actions.owed(member, None)))],
+            happens=[
+                f"{school} won’t start on {dates.day(member.starts_on)}",
+                "The group’s organisers will see this in their daily summary",
+            ],
+            button="Leave the contract",
+            stops=True,
+            done=f"{school} isn’t joining after all.",
+            back=contract,
+        )
 
     def check(form):
-        last_day = form.cleaned_data.get("last_day")
+        last_day = form.cleaned_data["last_day"]
         return {
             "title": "Check before you leave",
             "rows": [
-                ("Your school’s last day", dates.day(last_day) if last_day else "It won’t start"),
+                ("Your school’s last day", dates.day(last_day)),
                 ("Still owed for days not yet invoiced", pounds(actions.owed(member, last_day))),
             ],
             "happens": [
@@ -224,10 +240,10 @@ def leave_contract(request, member):
 
     return form_page(
         request,
-        None if member.is_to_come else LeaveForm(request.POST or None),
+        LeaveForm(request.POST or None),
         lambda form: actions.leave(member, **form.cleaned_data, by=request.user),
         title=f"Leave “{contract}”",
-        happens=[] if member.is_to_come else [LEAVING_EARLY.format(dates.day(contract.last_day))],
+        happens=[LEAVING_EARLY.format(dates.day(contract.last_day))],
         check=check,
         stops=True,
         refusal=f"{school} is already leaving on {dates.day(member.last_day)}." if member.ends_on else "",

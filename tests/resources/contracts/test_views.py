@@ -261,3 +261,14 @@ def test_the_check_page_lists_only_prices_that_will_be_lowered(cast, contract, j
 
     assert contract.members.get().together_pence == (60_000 if is_lowered else 65_000)
     assert ("instead of £650.00" in words(asked)) == is_lowered
+
+
+def test_a_school_leaves_before_its_first_day(cast, contract, join, sign_in):
+    client, member = sign_in(cast.sbm), join(contract, cast.moss_bank, cast.sbm)
+
+    asked = client.get(page("leave_contract", member))
+    press(client, asked)
+
+    assert not contract.members.exists()
+    assert "Moss Bank Primary School won’t start on Tuesday 1 December 2026" in text(asked)
+    assert "Still owed for days not yet invoiced £0.00" in words(asked)
