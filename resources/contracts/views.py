@@ -276,16 +276,17 @@ def stay_in_contract(request, member):
 @requires(Permission.CONTRACT_JOIN, on=Contract)
 def add_trained_user(request, contract):
     """Say who at one's school can help others with what the contract is for."""
-    schools = own_schools(request.user, contract.group)
+    schools, entry = own_schools(request.user, contract.group), TrainedUser(contract=contract)
+    asked = "Thank you. The person you asked will be listed once they agree."
     return form_page(
         request,
-        TrainedUserForm(request.POST or None, instance=TrainedUser(contract=contract), schools=schools),
+        TrainedUserForm(request.POST or None, instance=entry, schools=schools),
         lambda form: actions.ask_trained_user(form.instance, by=request.user) and None,
         title=f"Who can help others with {contract.title}?",
         lead=f"The schools of {contract.group} see their name, school and email address.",
         happens=["Someone else gets an email, and is listed once they agree", "They can stop at any time"],
         button="Add them",
-        done=lambda _: "Thank you. The person you asked will be listed once they agree.",
+        done=lambda _: "Thank you. You’re listed." if entry.agreed_at else asked,
         back=contract,
     )
 

@@ -110,3 +110,8 @@ def test_agreeing_does_not_bring_back_someone_whom_the_school_just_took_off(add,
 
     with pytest.raises(TrainedUser.DoesNotExist):
         actions.agree_to_help(entry, by=site_manager)
+
+
+def test_only_someone_else_is_said_to_be_asked(cast, add, site_manager):
+    assert "Thank you. You’re listed." in add(cast.lender)
+    assert "The person you asked will be listed" in add(site_manager)
