@@ -73,6 +73,7 @@ class NamesForm(SharedForm, forms.Form):
             for session in sessions
             if not session.has_begun and (session.room_left or session.pk in taken)
         }
+        self.has_several_dates = sum(not session.has_begun for session in sessions) > 1
         self._add_fields()
 
     def _add_fields(self):

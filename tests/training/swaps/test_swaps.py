@@ -253,3 +253,9 @@ def test_taking_back_a_swap_leaves_that_of_another_school(cast, days, ours, thei
     actions.end(swap, by=cast.sbm)
 
     assert Swap.objects.get(ended_at=None) == other
+
+
+def test_swapping_is_offered_when_the_other_day_is_full(cast, course, ours, theirs, sign_in):
+    course.sessions.update(capacity=1)
+
+    assert "Swap days" in text(sign_in(cast.sbm).get(course.get_absolute_url()))
