@@ -99,7 +99,7 @@ class NamesForm(SharedForm, forms.Form):
                 initial=place.who if place.typed_name else "",
             )
             # If a session was chosen and has gone since, the field stays to say so.
-            if len(self.sessions) > 1 or self.data.get(f"session_{key}"):
+            if (self.sessions and self.has_several_dates) or self.data.get(f"session_{key}"):
                 self.fields[f"session_{key}"] = forms.ChoiceField(
                     label=f"Session for place {number}",
                     choices=[(pk, _in_short(session)) for pk, session in self.sessions.items()],

@@ -378,3 +378,10 @@ def test_a_course_for_one_person_has_1_place(cast, opened, on, sign_in):
     course = opened(on(), minimum=1, maximum=1, places_per_school=1)
 
     assert "0 of 1 place taken" in words(sign_in(cast.sbm).get(course.get_absolute_url()))
+
+
+def test_the_form_shows_the_only_date_that_has_room(cast, opened, on, sign_in):
+    course = opened(on(14, capacity=1), on(21))
+    actions.reserve(course, cast.brook_lane, number=1, session=course.sessions.get(capacity=1), by=cast.organiser)
+
+    assert "Session for place 1 Thursday 21 January" in words(sign_in(cast.sbm).get(page("names", course)))
