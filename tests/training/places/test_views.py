@@ -385,3 +385,15 @@ def test_the_form_shows_the_only_date_that_has_room(cast, opened, on, sign_in):
     actions.reserve(course, cast.brook_lane, number=1, session=course.sessions.get(capacity=1), by=cast.organiser)
 
     assert "Session for place 1 Thursday 21 January" in words(sign_in(cast.sbm).get(page("names", course)))
+
+
+def test_a_school_that_waits_is_offered_another_place(cast, opened, on, sign_in):
+    course = opened(on(), maximum=2)
+    actions.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    actions.reserve(course, cast.moss_bank, number=1, by=cast.sbm)
+
+    shown = text(sign_in(cast.sbm).get(course.get_absolute_url()))
+
+    assert "Join the waiting list" not in shown
+    assert "Need another place?" in shown
+    assert "Ask for another place" in shown
