@@ -63,7 +63,7 @@ def form_page(
     - `button`, which is plum where it `stops` something: cancels, closes or removes. Its `kind` is "secondary" where
       `about` has the page's green button
     - `back`: where people came from, a row with a page of its own or whatever `redirect()` takes; that page is called
-      `back_name`
+      `back_name`. `back_label` replaces "Back without saving" beside the button
     - `may_go_back`: False if the person can't open `back`, for example after leaving the group. They go home instead
     - `refusal`: why this can't be done (any more), in place of the form
     - `done`: a sentence, or a function of what `act` returned

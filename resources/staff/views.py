@@ -143,6 +143,7 @@ def add_weekly_time(request, shared):
         refusal="This has ended." if shared.is_over else "",
         done="Added. Add the next time, or go back when the timetable is complete.",
         back=shared,
+        back_label="Back to the timetable",
     )
 
 

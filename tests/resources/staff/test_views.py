@@ -326,3 +326,9 @@ def test_days_before_the_sharing_starts_are_not_called_charged(cast, therapist, 
 
     assert "Choose days from Monday 4 January 2027" in text(refused)
     assert "already been charged" not in text(refused)
+
+
+def test_going_back_to_the_timetable_does_not_sound_like_losing_it(cast, sign_in, therapist):
+    shown = text(sign_in(cast.lender).get(page("add_weekly_time", therapist)))
+
+    assert f'href="{therapist.get_absolute_url()}">Back to the timetable<' in shown
