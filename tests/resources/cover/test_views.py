@@ -248,3 +248,13 @@ def test_whoever_asks_reads_first_that_no_other_school_has_signed_up(cast, sign_
     shown = submit(sign_in(cast.member), "resources:ask_cover", group.slug, work="teacher")
 
     assert "Quiet Primary School hasn’t signed up yet" in text(shown)
+
+
+def test_the_list_offers_a_request_to_those_who_could_help(cast, request_, sign_in):
+    def is_offered(user):
+        return page("offer_cover", request_) in text(sign_in(user).get(page("cover", cast.cluster)))
+
+    assert is_offered(cast.lender)
+    assert not is_offered(cast.sbm)
+    CoverRequest.objects.update(qualification="First aid at work")
+    assert not is_offered(cast.lender)
