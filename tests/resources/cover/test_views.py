@@ -258,3 +258,12 @@ def test_the_list_offers_a_request_to_those_who_could_help(cast, request_, sign_
     assert not is_offered(cast.sbm)
     CoverRequest.objects.update(qualification="First aid at work")
     assert not is_offered(cast.lender)
+
+
+def test_whoever_said_the_hours_is_offered_to_change_them(cast, accepted, sign_in, now):
+    now.move_to(accepted.ends_at)
+
+    shown = text(send(sign_in(cast.sbm), page("confirm_cover", accepted), quantity="3"))
+
+    assert "Say how many hours it was" not in shown
+    assert "Change the hours" in shown
