@@ -107,7 +107,7 @@ def form_page(
 
     def second_page():
         if checked := check and check(form):
-            second = page | {"typed": typed(form)} | checked
+            second = page | {"is_second_page": True, "typed": typed(form)} | checked
             return second if shows else second | {"shown": _summary_of(second)}
         return None
 

@@ -95,7 +95,7 @@ def send(client, url, **typed):
 def confirm(client, response):
     """Press the button of the page that says what will happen; the page that follows."""
     url = f"{response.request['PATH_INFO']}?{response.request['QUERY_STRING']}"
-    return client.post(url, {**hidden(response), "step": "save"}, follow=True)
+    return client.post(url, hidden(response), follow=True)
 
 
 def day_in(name, day):

@@ -121,6 +121,15 @@ def test_a_second_page_says_what_happens_and_carries_what_was_typed(client):
     assert titles() == ["Budget"]
 
 
+def test_a_second_page_works_though_nothing_was_typed(client):
+    checked = client.post("/nothing/", hidden(client.get("/nothing/")))
+    assert ADDED == []
+
+    client.post("/nothing/", hidden(checked))
+
+    assert len(ADDED) == 1
+
+
 def test_the_second_page_leads_back_to_the_form(client):
     checked = client.post("/checked/", {"title": "Budget"})
 

@@ -52,7 +52,13 @@ def numbered_topic(request):
     return new_topic(request, **({"check": lambda _: said} if "check" in request.GET else said))
 
 
+@public
+def add_nothing(request):
+    return form_page(request, None, ADDED.append, title="Add nothing", check=lambda _: {"button": "Yes"}, back="/")
+
+
 urlpatterns = [
+    path("nothing/", add_nothing),
     path("numbered/", numbered_topic),
     path("single/", single_topic),
     path("topic/", new_topic),
