@@ -187,7 +187,7 @@ class AwayForm(PeriodForm):
             self.fields["covered_by"].label = "If it’s all schools, who covers?"
         self.fields["school"].label_from_instance = lambda school: "All schools" if school == employer else school
         ask_which_school(self, schools)
-        self.initial["starts_on"] = timezone.localdate()
+        self.initial["starts_on"] = max(timezone.localdate(), self.instance.shared.starts_on)
 
     def clean(self):
         if not self.cleaned_data.get("last_day"):

@@ -113,7 +113,7 @@ def named(before, places, *, by):
     for place in before:
         if goes.get(place.person) != place.session:
             why = "you are in another session" if place.person in goes else "someone else takes the place"
-            uninvite(place, why=why, by=by)
+            uninvite(place, why=why, has_moved=bool(goes.get(place.person)), by=by)
     for place in places:
         if went.get(place.person) != place.session:
             invite(place, by=by)
@@ -145,9 +145,9 @@ def invite(place, *, by, changes=(), dropped=()):
     _send("invitation", place, by=by, changes=changes, dropped=dropped)
 
 
-def uninvite(place, *, why, by):
+def uninvite(place, *, why, has_moved=False, by):
     """Tell whoever was to take `place`, as it was before, not to come, and remove the session from their calendar."""
-    _send("cancelled", place, by=by, why=why.rstrip("."))
+    _send("cancelled", place, by=by, why=why.rstrip("."), has_moved=has_moved)
 
 
 def events_of(session, course, **options):

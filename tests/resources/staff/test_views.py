@@ -332,3 +332,12 @@ def test_going_back_to_the_timetable_does_not_sound_like_losing_it(cast, sign_in
     shown = text(sign_in(cast.lender).get(page("add_weekly_time", therapist)))
 
     assert f'href="{therapist.get_absolute_url()}">Back to the timetable<' in shown
+
+
+def test_no_day_before_the_sharing_starts_is_suggested_as_a_day_away(cast, add, agree, therapist, sign_in):
+    add(cast.moss_bank)
+    agree()
+
+    shown = sign_in(cast.lender).get(page("be_away", therapist))
+
+    assert shown.context["form"]["starts_on"].value() == therapist.starts_on

@@ -20,7 +20,8 @@ def test_one_school_says_how_much_it_was_and_the_other_confirms_with_one_press(c
     theirs, ours = sign_in(cast.lender), sign_in(cast.sbm)
     assert "How many hours was it?" in text(theirs.get(page("used", used)))
     assert "Brook Lane Primary School says" not in text(ours.get(page("used", used)))
-    send(theirs, page("used", used), quantity="1.5")
+    assert "Say how much was used" in text(theirs.get(page("booking", used)))
+    assert "Change how much was used" in text(send(theirs, page("used", used), quantity="1.5"))
 
     shown = text(ours.get(page("booking", used)))
     confirmed = ours.post(page("used", used), {"quantity": "1.50"}, follow=True)

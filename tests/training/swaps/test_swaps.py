@@ -60,7 +60,8 @@ def test_two_schools_swap_days_once_the_other_accepts(cast, course, days, ours, 
     assert [fresh(place).who for place in (ours, theirs)] == [str(cast.site_manager), "Cook"]
     news = told()
     assert news[cast.sbm.email] == ["Days swapped: Managing safely"]
-    assert len(news[cast.site_manager.email]) == 2  # not on the first day, but on the second
+    subjects = [subject.partition(":")[0] for subject in news[cast.site_manager.email]]
+    assert subjects == ["You’re in another session now", "Your place"]
     assert "accepted this on" in text(organiser.get(swap.get_absolute_url()))
 
 
