@@ -6,7 +6,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRefresh
 
-from clusters.permissions.guard import requires
+from clusters.permissions.guard import gone_or_hidden, requires
 from clusters.permissions.table import Permission
 from common.money import pounds
 from common.pages import form_page, press
@@ -30,9 +30,11 @@ SENT = FundingRequest.objects.sent().for_guard()
 DECIDED = "This has already been decided. If that was a mistake, ask the school to disagree within 10 school days."
 
 
-@requires(Permission.FUNDING_VIEW, on=SENT)
+@requires(Permission.FUNDING_VIEW, on=FundingRequest)
 def request(request, asks):
     """What a school asks for. The panel votes here, and whoever runs it records what is decided."""
+    if not asks.sent_at:  # the panel may have sent it back since the link was made
+        return redirect(asks) if request.user.has_perm(Permission.FUNDING_WRITE, asks) else gone_or_hidden(request)
     user, is_open = request.user, not asks.decided_at
     runs, seats = user.has_perm(Permission.FUNDING_RUN, asks), seats_of(asks)
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)

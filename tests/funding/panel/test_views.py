@@ -314,3 +314,10 @@ def test_nobody_joins_the_panel_for_a_school_that_has_left_the_group(money, cast
 
     assert "You can’t join this panel" in words(sign_in(cast.member).post(member.get_absolute_url(), follow=True))
     assert money.budget.panel.get(person=cast.member).accepted_at is None
+
+
+def test_the_page_of_a_request_that_was_sent_back_leads_its_school_to_the_question(money, cast, sign_in):
+    page = at("request", send_back(money.request(), question="How many hours?", by=cast.organiser))
+
+    assert "How many hours?" in text(sign_in(cast.member).get(page, follow=True))
+    assert sign_in(cast.organiser).get(page).status_code == 404
