@@ -34,6 +34,7 @@ class RoundForm(SharedForm, forms.ModelForm):
         meetings = Meeting.objects.of_group(self.instance.budget.group)
         chosen = meetings.not_cancelled().filter(pk=self.instance.meeting_id)  # it may be over
         self.fields["meeting"].queryset = meetings.upcoming() | chosen
+        self.fields["meeting"].label_from_instance = lambda meeting: f"{dates.near_day(meeting.starts_at)}: {meeting}"
         if self.instance.pk:
             self.initial["panel_on"] = self.instance.meets_on
         self.fields["meeting"].empty_label = "None in the diary yet"

@@ -155,3 +155,9 @@ def test_nobody_is_asked_to_check_an_empty_list_of_dates(money, cast, sign_in):
     refused = send(sign_in(cast.organiser), f"/funding/{money.budget.pk}/panels/", often="term")
 
     assert "We can’t suggest any more dates." in text(refused)
+
+
+def test_meetings_of_one_title_are_told_apart_by_their_days(money, cast, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-01-18")
+
+    assert f"Monday 18 January: {meeting}" in text(sign_in(cast.organiser).get(f"/funding/panels/{money.round.pk}/"))
