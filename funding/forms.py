@@ -134,4 +134,6 @@ class GiveForm(forms.Form):
             self.add_error("per_school", "Enter how much each cluster gets per school, per pupil or per FSM pupil")
         elif empty := [str(budget.group) for budget in self.budgets if not budget.amount_pence]:
             self.add_error("groups", f"Untick {listed(empty)}: at these rates there is nothing to give")
+        elif taken := [str(group) for group in cleaned["groups"].filter(funds__name=cleaned["name"])]:
+            self.add_error("name", f"There’s already a fund with this name. Choose another, or untick {listed(taken)}")
         return cleaned

@@ -148,3 +148,12 @@ def test_giving_money_names_the_cluster_that_would_get_nothing(cast, sign_in):
     shown = submit(sign_in(cast.officer), "funding:give", cast.ashworth.code, groups=groups, per_pupil="10")
 
     assert "Untick New cluster" in words(shown)
+
+
+def test_giving_money_names_the_cluster_that_has_it_already(cast, money, sign_in):
+    typed = {"groups": [cast.cluster.pk], "name": money.budget.name, "per_pupil": "10"}
+    client = sign_in(cast.officer)
+
+    shown = press(client, client.get(reverse("funding:give", args=[cast.ashworth.code])), **typed)
+
+    assert "untick North cluster" in words(shown)
