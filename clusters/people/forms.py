@@ -15,6 +15,7 @@ from clusters.people.models import Category
 from clusters.permissions.table import BOARD, Job, job_name
 from common.forms import DateField, EmailField, FormLayout, LinesField
 from common.validators import refuse_invisible, refuse_links, refuse_unlikely
+from common.wording import comparable
 
 LONGEST_TERM = timedelta(days=10 * 366)
 
@@ -159,9 +160,13 @@ class RepresentativesForm(forms.Form):
     def clean(self):
         """Collect the `invitations`, each as `actions.offer` takes it."""
         cleaned, self.invitations = super().clean(), []
+        names = {}
         for seat in self.seats:
             name, email, last_on = (cleaned.get(f"{seat}_{name}") for name in ("name", "email", "last_on"))
             if name and email:
+                first = names.setdefault(email.lower(), name)
+                if comparable(first) != comparable(name):
+                    self.add_error(f"{seat}_email", f"You’ve entered this address for {first}. {name} needs their own")
                 term = {"starts_on": cleaned.get("starts_on"), "ends_on": last_on and last_on + timedelta(days=1)}
                 category = cleaned.get(f"{seat}_category", "")
                 self.invitations.append({"job": seat, "name": name, "email": email, "category": category, **term})

@@ -338,3 +338,14 @@ def test_they_withdraw_nobody_elses_invitation_and_remove_nobody(cast, sign_in, 
     assert "accepted this on" in text(send(client, reverse("withdraw_invitation", args=[own.pk])))
     assert client.post(reverse("end_post", args=[own.pk])).status_code == 403
     assert Post.objects.filter(pk__in=[own.pk, others.pk], ends_on=None).count() == 2
+
+
+def invite_a_governor(cast, sign_in, **typed):
+    page = at("invite_representatives", cast.governors.memberships.get(school=cast.moss_bank))
+    typed |= today_in("starts_on") | {"governor_name": "Jo Smith", "governor_email": NEW}
+    return text(send(sign_in(cast.officer), page, **typed))
+
+
+@pytest.mark.parametrize(("name", "said"), [("Al Ray", "this address for Jo Smith"), ("jo smith", "Check the invit")])
+def test_two_representatives_cannot_share_an_address(cast, sign_in, name, said):
+    assert said in invite_a_governor(cast, sign_in, governors_clerk_name=name, governors_clerk_email=NEW.upper())
