@@ -170,7 +170,7 @@ class RepresentativesForm(forms.Form):
                 term = {"starts_on": cleaned.get("starts_on"), "ends_on": last_on and last_on + timedelta(days=1)}
                 category = cleaned.get(f"{seat}_category", "")
                 self.invitations.append({"job": seat, "name": name, "email": email, "category": category, **term})
-            elif name or email:
+            elif name or email or last_on or cleaned.get(f"{seat}_category"):
                 self.add_error(f"{seat}_{'email' if name else 'name'}", "Enter both the name and the email address")
         if not self.invitations and not self.errors:
             self.add_error(None, "Enter at least one person")

@@ -349,3 +349,7 @@ def invite_a_governor(cast, sign_in, **typed):
 @pytest.mark.parametrize(("name", "said"), [("Al Ray", "this address for Jo Smith"), ("jo smith", "Check the invit")])
 def test_two_representatives_cannot_share_an_address(cast, sign_in, name, said):
     assert said in invite_a_governor(cast, sign_in, governors_clerk_name=name, governors_clerk_email=NEW.upper())
+
+
+def test_a_term_typed_for_nobody_is_not_dropped(cast, sign_in):
+    assert "Enter both the name" in invite_a_governor(cast, sign_in, **today_in("governors_clerk_last_on"))
