@@ -155,7 +155,7 @@ def invite_representatives(request, membership):
         check=lambda form: {
             "title": "Check the invitations",
             "lead": " ".join(filter(None, (_whose_address(school, each) for each in form.invitations))),
-            "rows": [(job_name(each["job"]), f"{each['name']}\n{each['email']}") for each in form.invitations],
+            "rows": [_representative_row(school, each) for each in form.invitations],
             "happens": [
                 "Each of them gets an email. Nothing changes until they accept",
                 f"From then on they see the meetings of {group} and are invited to new ones",
@@ -165,6 +165,11 @@ def invite_representatives(request, membership):
         done="The invitations are on their way.",
         back=group,
     )
+
+
+def _representative_row(school, invitation):
+    shared = _who_shares(Post.at(school, job=invitation["job"]), invitation["starts_on"])
+    return job_name(invitation["job"]), f"{invitation['name']}\n{invitation['email']}\n{shared}".strip()
 
 
 @requires(Permission.POST_CHANGE, on=Post)

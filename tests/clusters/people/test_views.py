@@ -353,3 +353,11 @@ def test_two_representatives_cannot_share_an_address(cast, sign_in, name, said):
 
 def test_a_term_typed_for_nobody_is_not_dropped(cast, sign_in):
     assert "Enter both the name" in invite_a_governor(cast, sign_in, **today_in("governors_clerk_last_on"))
+
+
+def test_inviting_representatives_says_that_the_present_chair_stays(cast, sign_in):
+    cast.governor.posts.update(job=Job.CHAIR_OF_GOVERNORS)
+
+    shown = invite_a_governor(cast, sign_in, chair_of_governors_name="Al Ray", chair_of_governors_email="al@b.example")
+
+    assert f"{cast.governor} will have this role too" in shown
