@@ -127,6 +127,8 @@ def differences(before, after):
     """What differs between the meeting `before` and `after`: {name: Change}."""
     changed = {"title": Change("Title", before.title, after.title)} if before.title != after.title else {}
     changed |= changes(before, after)
+    if where := changed.get("where"):
+        changed["where"] = Change(where.label, where.before or "online", where.after or "online")
     if before.host_school and after.where == before.where_with_postcode:  # its host has left: the form wrote that out
         changed.pop("where", None)
     return changed

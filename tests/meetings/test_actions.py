@@ -428,3 +428,9 @@ def test_a_head_is_invited_for_a_second_school_once_they_have_accepted_it(cast, 
     actions.invite_newcomers(meeting)
 
     assert ["Ferndale" in email.text for email in emails_to(cast.member)] == [False, True]
+
+
+def test_a_meeting_that_moves_online_says_so(cast, meeting, emails_to):
+    change(meeting, by=cast.organiser, host_school=None, place="", join_link="https://meet.example/spring")
+
+    assert "Where: online. Before:" in emails_to(cast.member)[-1].text
