@@ -123,6 +123,11 @@ def cut(text, longest):
     return text if len(text) <= longest else f"{text[: longest - 1]}…"
 
 
+def without_bullet(line):
+    """`line` without the number or bullet of the list that it was pasted from."""
+    return re.sub(r"^(?:\d\d?[.)]|[a-z]\)|[•·*o\uf0a7\uf0b7–-]) +", "", line)
+
+
 def comparable(text):
     """`text` without what people type differently: capitals, spaces and punctuation. Phones type ’ for '."""
     text = re.sub(r"[’‘'`.]", "", text.casefold().replace("&", " and "))

@@ -13,7 +13,7 @@ from clusters import history
 from clusters.models import Group
 from clusters.permissions.table import Permission
 from common import editing
-from common.wording import count
+from common.wording import count, without_bullet
 from documents.text import text_of
 from meetings.agenda.models import AgendaItem, Paper, View
 from meetings.invited import who_booked, who_may_see, who_runs
@@ -26,14 +26,12 @@ WITH_MINUTES = re.compile(
     re.IGNORECASE | re.VERBOSE,
 )
 """A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
-MARKER = re.compile(r"^(?:\d\d?[.)]|[a-z]\)|[•·*o\uf0a7\uf0b7–-]) +")
-"""The number or bullet of a line that was pasted from a list. The agenda has its own."""
 
 
 def write(meeting, lines):
     """Begin the agenda of the new `meeting`: an item for each of `lines`, and after them what waited for it."""
     items = []
-    for position, line in enumerate((MARKER.sub("", line) for line in lines), start=1):
+    for position, line in enumerate(map(without_bullet, lines), start=1):
         found = WITH_MINUTES.fullmatch(line)
         text, minutes = found.groups() if found else (line, None)
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))

@@ -5,7 +5,7 @@ from django import forms
 from common.editing import SharedForm
 from common.forms import DateField, LinesField
 from common.validators import refuse_unlikely
-from common.wording import comparable
+from common.wording import comparable, without_bullet
 from partnerships import years
 from partnerships.audits.models import CHOICES, AuditAnswer, NeedsAudit, Theme
 
@@ -35,7 +35,7 @@ class AuditForm(LastDayForm, forms.ModelForm):
     def clean_themes(self):
         """Each once, however it is capitalised."""
         themes = {}
-        for text in self.cleaned_data["themes"]:
+        for text in map(without_bullet, self.cleaned_data["themes"]):
             themes.setdefault(comparable(text), text)
         return list(themes.values())
 

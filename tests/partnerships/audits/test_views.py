@@ -154,3 +154,9 @@ def test_a_governor_neither_reads_nor_changes_what_the_head_teacher_answered(cas
 
     assert (sign_in(cast.member).get(form).status_code, governor.get(form).status_code) == (200, 404)
     assert form not in text(governor.get(audit.get_absolute_url()))
+
+
+def test_pasted_themes_lose_their_numbers_and_bullets(lead, page):
+    send(lead, page("open_audit"), themes="1. Art\n• 11 plus\nart", year=years.year_of(), **today_in("closes_on"))
+
+    assert [theme.text for theme in NeedsAudit.objects.get().themes.all()] == ["Art", "11 plus"]
