@@ -116,3 +116,10 @@ def test_the_check_names_a_school_that_is_left_out_because_it_joins_later(cast, 
     shown = submit(sign_in(cast.lead), "partnerships:collect_fee", cast.partnership.slug, year="2027")
 
     assert "haven’t joined yet: Newfield" in text(shown)
+
+
+def test_no_next_page_is_promised_without_a_fee_to_collect(lead, page, collect):
+    for year in (YEAR, YEAR + 1):
+        collect(year)
+
+    assert "on the next page" not in text(lead.get(page("collect_fee")))
