@@ -100,3 +100,9 @@ def test_two_who_ask_at_once_from_one_address_make_one_request(ask):
     at_once(ask, ask)
 
     assert GroupRequest.objects.count() == 1
+
+
+def test_whoever_asked_hears_what_happens_next(cast, ask, group):
+    groups.establish(group, with_schools=True, asked=ask(), by=cast.officer)
+
+    assert "set up South governors. They’ll invite" in last_email_to("parent@home.example").text
