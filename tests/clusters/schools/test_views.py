@@ -8,7 +8,7 @@ from clusters import history
 from clusters.models import HistoryLine, School, Succession
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import hidden, pages_in, queries, text
+from tests.pages import hidden, pages_in, queries, text, words
 
 
 def page_of(client, school):
@@ -196,3 +196,7 @@ def test_a_chair_of_governors_is_offered_no_change_that_would_be_refused(cast, s
 
     assert "Head teacher" in shown
     assert 'href="/posts/' not in shown
+
+
+def test_the_link_to_correct_the_name_reads_well_aloud(cast, sign_in):
+    assert "Correct the name used locally" in words(sign_in(cast.member).get(cast.moss_bank.get_absolute_url()))
