@@ -78,6 +78,10 @@ def form_page(
     button = button or ("Continue" if check else "Save")
     if not may_go_back:
         back, more["back_name"] = "home", "Home"
+    if instead and "instead" in request.POST:
+        form, check, (_, act, done) = None, None, instead
+    elif "instead" in request.POST and not (check or refusal):  # that button has gone, and the main one would act
+        return answered_before(request) or _open_afresh(request, HAS_CHANGED)
     form = form or Form(request.POST if request.method == "POST" else None)
     page = {
         "form": None if refusal else form,
@@ -100,10 +104,6 @@ def form_page(
 
     page["shown"] = shows[0] if shows else _summary_of(page)
     step = request.POST.get("step")  # pressed on the second page: "save" or "edit"
-    if instead and "instead" in request.POST:
-        form, check, (_, act, done) = Form(request.POST), None, instead
-    elif "instead" in request.POST and not (check or refusal):  # that button has gone, and the main one would act
-        return answered_before(request) or _show_again(request, template, page, HAS_CHANGED)
 
     def second_page():
         if checked := check and check(form):
@@ -141,14 +141,14 @@ def form_page(
             (page,), has_changed = changed.args, True
         except ValidationError as error:
             if "instead" in request.POST:
-                return _show_again(request, template, page, error.messages[0])
+                return _open_afresh(request, error.messages[0])
             _refuse(form, error)
     elif answered := answered_before(request):
         return answered  # what the first press did is why the second would be refused
     if has_changed:
         warning = shows[1] if shows else HAS_CHANGED
         if "instead" in request.POST:
-            return _show_again(request, template, page, warning)
+            return _open_afresh(request, warning)
         page |= {"warnings": [warning, *page["warnings"]], "has_changed": True}
     if refusal and request.method == "POST":
         written = [field for field in form if isinstance(field.field.widget, Textarea)]
@@ -158,13 +158,10 @@ def form_page(
     return render(request, page.get("template", template), page)
 
 
-def _show_again(request, template, page, warning):
-    """Say why the second button did nothing, and keep what was typed."""
+def _open_afresh(request, warning):
+    """Say why the second button did nothing, and open the page again: that button doesn't read the form."""
     messages.warning(request, warning)
-    if form := page["form"]:
-        form.errors.clear()  # that button doesn't need the form filled in
-        _ask_again_for_files(form)
-    return render(request, template, page)
+    return redirect(request.get_full_path())
 
 
 def _summary_of(page):

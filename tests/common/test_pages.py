@@ -157,21 +157,6 @@ def test_a_second_button_gives_another_answer_without_the_form(client):
     assert "It’s left out." in response.content.decode()
 
 
-@pytest.mark.parametrize(
-    ("address", "sent", "why"),
-    [("/stays/", {}, "It has to stay."), ("/either/", {"shown": "old"}, "has changed"), ("/topic/", {}, "has changed")],
-)
-def test_a_second_button_that_does_nothing_keeps_what_was_typed(client, address, sent, why):
-    typed = {"title": "Budget", "on_day": "3", "instead": "yes"}
-
-    page = client.post(address, typed | sent, follow=True).content.decode()
-
-    assert why in page
-    assert 'value="Budget"' in page
-    assert "to put right" not in page
-    assert ADDED == []
-
-
 def test_files_are_uploaded(client):
     assert 'enctype="multipart/form-data"' in client.get("/topic/").content.decode()
 

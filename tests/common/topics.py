@@ -27,10 +27,6 @@ def add(form):
     ADDED.append(form.cleaned_data)
 
 
-def refuse(form):
-    raise ValidationError("It has to stay.")
-
-
 def check(form):
     return {"rows": [("Topic", form.cleaned_data["title"])], "happens": ["Everyone gets an email"], "button": "Add it"}
 
@@ -65,6 +61,5 @@ urlpatterns = [
     path("checked/", new_topic, {"check": check}),
     path("closed/", new_topic, {"refusal": "The agenda is closed."}),
     path("either/", new_topic, {"instead": ("Leave it out", lambda form: ADDED.append("nothing"), "It’s left out.")}),
-    path("stays/", new_topic, {"instead": ("Leave it out", refuse, "")}),
     path("", include(portal)),
 ]
