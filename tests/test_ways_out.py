@@ -45,8 +45,9 @@ def test_a_partnership_can_stop_charging_a_fee(cast, sign_in):
     submit(client, "partnerships:fee_scheme", cast.partnership.slug, school_pence="100")
     assert "Collect the" in to_do(cast.lead)
 
-    submit(client, "partnerships:fee_scheme", cast.partnership.slug, instead="")
+    stopped = submit(client, "partnerships:fee_scheme", cast.partnership.slug, instead="")
 
+    assert "There’s no yearly fee at the moment." in words(stopped)
     assert not FeeScheme.objects.exists()
     assert "Collect the" not in to_do(cast.lead)
 
