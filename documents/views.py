@@ -92,6 +92,7 @@ def add(request, group):
         in_summary=True,
         button="Add it",
         done="The document has been added.",
+        adds="a document",
         back=_list(group),
         back_name="Documents",
     )

@@ -2,12 +2,13 @@
 
 import pytest
 from django.core.cache import cache
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from clusters.models import GroupRequest
 from outbox.models import Email
 from resources.models import Contract
-from tests.pages import confirm, hidden, text
+from tests.pages import confirm, hidden, press, text
 from tests.resources.contracts.test_views import TYPED as CONTRACT
 
 WRITER = {"name": "Ada Lowe", "email": "ada@schools.example"}
@@ -48,3 +49,22 @@ def test_a_form_with_a_second_page_knows_that_it_was_sent_before(cast, sign_in):
 
     assert "You’ve already saved a contract with this form" in text(stopped)
     assert Contract.objects.count() == 1
+
+
+@pytest.mark.parametrize(
+    ("page", "typed"),
+    [
+        ("partnerships:new_priority", {"reason": "Results"}),
+        ("partnerships:share_story", {"text": "We read aloud"}),
+        ("partnerships:new_measure", {"source": "DfE", "ours": "Northmoor"}),
+        ("documents:add", {}),
+    ],
+)
+def test_whoever_goes_back_to_correct_a_title_is_stopped(cast, sign_in, page, typed):
+    client = sign_in(cast.lead)
+    opened = client.get(reverse(page, args=[cast.partnership.slug]))
+
+    for title in ("Raeding", "Reading"):
+        shown = press(client, opened, title=title, file=SimpleUploadedFile("plan.txt", b"Read"), **typed)
+
+    assert "You’ve already saved a" in text(shown)

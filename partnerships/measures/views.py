@@ -41,6 +41,7 @@ def new_measure(request, partnership):
         title="Choose something to measure",
         button="Choose it",
         done="Measure added. Now enter its figures.",
+        adds="a measure",
         back=reverse("partnerships:measures", args=[partnership.slug]),
         back_name="Our impact",
     )

@@ -40,6 +40,7 @@ def new_priority(request, group):
         title=f"Set a priority for {priority.school_year}" if is_from_plan else "Set a priority",
         button="Set the priority",
         done="The priority is set.",
+        adds="a priority",
         back=plan if is_from_plan else reverse("partnerships:priorities", args=[group.slug]),
         back_name="Our plan" if is_from_plan else "Shared priorities",
     )

@@ -106,6 +106,7 @@ def share_story(request, group):
         in_summary=True,
         button="Share it",
         done="Your story is shared.",
+        adds="a story",
         back=reverse("partnerships:stories", args=[group.slug]),
         back_name="Stories",
     )
