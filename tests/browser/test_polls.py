@@ -9,6 +9,7 @@ from django.utils import timezone
 from playwright.sync_api import expect
 
 from meetings.models import Meeting, Poll, PollAnswer
+from meetings.polls.actions import choose
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
@@ -58,6 +59,18 @@ def test_from_four_dates_to_a_meeting_in_few_presses(open_page, sign_in_page, li
     go_by(page.get_by_role("button", name=re.compile("^Choose ")))
     expect(page.get_by_text("The meeting is booked")).to_be_visible()
     assert Meeting.objects.get().answers.count() == 2
+
+
+def test_a_page_left_open_offers_nothing_more_once_the_date_is_chosen(open_page, sign_in_page, cast, poll):
+    page = sign_in_page(open_page(PHONE), cast.member)
+    page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
+    choose(poll.dates.first(), by=cast.organiser)
+
+    page.locator(f"#date-{poll.dates.last().pk}-yes").click()
+
+    expect(page.get_by_role("link", name="See the meeting")).to_be_visible()
+    expect(page.get_by_text("You can change your answers")).to_have_count(0)
+    expect(page.get_by_text("Suggest another time")).to_have_count(0)
 
 
 def test_a_press_that_gets_lost_is_not_dropped_in_silence(open_page, sign_in_page, cast, poll):
