@@ -63,6 +63,7 @@ def test_a_school_can_say_no_to_a_story_about_it(cast, sign_in, news_to):
         offer, title="Poor phonics", changed="We fixed it", figure="", school=cast.brook_lane, by=cast.organiser
     )
     assert "is this right?" in to_do(cast.member)
+    assert "Check what changed" in words(sign_in(cast.member).get(offer.get_absolute_url()))
 
     submit(sign_in(cast.member), "partnerships:write_what_changed", offer.pk, instead="")
 
