@@ -19,6 +19,12 @@ class ReviewForm(SharedForm, forms.ModelForm):
         labels = {"before": "A figure from before", "after": "The same figure now"}
         help_texts = {"before": "For example, 2 of 9 speak in sentences", "text": "Never anything about one child"}
 
+    def clean(self):
+        empty = [name for name in ("before", "after") if self.cleaned_data.get(name) == ""]
+        if len(empty) == 1:
+            self.add_error(empty[0], "Enter both figures, or leave both empty")
+        return super().clean()
+
 
 class DisagreeForm(forms.Form):
     text = ReasonField(label="Why do you disagree?", max_length=2000, missing="Say why you disagree")

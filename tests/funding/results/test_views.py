@@ -157,3 +157,13 @@ def test_giving_money_names_the_cluster_that_has_it_already(cast, money, sign_in
     shown = press(client, client.get(reverse("funding:give", args=[cast.ashworth.code])), **typed)
 
     assert "untick North cluster" in words(shown)
+
+
+@pytest.mark.parametrize(("given", "missing"), [("before", "after"), ("after", "before")])
+def test_one_figure_alone_is_refused_because_nobody_would_see_it(money, cast, sign_in, given, missing):
+    request, head = money.award(money.request(), by=cast.organiser), sign_in(cast.member)
+
+    refused = press(head, head.get(at("review", request)), reached="yes", text="They talk", **{given: "2 of 9"})
+
+    assert not Review.objects.exists()
+    assert refused.context["form"].errors == {missing: ["Enter both figures, or leave both empty"]}
