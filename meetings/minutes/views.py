@@ -261,6 +261,7 @@ def agree(request, meeting):
     """Close the minutes, because a later meeting agreed them."""
     read = contents(meeting, request.user)
     minutes, later = read["minutes"], Meeting.objects.begun_after(meeting)
+    too_early = "" if later else "Minutes are agreed at the next meeting, and there hasn’t been one yet."
 
     def act(form):
         at = form.cleaned_data["at"]
@@ -273,7 +274,7 @@ def agree(request, meeting):
         act,
         title=f"Agree the minutes of {dates.near_day(meeting.starts_at)}?",
         happens=["They can’t be changed after this", "Later corrections are added below them, with their date"],
-        refusal="" if later else "Minutes are agreed at the next meeting, and there hasn’t been one yet.",
+        refusal="These minutes have already been agreed." if minutes.agreed_at else too_early,
         shows=(checksum(printed.words(**read)), HAVE_CHANGED),
         button="Agree them",
         done=lambda _: f"The minutes are agreed.{SHARE_AGAIN if actions.shared_copy_of(meeting) else ''}",

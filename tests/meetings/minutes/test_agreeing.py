@@ -109,6 +109,7 @@ def test_they_are_agreed_at_the_next_meeting_once_corrections_are_answered(cast,
 
     assert agreed.context["meeting"] == next_meeting  # of which the minutes are being written
     assert page not in text(agreed)
+    assert "These minutes have already been agreed." in text(client.get(page))
     assert "on Thursday 11 February" in text(client.get(minutes.get_absolute_url()))
 
 
