@@ -127,6 +127,7 @@ def test_an_officer_makes_the_group_that_was_asked_for(cast, sign_in, south, ask
     group = Group.objects.get(matched_cluster=south)
     assert (group.name, group.seats, group.state) == ("South governors", GOVERNORS, "established")
     assert made.request["PATH_INFO"] == group.get_absolute_url()
+    assert f'href="{group.get_absolute_url()}"' in text(browser.get(at("request", south.requests.get())))
 
 
 @pytest.mark.parametrize("count", [1, 5])
