@@ -182,6 +182,22 @@ def test_a_meeting_is_cancelled_without_a_reason(cast, sign_in, meeting, emails_
     assert "on Thursday 14 January 2027, 1:30pm.\n" in emails_to(cast.member)[-1].text
 
 
+def test_a_cancelled_meeting_offers_another_to_those_who_can_book_it(cast, sign_in, meeting):
+    def is_offered(person):
+        return "Book another meeting" in text(sign_in(person).get(meeting.get_absolute_url()))
+
+    assert not is_offered(cast.organiser)
+    actions.cancel(meeting, reason="Snow", by=cast.organiser)
+    cast.cluster.profile = "forum"
+    cast.cluster.save()
+    assert is_offered(cast.organiser)
+    assert not is_offered(cast.member)
+
+    cast.cluster.closed_at = datetime.now(UTC)
+    cast.cluster.save()
+    assert not is_offered(cast.organiser)
+
+
 def test_a_meeting_that_was_moved_meanwhile_is_shown_again_before_it_is_cancelled(cast, sign_in, meeting):
     client = sign_in(cast.organiser)
     opened = client.get(reverse("cancel_meeting", args=[meeting.pk]))
