@@ -60,6 +60,7 @@ def test_leaving_a_school_hands_on_roles_and_actions_and_ends_access_at_once(cas
     assert cast.cluster.posts.current().accepted().get(job=Job.CHAIR).user == cast.organiser
     suggestion = Email.objects.get(template="clusters/people/emails/successor")
     assert suggestion.recipient == cast.officer
+    assert f"has left {cast.moss_bank}." in suggestion.text
     assert "next%40mossbank.example" in suggestion.text
     assert not Post.objects.filter(user__email="next@mossbank.example").exists()
 
