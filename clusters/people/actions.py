@@ -188,6 +188,8 @@ def resend(post, *, by):
 
 def why_not_resent(post, *, by):
     """Why `by` can't invite the person of `post` again; empty if they can."""
+    if post.group and post.group.is_closed:
+        return post.problem
     if by == post.user:
         return NOT_YOURSELF
     return "" if members.may_give(by, post) else "You can’t give this role. Ask the governance officer."

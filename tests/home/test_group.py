@@ -151,6 +151,17 @@ def test_a_closed_group_takes_no_messages_and_its_members_no_longer_see_inside(c
     assert "who can see this" not in page_of(sign_in(cast.member), cast.cluster)
 
 
+def test_nobody_is_invited_to_run_a_closed_group(cast, sign_in):
+    offer = factories.post(cast.member, cast.cluster, accepted_at=None)
+    client, links = sign_in(cast.officer), ("Hand over", "Invite again", "/people/new/")
+    assert all(link in page_of(client, cast.cluster) for link in links)
+
+    actions.close(cast.cluster, reason="No longer needed", by=cast.officer)
+
+    assert not any(link in page_of(client, cast.cluster) for link in links)
+    assert "North cluster is closed." in text(client.get(f"/posts/{offer.pk}/invite-again/"))
+
+
 def test_an_empty_group_says_so(cast, client):
     assert "No schools in this group yet." in page_of(client, factories.cluster())
     assert client.get("/groups/nowhere/").status_code == 404
