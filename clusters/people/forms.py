@@ -118,8 +118,8 @@ class InvitationForm(forms.Form):
     def clean(self):
         """Take the name and address of whoever was chosen."""
         cleaned = super().clean()
-        if cleaned.get("job") not in BOARD:
-            cleaned.pop("category", None)
+        if cleaned.get("category") and "job" in cleaned and cleaned["job"] not in BOARD:
+            self.add_error("category", "Only governors have a type. Change the role, or choose “Not known”")
         if person := cleaned.pop("user", None):
             if cleaned.get("email", "").lower() not in ("", person.email):
                 self.add_error("user", "Choose a person or enter someone else’s email address, not both")

@@ -64,6 +64,13 @@ def test_an_invitation_is_checked_and_then_sent(cast, sign_in, at_school):
     assert Post.objects.get(job=Job.DEPUTY).user.email == NEW
 
 
+def test_a_type_of_governor_beside_another_role_is_not_dropped(cast, sign_in, at_school):
+    browser = sign_in(cast.member)
+
+    assert "Only governors have a type" in text(send(browser, at_school, **filled(job=Job.TEACHER, category="staff")))
+    assert "Check the invitation" in text(send(browser, at_school, **filled(job=Job.GOVERNOR, category="staff")))
+
+
 def test_the_page_does_not_tell_whose_an_address_is(cast, sign_in, at_school):
     browser = sign_in(cast.member)
 
