@@ -5,7 +5,7 @@ from django.db import transaction
 
 from clusters import actions as groups
 from clusters import history, members
-from clusters.models import Group
+from clusters.models import Group, School
 from clusters.people import actions as posts
 from clusters.permissions.table import Job, Permission
 from common import constraints, editing
@@ -26,6 +26,8 @@ def add(group, partner, *, starts_on, leader=None, by):
     if partner.pk is None:
         constraints.save(partner)
     if leader:
+        if why_not_led(partner, group, by=by) and School.objects.led().contains(partner):
+            raise ValidationError(f"{partner} already uses the portal. Leave “Who leads it?” empty.")
         invite_leader(partner, group, *leader, by=by)
     plan = groups.put_in(group, [partner], starts_on=starts_on, by=by)
     if not (plan.button or leader):

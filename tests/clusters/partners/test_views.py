@@ -33,6 +33,18 @@ def test_an_organisation_is_added_by_name_or_from_the_list(cast, organiser):
     assert "already in North cluster, or has been invited" in add(organisation=west.pk)
 
 
+def test_whoever_names_a_leader_for_an_organisation_that_has_one_is_told_what_to_do(cast, organiser):
+    college = factories.partner("West College", area=cast.ashworth)
+    factories.post(factories.person(), college, Job.HEAD)
+    page, typed = reverse("clusters:add_partner", args=[cast.cluster.slug]), today_in("starts_on")
+    typed["organisation"] = college.pk
+
+    refused = send(organiser, page, **typed, leader_name="Maya Patel", leader_email="maya@college.example")
+
+    assert "Leave “Who leads it?” empty" in text(refused)
+    assert "West College has been invited" in text(send(organiser, page, **typed))
+
+
 def test_an_organiser_invites_the_leader_of_a_member_by_name(cast, organiser):
     college = factories.partner("South College")
     membership = factories.membership(cast.cluster, college)
