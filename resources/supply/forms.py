@@ -35,6 +35,7 @@ class DaysForm(forms.ModelForm):
     class Meta:
         model = SupplyPerson
         fields = ["skills", "days"]
+        labels = {"skills": "What you can do"}
 
 
 class AskForm(DaysForm):
@@ -52,7 +53,8 @@ class AskForm(DaysForm):
     )
     field_order = ["post", "work", "skills", "days", "checked_on"]
 
-    class Meta(DaysForm.Meta):
+    class Meta:
+        model = SupplyPerson
         fields = ["work", "skills", "days", "checked_on"]
         widgets = {"work": forms.RadioSelect}
 

@@ -38,6 +38,7 @@ def test_others_find_someone_once_they_agree(ask, read, sign_in, site_manager, t
     assert told() == {site_manager.email: ["Can you help other schools in North cluster?"]}
     assert "Boilers" not in read()
     entry = SupplyPerson.objects.get()
+    assert "What you can do" in text(sign_in(site_manager).get(page("supply_person", entry)))
 
     agreed = text(send(sign_in(site_manager), page("supply_person", entry), skills="Boilers, keys", days=["3"]))
 
