@@ -5,6 +5,7 @@ from django.urls import reverse
 from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
+from common import dates
 from common.pages import form_page
 from ledger.models import PaymentTerms
 from ledger.payment_terms import actions
@@ -24,7 +25,11 @@ def terms(request, group):
         title="Days to pay, and closing the year",
         lead=f"For {group}. Amounts and due dates of recharges already issued won’t change.",
         happens=["If you change how members pay, their head teachers and business managers get an email"],
-        done="Saved.",
+        done=lambda _: _what_is_saved(terms),
         back=reverse("ledger:accounts", args=[group.slug]),
         back_name="Costs",
     )
+
+
+def _what_is_saved(terms):
+    return f"Saved. The books are closed up to {dates.day(terms.closed_until)}." if terms.closed_until else "Saved."

@@ -418,3 +418,10 @@ def test_whoever_decides_reads_the_numbers_before_the_button(cast, course, reser
 
     assert "1 place is taken, and the minimum is 2." in page
     assert "If nobody else comes, a place costs £1,500.00 with VAT. Confirm the course" in page
+
+
+def test_a_cancelled_course_no_longer_says_how_many_places_are_taken(cast, course, sign_in):
+    client = sign_in(cast.organiser)
+
+    assert 'class="tally"' in text(client.get(course.get_absolute_url()))
+    assert 'class="tally"' not in text(send(client, page("cancel", course), reason="Too few"))

@@ -431,8 +431,9 @@ def test_a_page_that_was_open_does_not_reopen_books_that_were_closed_meanwhile(s
     opened = client.get(page("terms", seven.cluster))
     set_terms(PaymentTerms(group=seven.cluster, closed_until=yesterday), seen=1, by=seven.organiser)
 
-    press(client, opened, days_to_pay="45")
+    saved = press(client, opened, days_to_pay="45")
 
+    assert f"Saved. The books are closed up to {dates.day(yesterday)}." in words(saved)
     assert PaymentTerms.objects.values_list("days_to_pay", "closed_until").get() == (45, yesterday)
 
 
