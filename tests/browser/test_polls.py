@@ -66,7 +66,7 @@ def test_a_page_left_open_offers_nothing_more_once_the_date_is_chosen(open_page,
     page.goto(reverse("meetings:answer_poll", args=[poll.pk]))
     choose(poll.dates.first(), by=cast.organiser)
 
-    page.locator(f"#date-{poll.dates.last().pk}-yes").click()
+    stay_and_click(page.locator(f"#date-{poll.dates.last().pk}-yes"))
 
     expect(page.get_by_role("link", name="See the meeting")).to_be_visible()
     expect(page.get_by_text("You can change your answers")).to_have_count(0)
