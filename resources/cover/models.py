@@ -143,11 +143,6 @@ class CoverRequestQuerySet(UsedQuerySet):
         )
         return self.of_others(schools, groups=groups).alias(**DAYS).filter(Q(qualification="") | is_held)
 
-    def with_can_help(self, schools, *, group):
-        """With `can_help`: whether one of `schools` of `group` could accept it."""
-        coverable = CoverRequest.objects.coverable_by(schools, groups=[group])
-        return self.annotate(can_help=Exists(coverable.filter(pk=OuterRef("pk"))))
-
     def hours(self):
         """({school's id: hours given}, {school's id: hours received}) that were agreed."""
         agreed, given, received = self.filter(agreed_at__isnull=False).order_by(), Counter(), Counter()

@@ -31,8 +31,7 @@ from resources.uses.views import used_page
 def cover(request, group):
     """A group's requests, and for how many hours its schools covered for each other."""
     requests = CoverRequest.objects.of_group(group)
-    own = roles_of(request.user).budgets.get(group.pk, ())
-    upcoming = list(requests.upcoming().for_listing().with_can_help(own, group=group))
+    upcoming = list(requests.upcoming().for_listing())
     context = {
         "group": group,
         "open": [cover for cover in upcoming if not cover.lender],

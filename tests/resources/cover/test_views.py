@@ -250,16 +250,6 @@ def test_whoever_asks_reads_first_that_no_other_school_has_signed_up(cast, sign_
     assert "Quiet Primary School hasn’t signed up yet" in text(shown)
 
 
-def test_the_list_offers_a_request_to_those_who_could_help(cast, request_, sign_in):
-    def is_offered(user):
-        return page("offer_cover", request_) in text(sign_in(user).get(page("cover", cast.cluster)))
-
-    assert is_offered(cast.lender)
-    assert not is_offered(cast.sbm)
-    CoverRequest.objects.update(qualification="First aid at work")
-    assert not is_offered(cast.lender)
-
-
 def test_whoever_said_the_hours_is_offered_to_change_them(cast, accepted, sign_in, now):
     now.move_to(accepted.ends_at)
 
