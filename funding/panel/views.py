@@ -94,8 +94,6 @@ def decide(request, asks):
         pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
         if not pence:
             return names
-        said = {name: form.cleaned_data[name] for name in ("outcome", "pence", "seen")}
-        actions.check_award(asks.budget, asks, seats_of(asks), **said, by=request.user)
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
         return {"title": "Check the amount", "rows": rows} | (names or {})
 
