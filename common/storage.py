@@ -19,7 +19,7 @@ class FilesAwayError(Exception):
 
 
 class FileRefusedError(FilesAwayError):
-    """It answers with an error, which may be about this file alone."""
+    """The server answers with an error, so other files may still be available."""
 
 
 class Folder(FileSystemStorage):

@@ -312,7 +312,7 @@ class SharedInvoice(models.Model):
             return self.get_split_display()
         day = dates.short_day(self.weights_on) if self.weights_on else ""
         split, source = self.get_split_display(), ", ".join(filter(None, [self.weights_source, day]))
-        if source.startswith(split.removeprefix("By ").removeprefix("use: ")):
+        if source.startswith(split.removeprefix("By ").removeprefix("use: ")):  # the source already names the split
             return f"By {source}"
         return ". ".join(filter(None, [split, source[:1].upper() + source[1:]]))
 

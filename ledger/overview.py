@@ -103,7 +103,7 @@ class Overview:
 
     @property
     def facts(self):
-        """Those of the invoice, whose total doesn't include its corrections."""
+        """The invoice's facts. Its total leaves out corrections, so the label says when one has changed it."""
         total = "Original total" if any(each.total for each in self._issued_corrections) else "Total"
         return [replace(fact, label=total) if fact.name == "total" else fact for fact in self.invoice.facts()]
 

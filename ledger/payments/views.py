@@ -74,7 +74,9 @@ def marked_as_paid(payments):
 @as_strict_as(Permission.RECHARGE_RECORD)
 @signed_in
 def to_confirm(request):
-    """Confirm payments that others recorded, all at once or those that are ticked."""
+    """Confirm payments that others recorded, all at once or those that are ticked.
+
+    ?only=3,5 lists just these. If none of them still waits, the others are listed unticked."""
     payments = actions.asked_to_confirm(request.user)
     if request.method == "POST":
         chosen = [payment for payment in payments if str(payment.pk) in request.POST.getlist("payment")]

@@ -143,7 +143,7 @@ class ConfidentialForm(SharedForm, forms.ModelForm):
     def __init__(self, *args, people, only_readers, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["before"].initial = self.instance.text
-        self.seen = self.initial["readers"]
+        self.seen = self.initial["readers"]  # a part has no version, so the action compares its readers
         if only_readers:
             self.fields = {name: self.fields[name] for name in ("readers", "opened")}
         self.fields["readers"].queryset = people

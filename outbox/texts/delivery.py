@@ -37,7 +37,7 @@ def _send_and_follow():
 
 
 def _send_due(notify):
-    """Returns False if Notify is silent."""
+    """Send the texts that are due. Returns False if Notify is silent."""
     while text := Text.objects.claim():
         if not _deliver(text, notify):
             return False

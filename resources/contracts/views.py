@@ -207,21 +207,7 @@ def leave_contract(request, member):
     """Take one's school out of a contract, after a page that says what it still owes."""
     school, contract = member.school, member.contract
     if member.is_to_come and not member.ends_on:
-        return form_page(
-            request,
-            None,
-            lambda _: actions.leave(member, by=request.user),
-            title=f"Leave “{contract}”",
-            rows=[("Still owed for days not yet invoiced", pounds(actions.owed(member, None)))],
-            happens=[
-                f"{school} won’t start on {dates.day(member.starts_on)}",
-                "The group’s organisers will see this in their daily summary",
-            ],
-            button="Leave the contract",
-            stops=True,
-            done=f"{school} isn’t joining after all.",
-            back=contract,
-        )
+        return _leave_before_starting(request, member)
 
     def check(form):
         last_day = form.cleaned_data["last_day"]
@@ -248,6 +234,25 @@ def leave_contract(request, member):
         stops=True,
         refusal=f"{school} is already leaving on {dates.day(member.last_day)}." if member.ends_on else "",
         done=f"{school} leaves the contract.",
+        back=contract,
+    )
+
+
+def _leave_before_starting(request, member):
+    school, contract = member.school, member.contract
+    return form_page(
+        request,
+        None,
+        lambda _: actions.leave(member, by=request.user),
+        title=f"Leave “{contract}”",
+        rows=[("Still owed for days not yet invoiced", pounds(actions.owed(member, None)))],
+        happens=[
+            f"{school} won’t start on {dates.day(member.starts_on)}",
+            "The group’s organisers will see this in their daily summary",
+        ],
+        button="Leave the contract",
+        stops=True,
+        done=f"{school} isn’t joining after all.",
         back=contract,
     )
 
