@@ -166,7 +166,6 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     was `seen`."""
     budget = Budget.objects.locked(request.budget)
     request = FundingRequest.objects.locked(request)
-    outcomes = FundingRequest.Outcome
     if request.decided_at:
         if (request.outcome, request.decided_by) == (outcome, by):
             return request  # a second press
@@ -175,14 +174,9 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
         raise ValidationError(SENT_BACK)
     if refusal := why_not_decided_by(by, request):
         raise ValidationError(refusal)
-    if seen and seen != request.fingerprint():
-        raise ValidationError(f"The request has changed: {request.asks} now. Open it again before you decide.")
-    pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
-    if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
-        raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
     seats = seats_of(request)
+    pence = check_award(request, seats, outcome=outcome, pence=pence, seen=seen)
     if pence:
-        _refuse_without_votes(request, seats)
         _refuse_too_much(budget, request, pence, by=by)
     _keep_who_took_part(request, seats, by=by)
     request.outcome, request.reason = outcome, reason
@@ -204,6 +198,20 @@ def _keep_who_took_part(request, seats, *, by):
         if seat.interest:
             stood_aside = {"interest": seat.interest, "recorded_by": by}
             request.votes.get_or_create(person_id=seat.member.person_id, defaults=stood_aside)
+
+
+def check_award(request, seats, *, outcome, pence, seen):
+    """The pence that `outcome` would award. Raises ValidationError if the request or the votes don't allow it. Whether
+    there is enough money is only known under the locks of `decide`."""
+    outcomes = FundingRequest.Outcome
+    if seen and seen != request.fingerprint():
+        raise ValidationError(f"The request has changed: {request.asks} now. Open it again before you decide.")
+    pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
+    if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
+        raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
+    if pence:
+        _refuse_without_votes(request, seats)
+    return pence
 
 
 def _refuse_without_votes(request, seats):

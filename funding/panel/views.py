@@ -94,6 +94,8 @@ def decide(request, asks):
         pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
         if not pence:
             return names
+        said = form.cleaned_data
+        actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
         return {"title": "Check the amount", "rows": rows} | (names or {})
 

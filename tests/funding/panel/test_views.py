@@ -321,3 +321,11 @@ def test_the_page_of_a_request_that_was_sent_back_leads_its_school_to_the_questi
 
     assert "How many hours?" in text(sign_in(cast.member).get(page, follow=True))
     assert sign_in(cast.organiser).get(page).status_code == 404
+
+
+@pytest.mark.parametrize(("amount", "why"), [("48", "0 for, 0 against"), ("4800", "Enter less than £1,000.00")])
+def test_a_part_that_cannot_be_awarded_is_refused_before_it_is_checked(money, cast, sign_in, amount, why):
+    request, chair = money.request(), sign_in(cast.of_cluster.chair)
+    money.sits(cast.organiser, cast.brook_lane)
+
+    assert why in text(submit(chair, "funding:decide", request.pk, outcome="part", pence=amount, reason="One term"))
