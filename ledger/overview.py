@@ -212,7 +212,8 @@ class Overview:
         if self.invoice.items:
             borrowers = listed(str(share.school) for share in self.shares)
             return f"{borrowers} pays {payers} for what it used. Both agreed it before."
-        return f"{payers} paid {pounds(self.invoice.net_pence)} for {schools}."
+        corrected = f", since corrected to {pounds(self.net_now)}" if self.net_now != self.invoice.net_pence else ""
+        return f"{payers} paid {pounds(self.invoice.net_pence)} for {schools}{corrected}."
 
     @cached_property
     def asked(self):

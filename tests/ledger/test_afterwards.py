@@ -331,6 +331,7 @@ def test_a_corrected_invoice_calls_its_total_the_original_one_and_leads_to_all_p
     shown = words(payer.get(invoice.get_absolute_url()))
 
     assert "Original total £100.00" in shown
+    assert "paid £100.00 for 1 school, since corrected to £130.00." in shown
     assert "See what you owe" in shown
     record(more, reference="JNL 1", by=seven.heads[1])
     assert "See how to pay £100.00" in words(payer.get(invoice.get_absolute_url()))
