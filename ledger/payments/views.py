@@ -47,7 +47,7 @@ def match(request):
 
     if "matched" in request.POST:
         return redirect("ledger:list" if press(request, record, marked_as_paid) else "ledger:match")
-    form, matches, others = BankFileForm(request.POST or None, request.FILES or None), [], 0
+    form, matches, others = BankFileForm(request.POST or None, request.FILES or None), [], []
     if form.is_valid():
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
         payments = matching.payments_near(lines, recharges)
@@ -56,7 +56,8 @@ def match(request):
         matches = matching.match(lines, unpaid, own=own, payments=payments, neighbours=neighbours)
         parties = [party for each in matches for party in (each.recharge.payer, each.recharge.payee)]
         tell_apart(filter(is_member, parties))
-        others = len(set(lines) - {each.line for each in matches})
+        matched = {id(each.line) for each in matches}  # a transfer that was made twice has two equal lines
+        others = [line for line in lines if id(line) not in matched]
     return render(request, "ledger/payments/match.html", {"form": form, "matches": matches, "others": others})
 
 

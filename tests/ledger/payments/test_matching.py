@@ -100,6 +100,7 @@ def test_a_file_is_matched_looked_at_and_recorded_once(seven, recharges, sign_in
     shown, boxes = upload(client, lines)
     assert "100.00 of £178.57" in words(shown)
     assert "1 other line of the file matches nothing" in words(shown)
+    assert f"£178.58: {recharges[2].reference}" in words(shown).partition("Lines that match nothing")[2]
     assert not Payment.objects.exists()
     sent = {"matched": 1, "payment": boxes}
     for _ in range(2):  # a second press
@@ -117,6 +118,15 @@ def test_a_file_is_matched_looked_at_and_recorded_once(seven, recharges, sign_in
 
     undo(paid[0], reason="Returned", by=seven.heads[1])
     assert len(upload(client, lines)[1]) == 1
+
+
+def test_a_transfer_that_was_made_twice_is_listed_once_as_matching_nothing(seven, recharges, sign_in):
+    line = f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference},178.58"
+
+    shown, boxes = upload(sign_in(seven.heads[0]), [line, line])
+
+    assert len(boxes) == 1
+    assert "1 other line of the file matches nothing" in words(shown)
 
 
 def test_nobody_records_what_they_may_not(seven, recharges, sign_in):
