@@ -119,6 +119,9 @@ def help_offer(request, offer):
     def act(form):
         actions.offer(offer, text=form.cleaned_data["text"], by=request.user)
 
+    declined = f"{asked.school.short_name} will hear that you can’t help this time."
+    if request.POST.get("text", "").split() not in ([], offer.text.split()):
+        declined += " We haven’t sent what you typed."
     return form_page(
         request,
         OfferForm(request.POST or None, initial={"text": offer.text}),
@@ -132,11 +135,7 @@ def help_offer(request, offer):
         ],
         refusal="" if offer.can_be_answered else f"{asked.school} no longer needs help with this.",
         button="Change the offer" if offer.offered_at else "Offer help",
-        instead=(
-            "We can’t this time",
-            lambda _: actions.decline(offer, by=request.user),
-            f"{asked.school.short_name} will hear that you can’t help this time.",
-        ),
+        instead=("We can’t this time", lambda _: actions.decline(offer, by=request.user), declined),
         done=f"We’re telling {asked.school.short_name}.",
         back=reverse("partnerships:support", args=[asked.group.slug]),
         may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, asked.group),

@@ -277,6 +277,13 @@ def test_an_offer_can_be_taken_back_while_it_can_be_accepted(cast, offer, sign_i
         assert not HelpOffer.objects.get().is_to_accept
 
 
+@pytest.mark.parametrize("typed", ["", "Sorry, try us in May"])
+def test_whoever_cannot_help_learns_that_what_they_typed_is_not_sent(cast, offer, sign_in, typed):
+    page = sign_in(cast.organiser).post(at("help_offer", offer), {"text": typed, "instead": "yes"}, follow=True)
+
+    assert ("We haven’t sent what you typed" in page.text) == bool(typed)
+
+
 def test_nothing_waits_once_one_of_the_schools_has_left(cast, offer):
     assert waiting_for(User.objects.get(pk=cast.organiser.pk))
 
