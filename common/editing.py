@@ -35,6 +35,15 @@ def claim(row, *, seen):
     return stored
 
 
+def claim_or_add(row, *, stored, seen):
+    """`claim`, for a row that is only made when someone first saves it. The caller locks what it belongs to, and then
+    reads `stored`, which is None or unsaved if there is none."""
+    if row.pk:
+        claim(row, seen=seen)
+    elif stored and stored.pk:
+        raise Overtaken(stored)
+
+
 class SharedForm:
     """Mixed into a form that changes what is saved, before its base class. If the row has a `version`, that is `seen`.
 

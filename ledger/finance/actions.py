@@ -15,10 +15,7 @@ def save_settings(settings, codes, *, seen, by):
     pay it are told of new bank details. Raises editing.Overtaken if the settings were changed after version `seen`."""
     School.objects.select_for_update(no_key=True).get(pk=settings.school_id)
     before = FinanceSettings.of_school(settings.school)
-    if settings.pk:
-        editing.claim(settings, seen=seen)
-    elif before.pk:
-        raise editing.Overtaken(before)
+    editing.claim_or_add(settings, stored=before, seen=seen)
     constraints.save(settings)
     OwnCode.objects.filter(school=settings.school).delete()
     OwnCode.objects.bulk_create(codes)

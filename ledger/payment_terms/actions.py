@@ -14,10 +14,7 @@ def set_terms(terms, *, seen, by):
     """Save the PaymentTerms of a group. Raises editing.Overtaken if they were changed after version `seen`."""
     Group.objects.locked().get(pk=terms.group_id)
     before = PaymentTerms.of_group(terms.group)
-    if terms.pk:
-        editing.claim(terms, seen=seen)
-    elif before.pk:
-        raise editing.Overtaken(before)
+    editing.claim_or_add(terms, stored=before, seen=seen)
     constraints.save(terms)
     history.record(_what_changed(before.closed_until, terms.closed_until), by=by, group=terms.group, about=terms.group)
     if terms.pay_to.splitlines() != before.pay_to.splitlines():

@@ -22,12 +22,10 @@ from partnerships.fees.models import Fee, FeeScheme
 def set_scheme(scheme, *, seen, by):
     """Save what members pay from now on. Raises common.editing.Overtaken if it was changed after version `seen`."""
     Group.objects.locked().get(pk=scheme.group_id)
-    if scheme.pk:
-        if not FeeScheme.objects.filter(pk=scheme.pk).exists():
-            raise ValidationError("Someone has just stopped this fee. To charge it after all, save again.")
-        editing.claim(scheme, seen=seen)
-    elif other := FeeScheme.objects.of_partnership(scheme.group):
-        raise editing.Overtaken(other)
+    stored = FeeScheme.objects.of_partnership(scheme.group)
+    if scheme.pk and scheme != stored:
+        raise ValidationError("Someone has just stopped this fee. To charge it after all, save again.")
+    editing.claim_or_add(scheme, stored=stored, seen=seen)
     constraints.save(scheme)
     history.record(f"set the yearly fee: {scheme}", by=by, group=scheme.group, about=scheme)
     return scheme
