@@ -73,12 +73,15 @@ def no_column_is_forgotten():
 
 
 @pytest.fixture(autouse=True)
-def locks_are_taken_in_order():
-    """Fail a test whose code locked rows in another order than that of tests/locks.py."""
+def locks_are_taken_in_order(request):
+    """Fail a test whose code locked rows in another order than that of tests/locks.py, or outside a transaction."""
     locks = Locks()
     with connection.execute_wrapper(locks):
         yield locks
     assert not locks.out_of_order
+    marker = request.node.get_closest_marker("django_db")
+    commits = "transactional_db" in request.fixturenames or (marker and marker.kwargs.get("transaction"))
+    assert commits or not locks.outside_a_transaction
 
 
 def pytest_collection_finish():

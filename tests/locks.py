@@ -42,6 +42,8 @@ class Locks:
 
     def __init__(self):
         self.held, self.out_of_order = [], set()
+        self.outside_a_transaction = set()
+        """The tables that were locked with no transaction but the test's. In the portal, Django refuses that."""
         self.savepoints = []
         """How many tables were held at each."""
         self.own_savepoints = 0
@@ -55,11 +57,14 @@ class Locks:
         elif sql.startswith("RELEASE SAVEPOINT"):
             self.savepoints.pop()
             self.held = self.held if len(self.savepoints) > self.own_savepoints else []
-        elif self.savepoints and (" FOR UPDATE" in sql or " FOR NO KEY UPDATE" in sql):
+        elif " FOR UPDATE" in sql or " FOR NO KEY UPDATE" in sql:
             self._take((re.search(r'UPDATE OF "(\w+)"', sql) or re.search(r'FROM "(\w+)"', sql))[1])
         return execute(sql, *args)
 
     def _take(self, table):
+        if len(self.savepoints) <= self.own_savepoints:
+            self.outside_a_transaction.add(table)
+            return
         if table in self.held or table not in ORDER or (table in ROOM and HOLDS_A_ROOM.intersection(self.held)):
             return
         self.out_of_order |= {f"{table} after {each}" for each in self.held if ORDER.index(each) > ORDER.index(table)}
