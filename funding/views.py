@@ -36,7 +36,7 @@ def group(request, group):
 def budget(request, budget):
     """What is left, who asks for what, and how one asks oneself."""
     rounds = list(budget.rounds.for_listing().with_undecided())
-    requests = list(budget.requests.undecided().for_listing())
+    requests = list(budget.requests.undecided_or_sent_back().for_listing())
     sees_fund = request.user.has_perm(Permission.FUND_VIEW, budget.fund)
     context = {
         "budget": budget,

@@ -60,6 +60,9 @@ class FundingRequestQuerySet(ScopedQuerySet):
     def undecided(self):
         return self.sent().filter(decided_at=None)
 
+    def undecided_or_sent_back(self):
+        return self.filter(decided_at=None).exclude(sent_at=None, panel_asks="")
+
     def decided(self):
         return self.filter(decided_at__isnull=False)
 

@@ -321,6 +321,10 @@ def test_the_page_of_a_request_that_was_sent_back_leads_its_school_to_the_questi
 
     assert "How many hours?" in text(sign_in(cast.member).get(page, follow=True))
     assert sign_in(cast.organiser).get(page).status_code == 404
+    money.draft(school=cast.ferndale)
+    shown = words(sign_in(cast.organiser).get(at("budget", money.budget)))
+    assert "A request of Moss Bank Sent back" in shown
+    assert not any(each in shown for each in ("Talking groups", "Ferndale", "No school has asked"))
 
 
 @pytest.mark.parametrize(("amount", "why"), [("48", "0 for, 0 against"), ("4800", "Enter less than £1,000.00")])
