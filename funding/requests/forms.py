@@ -98,16 +98,18 @@ class RequestForm(forms.ModelForm):
         lines = self.lines if self.has_lines else []
         return [CostLine(**line.cleaned_data) for line in lines if line.is_valid() and line.cleaned_data]
 
+    def is_valid(self):
+        """The cost lines must be valid too. They show their own errors."""
+        return super().is_valid() and (not self.has_lines or self.lines.is_valid())
+
     def clean_own_share_pence(self):
         """0 where nothing was entered."""
         return self.cleaned_data["own_share_pence"] or 0
 
     def clean(self):
-        """Ignore hidden fields, check the cost lines, and look for children's names."""
+        """Ignore hidden fields, and look for children's names."""
         cleaned = super().clean()
         self._drop_what_is_hidden(cleaned)
-        if self.has_lines and not self.lines.is_valid():
-            self.add_error(None, "Check what it costs: each line needs a name, how many, and pounds each")
         known = known_in(self.instance.budget.group) | set(cleaned.get("not_names") or ())
         texts = [(name, cleaned.get(name)) for name in self.fields if name in TEXTS or name.startswith(QUESTION)]
         texts.append(("lines", "\n".join(line.what for line in self.new_lines)))

@@ -140,3 +140,10 @@ def test_a_box_that_the_kind_of_request_hides_does_not_stop_it(money, cast, sign
     sign_in(cast.member).post(f"/funding/{money.budget.pk}/ask/?later=yes", TYPED | hidden)
 
     assert "Callum" not in str(FundingRequest.objects.values().get())
+
+
+def test_one_empty_box_in_a_cost_line_is_one_thing_to_put_right(money, cast, sign_in):
+    sent = TYPED | {"line-1-what": "Books", "line-1-number": "3"}
+
+    assert "One thing to put right" in text(sign_in(cast.member).post(at("ask", money.budget), sent))
+    assert not FundingRequest.objects.exists()
