@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from common import constraints, ordering
+from common import constraints, editing, ordering
 from funding.models import CostLine, FundingRequest, Question
 from funding.requests import emails
 from outbox import actions as outbox
@@ -32,19 +32,18 @@ NEEDED_FOR_MONEY = {
 
 
 @transaction.atomic
-def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
+def save(request, *, lines, partners=(), sends=False, is_urgent=False, seen=None, by):
     """Save `request` with its new cost `lines` and the `partners` that take part. With `sends`, the panel gets it: the
     next one or, if it `is_urgent`, whoever awards from the reserve.
 
     Raises ValidationError if it was decided meanwhile, and when it is sent with something missing or after the end of
-    its budget. The panel can still finish with what it has.
+    its budget. The panel can still finish with what it has. Raises editing.Overtaken if it has changed since its
+    fingerprint was `seen`.
     """
     said_before = None
     if request.pk:
-        before = FundingRequest.objects.locked(request)
+        before = _locked_to_change(request, seen=seen)
         said_before = before.sent_at and _all_it_says(before)  # drafts have no votes
-        if before.why_closed:
-            raise ValidationError(before.why_closed)
         for name in KEPT:
             setattr(request, name, getattr(before, name))
     else:
@@ -82,6 +81,15 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, by):
     if request.sent_at and named:
         emails.named(request, named, by=by)
     return request
+
+
+def _locked_to_change(request, *, seen):
+    stored = FundingRequest.objects.locked(request)
+    if stored.why_closed:
+        raise ValidationError(stored.why_closed)
+    if seen and seen != stored.fingerprint():
+        raise editing.Overtaken(stored)
+    return stored
 
 
 def _all_it_says(request):

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from django.db.models import prefetch_related_objects
 from django.http import Http404
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -80,12 +81,14 @@ def ask(request, budget):
 @requires(Permission.FUNDING_WRITE, on=FundingRequest, may_see=Permission.FUNDING_WRITE)
 def write(request, asks):
     """Go on with a draft, or change what was sent until the last day to ask."""
+    prefetch_related_objects([asks], "lines")
     is_left_over = asks.budget.why_closed and not asks.sent_at
     may_copy = is_left_over and request.user.has_perm(Permission.FUNDING_ASK, asks.budget)
     return _request_page(
         request,
         asks,
         lines=list(asks.lines.all()),
+        seen=asks.fingerprint(),
         title=str(asks),
         schools=[],
         budgets=asks.budget.open_to_requests() if may_copy else [],
@@ -112,7 +115,7 @@ def _checksum(asks):
     return checksum(*said)
 
 
-def _request_page(request, asks, *, lines, initial=None, **page):
+def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
     """Only "Send" and "Save for later" (?later) save; every other button shows the page again."""
     budget, data = asks.budget, _answered(request.POST) if request.POST else None
     others = members.member_schools(budget.group).other_than(asks.school)
@@ -132,6 +135,7 @@ def _request_page(request, asks, *, lines, initial=None, **page):
             partners=form.cleaned_data["partners"],
             sends=not is_draft,
             is_urgent=form.cleaned_data.get("is_urgent", False),
+            seen=seen,
             by=request.user,
         )
 

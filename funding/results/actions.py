@@ -5,7 +5,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
-from common import constraints, dates, ordering
+from common import constraints, dates, editing, ordering
 from funding.models import Disagreement, FundingRequest
 from funding.panel.seats import OWN_SCHOOL, why_not_answered_by
 from funding.results import emails
@@ -16,9 +16,13 @@ DAYS_TO_DISAGREE = DAYS_TO_ANSWER = 10
 
 
 @transaction.atomic
-def review(review, *, by):
-    """Save what a school says came of an award, so that others can start from it. Said again, it is replaced."""
-    FundingRequest.objects.locked(review.request)
+def review(review, *, seen=None, by):
+    """Save what a school says came of an award, so that others can start from it. Said again, it is replaced.
+
+    Raises editing.Overtaken if what is stored is no longer `seen`, which is {field: value}."""
+    before = getattr(FundingRequest.objects.locked(review.request), "review", None)
+    if before and seen and any(getattr(before, name) != value for name, value in seen.items()):
+        raise editing.Overtaken(before)
     review.written_by, review.written_at = by, timezone.now()
     constraints.save(review)
     history.record("said what came of an award", by=by, school=review.request.school, about=review.request)

@@ -28,7 +28,7 @@ def review(request, asks):
     return form_page(
         request,
         ReviewForm(request.POST or None, instance=there or Review(request=asks, spent_pence=asks.awarded_pence)),
-        lambda form: actions.review(form.instance, by=request.user),
+        lambda form: actions.review(form.instance, seen=form.initial, by=request.user),
         title="What came of it?",
         lead=f"“{asks}”. You said that it works if: {asks.worked_if}",
         check=lambda form: question_about(asks.budget.group, *map(form.cleaned_data.get, ("text", "before", "after"))),

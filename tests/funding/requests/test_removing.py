@@ -3,10 +3,12 @@
 import pytest
 
 from clusters.models import HistoryLine
-from funding.models import Remark
+from funding.models import Remark, Review
 from funding.requests import removing
 from outbox.models import Email, News
+from tests.funding.conftest import written
 from tests.pages import press, text
+from tests.together import overlapping
 
 
 def test_the_chair_removes_a_name_from_requests_questions_and_emails(money, cast, sign_in):
@@ -77,3 +79,24 @@ def test_a_name_goes_from_a_draft_without_saying_that_it_was_there(money, cast, 
     assert "We couldn’t find that name" in text(page)
     draft.refresh_from_db()
     assert "Tadeusz" not in draft.plan + draft.lines.get().what
+
+
+@pytest.mark.django_db(transaction=True)
+def test_saving_at_the_same_moment_does_not_put_a_name_back(money, cast, sign_in):
+    reviewed, sent = written(money, money.request(), text="Now tadeusz talks."), money.request(plan="Help zbyszek.")
+    head = sign_in(cast.member)
+
+    def save_while_removing(name, url, **typed):
+        opened = head.get(url)
+        return overlapping(
+            lambda: removing.remove(name, group=cast.cluster, by=cast.organiser),
+            lambda: press(head, opened, "save", **typed),
+        )[1]
+
+    refused = save_while_removing("tadeusz", f"/funding/requests/{reviewed.pk}/review/", reached="partly")
+    save_while_removing("zbyszek", f"/funding/requests/{sent.pk}/write/", terms="2")
+
+    sent.refresh_from_db()
+    assert (Review.objects.get().text, sent.plan) == ("Now one child talks.", "Help one child.")
+    press(head, refused)
+    assert Review.objects.values_list("text", "reached").get() == ("Now one child talks.", "partly")
