@@ -7,7 +7,7 @@ from funding.actions import set_up
 from funding.models import Budget, FundingRequest, Question
 from funding.questions import actions as questions
 from tests.funding.conftest import WORDS
-from tests.pages import hidden, pages_in, press, text
+from tests.pages import follow, hidden, pages_in, press, text
 
 at = pages_in("funding")
 COSTS = {"line-TOTAL_FORMS": "2", "line-INITIAL_FORMS": "0", "line-0-what": "Teaching assistant, hours"}
@@ -147,3 +147,13 @@ def test_one_empty_box_in_a_cost_line_is_one_thing_to_put_right(money, cast, sig
 
     assert "One thing to put right" in text(sign_in(cast.member).post(at("ask", money.budget), sent))
     assert not FundingRequest.objects.exists()
+
+
+def test_after_the_last_day_to_ask_a_school_can_still_withdraw(money, cast, sign_in, time_machine):
+    request = money.request()
+    time_machine.move_to("2027-01-27T09:00Z")
+    head = sign_in(cast.member)
+
+    page = press(head, follow(head, head.get(at("request", request)), "Withdraw this request"))
+
+    assert "The request is withdrawn" in text(page)
