@@ -44,6 +44,7 @@ def budget(request, budget):
         "limit": budget.limit_of_fund() if sees_fund and not budget.why_closed else None,
         "rounds": rounds,
         "next_round": next((each for each in rounds if each.is_open), None),
+        "next_to_meet": next((each for each in rounds if each.is_to_meet), None),
         "requests": requests,
         "drafts": budget.requests.where(request.user, may=Permission.FUNDING_WRITE).drafts().for_listing(),
         "decided": page_of(budget.requests.decided().for_listing().order_by("-decided_at", "-pk"), request, DECIDED),

@@ -119,3 +119,8 @@ class Round(models.Model):
     @property
     def is_open(self):
         return self.last_day_to_ask >= timezone.localdate()
+
+    @property
+    def is_to_meet(self):
+        """Needs `meeting`."""
+        return self.meets_on >= timezone.localdate() and not (self.meeting and self.meeting.was_called_off)

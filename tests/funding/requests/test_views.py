@@ -157,3 +157,4 @@ def test_after_the_last_day_to_ask_a_school_can_still_withdraw(money, cast, sign
     page = press(head, follow(head, head.get(at("request", request)), "Withdraw this request"))
 
     assert "The request is withdrawn" in text(page)
+    assert "The panel meets on Monday 1 February." in text(page)
