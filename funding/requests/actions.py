@@ -159,6 +159,8 @@ def withdraw(request, *, by):
     if request.sent_at:
         history.record("withdrew a request", by=by, school=request.school, about=request)
         history.record(f"withdrew a request of {request.school}", by=by, group=request.budget.group, about=request)
+    if request.sent_at or request.panel_asks:
+        emails.withdrawn(request, by=by)
     outbox.forget(about=request)
     request.delete()
 

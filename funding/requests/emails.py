@@ -37,3 +37,10 @@ def sent_back(request, *, was_urgent, by):
     """Its school, with the panel for which it can be sent again."""
     said = {"request": request, "was_urgent": was_urgent, "round": request.budget.rounds.open().first()}
     outbox.send("funding/requests/emails/sent_back", to=who_asks(request), about=request, by=by, **said)
+
+
+def withdrawn(request, *, by):
+    """Whoever runs the budget, the partners that were told of it and, if it couldn't wait, those asked to decide."""
+    partners = members.budget_holders(request.partners.all()) if request.sent_at else []
+    to = {*who_runs(request.budget), *partners, *(who_awards_reserve(request) if request.is_urgent else [])}
+    outbox.tell(f"{request.school.short_name} withdrew a request", to=to, about=request.budget, by=by)

@@ -6,6 +6,7 @@ from django.urls import reverse
 from funding.actions import set_up
 from funding.models import Budget, FundingRequest, Question
 from funding.questions import actions as questions
+from tests import factories
 from tests.funding.conftest import WORDS
 from tests.pages import follow, hidden, pages_in, press, text
 
@@ -158,3 +159,18 @@ def test_after_the_last_day_to_ask_a_school_can_still_withdraw(money, cast, sign
 
     assert "The request is withdrawn" in text(page)
     assert "The panel meets on Monday 1 February." in text(page)
+
+
+def test_those_who_heard_of_a_request_hear_that_it_is_withdrawn(money, cast, sign_in, told):
+    chair, head = cast.of_cluster.chair, sign_in(cast.member)
+    decider = factories.post(factories.person(), cast.brook_lane, "sbm").user
+    money.sits(decider, cast.brook_lane, awards_reserve=True)
+    draft, urgent = money.draft(), money.request(is_urgent=True)
+    told()
+
+    press(head, head.get(at("withdraw", draft)))
+    assert told() == {}
+    press(head, head.get(at("withdraw", urgent)))
+
+    heard = told()
+    assert heard[chair.email] == heard[decider.email] == ["Moss Bank withdrew a request"]
