@@ -8,6 +8,7 @@ from clusters import history
 from common import constraints, dates, editing, ordering
 from funding.models import Disagreement, FundingRequest
 from funding.panel.seats import OWN_SCHOOL, why_not_answered_by
+from funding.requests import emails as request_emails
 from funding.results import emails
 from meetings.terms.closures import school_day_after
 
@@ -89,6 +90,8 @@ def answer(disagreement, *, text, is_decided_again, by):
         request.outcome, request.decided_at, request.decided_by = "", None, None
         constraints.save(request)
         request.votes.filter(interest__in=["", OWN_SCHOOL]).delete()  # what people declared themselves stays
+        if request.is_urgent:
+            request_emails.urgent(FundingRequest.objects.locked(request), by=by)  # without those votes
     history.record(f"answered {request.school}, which disagrees", by=by, group=request.budget.group, about=request)
     emails.answered(request, disagreement, by=by)
     return request

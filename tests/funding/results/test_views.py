@@ -167,3 +167,15 @@ def test_one_figure_alone_is_refused_because_nobody_would_see_it(money, cast, si
 
     assert not Review.objects.exists()
     assert refused.context["form"].errors == {missing: ["Enter both figures, or leave both empty"]}
+
+
+def test_whoever_awards_the_reserve_is_asked_to_decide_again(money, cast, sign_in, told):
+    money.sits(cast.organiser, cast.brook_lane, awards_reserve=True)
+    request = money.award(money.request(is_urgent=True), outcome="no", by=cast.organiser)
+    head, officer = sign_in(cast.member), sign_in(cast.officer)
+    press(head, head.get(at("disagree", request)), text="We need it.")
+    told()
+
+    press(officer, officer.get(at("answer_disagreement", request)), text="They do.", is_decided_again="yes")
+
+    assert told()[cast.organiser.email] == ["Moss Bank asks for £1,000.00, which can’t wait"]
