@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.permissions.roles import roles_of
 from common.money import pounds
+from common.wording import listed
 from funding.emails import to_be_sent
 from funding.models import Budget, FundingRequest, Instalment
 from funding.panel.seats import OWN_SCHOOL
@@ -46,6 +47,11 @@ def school_paid_for(request):
     """The school that asked, or the one to which the award was last moved."""
     last = request.instalments.order_by("due_on", "pk").last()
     return last.school if last else request.school
+
+
+def schools_of(instalments):
+    """The schools that get `instalments`. An award has several if a payment was cancelled after the pupil moved."""
+    return list(dict.fromkeys(each.school for each in instalments))
 
 
 def why_not_paid_by(user, due):
@@ -91,14 +97,13 @@ def move(request, *, school, by):
     can then be awarded again."""
     budget = Budget.objects.locked(request.budget)
     request = FundingRequest.objects.locked(request)
-    left = request.instalments.unpaid()
-    pence = left.aggregate(left=Sum("pence", default=0))["left"]
-    if not pence:
+    if not request.instalments.unpaid().exists():
         raise ValidationError("It’s all been paid.")
     if request.votes.filter(person=by).exclude(interest__in=["", OWN_SCHOOL]).exists():
         raise ValidationError("You have an interest in this request, so someone else must record this.")
-    before = school_paid_for(request)
-    if school == before:
+    left = request.instalments.unpaid().exclude(school=school).for_listing()
+    pence, before = sum(each.pence for each in left), schools_of(left)
+    if not left:
         return request  # someone else has just moved it there
     if school:
         if school.pk in roles_of(by).jobs:
@@ -106,12 +111,12 @@ def move(request, *, school, by):
             raise ValidationError({"school": problem})
         members.refuse_outsiders(budget.group, [school], field="school")
         left.update(school=school)
-        text = f"{pounds(pence)} of an award now goes from {before} to {school}"
+        text = f"{pounds(pence)} of an award now goes from {listed(map(str, before))} to {school}"
     else:
         left.delete()
         request.awarded_pence -= pence
         request.save(update_fields=["awarded_pence"])
-        text = f"{pounds(pence)} awarded to {before} is no longer needed"
+        text = f"{pounds(pence)} awarded to {listed(map(str, before))} is no longer needed"
     history.record(f"changed an award: {text}", by=by, group=budget.group, about=request)
-    emails.award_changed(request, {request.school, before, school} - {None}, text, by=by)
+    emails.award_changed(request, {request.school, *before, school} - {None}, text, by=by)
     return request

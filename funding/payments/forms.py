@@ -4,7 +4,6 @@ from django import forms
 
 from clusters import members
 from clusters.schools.models import tell_apart
-from funding.payments.actions import school_paid_for
 
 
 class MoveForm(forms.Form):
@@ -12,9 +11,11 @@ class MoveForm(forms.Form):
         label="Which school needs it now?", error_messages={"required": "Choose a school, or none"}
     )
 
-    def __init__(self, *args, request, **kwargs):
+    def __init__(self, *args, request, paid_to, **kwargs):
         super().__init__(*args, **kwargs)
-        schools = members.member_schools(request.budget.group).other_than(school_paid_for(request))
+        schools = members.member_schools(request.budget.group)
+        if len(paid_to) == 1:
+            schools = schools.other_than(paid_to[0])
         self.schools = {str(school.pk): school for school in tell_apart(schools)}
         self.fields["school"].choices = [
             ("", "Choose one"),

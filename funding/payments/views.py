@@ -6,6 +6,7 @@ from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
 from common.money import pounds
 from common.pages import form_page
+from common.wording import listed
 from funding.models import Budget, FundingRequest, Instalment
 from funding.payments import actions
 from funding.payments.forms import MoveForm
@@ -32,7 +33,7 @@ def pay(request, budget):
         warnings=[
             f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
             "To pay another school instead, the chair or an organiser must first move its award."
-            for school in dict.fromkeys(each.school for each in due)
+            for school in actions.schools_of(due)
             if school.is_closed or school not in inside
         ],
         rows=[(each.school, pounds(each.pence)) for each in due],
@@ -53,13 +54,14 @@ def pay(request, budget):
 @requires(Permission.FUNDING_RUN, on=FundingRequest.objects.awarded().for_guard())
 def move_award(request, asks):
     """A pupil moves, or a school needs the money no longer."""
-    left = sum(each.pence for each in asks.instalments.unpaid())
+    unpaid = asks.instalments.unpaid().for_listing()
+    left, paid_to = sum(each.pence for each in unpaid), actions.schools_of(unpaid)
     return form_page(
         request,
-        MoveForm(request.POST or None, request=asks),
+        MoveForm(request.POST or None, request=asks, paid_to=paid_to),
         lambda form: actions.move(asks, **form.cleaned_data, by=request.user),
         title="Has something changed?",
-        lead=f"{pounds(left)} of “{asks}” is still to be paid to {actions.school_paid_for(asks)}.",
+        lead=f"{pounds(left)} of “{asks}” is still to be paid to {listed(map(str, paid_to))}." if left else "",
         happens=[
             "The schools concerned get an email",
             "Money already paid isn’t affected",

@@ -198,3 +198,17 @@ def test_an_award_that_two_people_move_to_one_school_is_moved_once(money, cast, 
     actions.move(request, school=cast.brook_lane, by=cast.of_cluster.chair)
 
     assert told() == {}
+
+
+def test_a_payment_that_is_cancelled_after_a_pupil_moved_can_follow_them(money, cast, sign_in, emails_to):
+    request, chair = money.award(money.request(terms=3), by=cast.organiser), sign_in(cast.of_cluster.chair)
+    invoice = actions.pay(money.budget, by=cast.organiser)
+    actions.move(request, school=cast.brook_lane, by=cast.of_cluster.chair)
+    ledger.cancel(invoice, reason="The pupil had left", by=cast.organiser)
+
+    opened = chair.get(at("move_award", request))
+    press(chair, opened, school=cast.brook_lane.pk)
+
+    assert {each.school for each in request.instalments.all()} == {cast.brook_lane}
+    assert f"still to be paid to {cast.moss_bank} and {cast.brook_lane}." in words(opened)
+    assert "£1,000.00 of an award now goes from Moss Bank" in emails_to(cast.member)[-1].text
