@@ -26,6 +26,7 @@ class LineForm(forms.ModelForm):
     class Meta:
         model = CostLine
         fields = ["what", "number", "each_pence"]
+        error_messages = {"what": {"required": "Enter what the cost is for"}}
 
 
 class LinesFormSet(forms.BaseFormSet):

@@ -8,7 +8,7 @@ from funding.models import Budget, FundingRequest, Question
 from funding.questions import actions as questions
 from tests import factories
 from tests.funding.conftest import WORDS
-from tests.pages import follow, hidden, pages_in, press, text
+from tests.pages import follow, hidden, pages_in, press, text, words
 
 at = pages_in("funding")
 COSTS = {"line-TOTAL_FORMS": "2", "line-INITIAL_FORMS": "0", "line-0-what": "Teaching assistant, hours"}
@@ -144,9 +144,11 @@ def test_a_box_that_the_kind_of_request_hides_does_not_stop_it(money, cast, sign
 
 
 def test_one_empty_box_in_a_cost_line_is_one_thing_to_put_right(money, cast, sign_in):
-    sent = TYPED | {"line-1-what": "Books", "line-1-number": "3"}
+    sent = TYPED | {"line-1-each_pence": "8", "line-1-number": "3"}
 
-    assert "One thing to put right" in text(sign_in(cast.member).post(at("ask", money.budget), sent))
+    shown = words(sign_in(cast.member).post(at("ask", money.budget), sent))
+
+    assert "One thing to put right Enter what the cost is for" in shown
     assert not FundingRequest.objects.exists()
 
 
