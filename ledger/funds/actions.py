@@ -71,9 +71,11 @@ def _locked(fund_id, *, taking, besides=None):
     """The fund, locked until the transaction ends. Raises ValidationError if `taking` pence is more than it has and
     hasn't promised to others than the invoice `besides`."""
     fund = Fund.objects.select_for_update(no_key=True).get(pk=fund_id)
-    promised = fund.promised(besides=besides)
-    left = fund.balance() - promised
+    promised, refunds = fund.held_back(besides=besides)
+    left = fund.balance() - promised - refunds
     if taking > max(left, 0):
         said = f"{fund} has {pounds(left)} left, which is less than the {pounds(taking)} taken out of it."
+        if refunds:
+            said += f" {pounds(refunds)} is still to be refunded."
         raise ValidationError(f"{said} {pounds(promised)} is promised to schools." if promised else said)
     return fund

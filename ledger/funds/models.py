@@ -2,7 +2,7 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Q, Sum
+from django.db.models import F, Q, Sum, Value
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
@@ -65,15 +65,25 @@ class Fund(models.Model):
         )
 
     def unpromised(self):
-        """What is in it and isn't promised, in pence. Two queries."""
-        return self.balance() - self.promised()
+        """What is in it and isn't `held_back`, in pence. Two queries."""
+        return self.balance() - sum(self.held_back())
 
-    def promised(self, besides=None):
-        """What schools were promised from it: its part of shared invoices about which they were asked and that aren't
-        issued yet, and OTHER_PROMISES, leaving out what the invoice `besides` pays. One query."""
-        subsidies = self.subsidised.asked().exclude(pk=besides and besides.pk).values_list("subsidy_net_pence")
-        others = [find(self, besides).values_list("pence") for find in OTHER_PROMISES]
-        return sum(pence for (pence,) in subsidies.union(*others, all=True))
+    def held_back(self, besides=None):
+        """(promised, still to be refunded): the pence of its balance that can't be spent. One query.
+
+        It has promised its part of shared invoices about which schools were asked and that aren't issued yet, and
+        OTHER_PROMISES, leaving out what the invoice `besides` pays. What it paid of a cancelled invoice is in its
+        balance at once, but the school has the money until the refund is confirmed."""
+        subsidies = self.subsidised.asked().exclude(pk=besides and besides.pk)
+        payouts = self.invoices.filter(cancels__net_pence__lt=0, cancels__corrects=None, recharges__left_pence__gt=0)
+        helped = self.subsidised.filter(recharges__debtor_fund=self, recharges__left_pence__lt=0)
+        rows = subsidies.values_list("subsidy_net_pence", Value(0)).union(
+            *(find(self, besides).values_list("pence", Value(0)) for find in OTHER_PROMISES),
+            payouts.values_list(Value(0), "recharges__left_pence"),
+            helped.values_list(Value(0), -F("recharges__left_pence")),
+            all=True,
+        )
+        return sum(promised for promised, _ in rows), sum(refund for _, refund in rows)
 
 
 class FundLineQuerySet(models.QuerySet):

@@ -15,8 +15,10 @@ from ledger.models import Fund
 def fund(request, fund):
     """What went into a fund and out of it, and what is left."""
     page = page_of(fund.lines.for_listing(), request)
-    balance, promised = fund.balance(), fund.promised()
-    sums = {"balance": balance, "promised": promised, "left": balance - promised, **fund.flows()}
+    promised, refunds = fund.held_back()
+    balance = fund.balance()
+    sums = {"balance": balance, "promised": promised, "refunds": refunds, "left": balance - promised - refunds}
+    sums |= fund.flows()
     return render(request, "ledger/funds/fund.html", {"fund": fund, "page": page, **sums})
 
 

@@ -12,10 +12,11 @@ from funding import actions as budgets
 from funding.payments import actions
 from ledger import actions as ledger
 from ledger.funds.actions import enter
-from ledger.models import FundLine, SharedInvoice
+from ledger.models import FundLine, Recharge, SharedInvoice
+from ledger.payments import actions as payments
 from tests.cast import assemble
 from tests.funding.conftest import give_money
-from tests.pages import text
+from tests.pages import submit, text, words
 from tests.together import at_once
 
 
@@ -58,7 +59,7 @@ def test_what_is_due_is_paid_even_if_the_fund_is_short_of_a_later_part(money, fu
 
     actions.pay(money.budget, by=cast.organiser)
 
-    assert (fund.balance(), fund.promised()) == (200_000, 300_000)
+    assert (fund.balance(), *fund.held_back()) == (200_000, 300_000, 0)
 
 
 @pytest.mark.django_db(transaction=True)
@@ -79,3 +80,18 @@ def test_the_last_pounds_are_awarded_or_taken_out_but_not_both(order):
 
     assert [isinstance(outcome, ValidationError) for outcome in outcomes] == [False, True]
     assert fund.balance() == money.budget.purse().promised
+
+
+def test_a_cancelled_payment_cannot_be_spent_until_it_is_refunded(money, fund, cast, sign_in):
+    invoice = actions.pay(money.budget, by=cast.organiser)
+    payments.confirm(payments.record(Recharge.objects.get(), reference="J1", by=cast.organiser), by=cast.member)
+
+    submit(sign_in(cast.member), "ledger:cancel", invoice.pk, reason="Not needed")
+
+    refund = payments.record(Recharge.objects.unpaid().get(), reference="J2", by=cast.member)
+    with pytest.raises(ValidationError, match=r"has £1,000\.00 left.* £3,000\.00 is still to be refunded"):
+        enter(fund, pence=-100_001, text="Moved", by=cast.organiser)
+    shown = words(sign_in(cast.organiser).get(fund.get_absolute_url()))
+    assert "Promised £6,000.00 Still to be refunded £3,000.00 Left £1,000.00" in shown
+    payments.confirm(refund, by=cast.organiser)
+    assert fund.unpromised() == 400_000

@@ -8,6 +8,7 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.funds.actions import enter
 from ledger.models import Fund, SharedInvoice
+from ledger.payments import actions as payments
 from ledger.shares.actions import agree
 from outbox.models import label_of
 from tests.ledger.pages import page
@@ -67,7 +68,7 @@ def test_a_fund_pays_part_of_an_invoice_and_promises_no_pound_twice(seven, sign_
     invoice = seven.asked(**helped)
 
     assert sum(share.net_pence for share in invoice.shares.all()) == 55_000
-    assert (fund.balance(), fund.promised()) == (100_000, 70_000)
+    assert (fund.balance(), *fund.held_back()) == (100_000, 70_000, 0)
     with pytest.raises(ValidationError, match=r"Training fund has £300\.00 left"):
         seven.asked(**helped)
     for share in invoice.shares.needing_agreement():
@@ -75,7 +76,7 @@ def test_a_fund_pays_part_of_an_invoice_and_promises_no_pound_twice(seven, sign_
     actions.issue(invoice, by=seven.organiser)
     recharge = invoice.recharges.get(debtor_fund=fund)
     assert (recharge.creditor, recharge.payable_pence) == (seven.schools[0], 70_000)
-    assert (fund.balance(), fund.promised()) == (30_000, 0)
+    assert (fund.balance(), *fund.held_back()) == (30_000, 0, 0)
     actions.cancel(invoice, reason="Wrong supplier", by=seven.organiser)
     assert fund.balance() == 100_000
 
@@ -133,3 +134,16 @@ def test_nobody_cancels_a_fee_that_only_their_own_school_pays(seven, steward):
     with pytest.raises(ValidationError, match="Ask an organiser at another school"):
         actions.cancel(fee, reason="Let off", by=seven.organiser)
     assert actions.cancel(fee, reason="Let off", by=steward)
+
+
+def test_what_a_fund_paid_of_a_cancelled_invoice_is_held_back(seven):
+    fund, head = seven.fund(), seven.heads[1]
+    enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
+    paid = {"net_pence": 125_000, "vat_pence": 0, "payers": {seven.schools[1]: (125_000, 0)}}
+    invoice = seven.issued(from_fund=fund, subsidy_net_pence=50_000, **paid)
+    owed = invoice.recharges.get(debtor_fund=fund)
+    payments.confirm(payments.record(owed, pence=20_000, reference="J1", by=seven.organiser), by=head)
+
+    actions.cancel(invoice, reason="Wrong", by=head)
+
+    assert fund.unpromised() == 80_000
