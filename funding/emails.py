@@ -4,6 +4,7 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS, Permission, Role
 from common.money import pounds
+from funding.models import Budget
 from outbox import actions as outbox
 
 
@@ -58,6 +59,11 @@ def to_be_sent(budget, pence, *, by):
         line += f". {budget.holder}, which held the money, has closed: change the budget to say who holds it now"
     to = [*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)]
     outbox.tell(line, to=to, about=budget, must_act=True, by=by)
+
+
+def holders_of(fund):
+    """[(whoever holds the money, the budget)] if `fund` is that of a budget."""
+    return [(_who_holds(budget), budget) for budget in Budget.objects.filter(fund=fund)]
 
 
 def _tell_holder(budget, *, by):

@@ -5,11 +5,15 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.people import people_with
-from clusters.permissions.table import WHO_MAY, Permission
+from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
 from ledger.recharges.calculation import next_steps
 from ledger.vat import cost_of
 from outbox import actions as outbox
+
+FUND_HOLDERS = []
+"""Who holds the money of a fund, which only apps above the ledger know. Each adds a function of a fund, which returns
+pairs of people and the row under which they read news of it."""
 
 
 def asked(invoice, shares, recharges, *, only, by, before=None, why="", once="", but=()):
@@ -113,6 +117,21 @@ def cancelled(invoice, mirror, shares, recharges, *, by):
     """The same schools learn why it is cancelled. The `recharges` of its `mirror` say what is paid back."""
     said = {"mirror": mirror, "is_backdated": mirror.posting_on != timezone.localdate()}
     _send("cancelled", invoice, _by_school(shares, recharges), by=by, **said)
+    if fund := invoice.into_fund if invoice.is_payout else invoice.from_fund:
+        _fund_no_longer_pays(fund, invoice, recharges, by=by)
+
+
+def _fund_no_longer_pays(fund, invoice, credits, *, by):
+    """Whoever holds or manages the money of `fund`, in their summary. Holders hear only of payouts, which they
+    were told to send."""
+    line = f"{by} cancelled the fund’s payment for “{invoice}”. Don’t send any money for it"
+    if refund := sum(abs(each.left_pence) for each in credits if each.payee == fund):
+        line += f". {pounds(refund)} was already paid, and is to be refunded"
+    managers = set(people_with(MONEY_MANAGERS, on=invoice.group))
+    for find in FUND_HOLDERS if invoice.is_payout else ():
+        for holders, about in find(fund):
+            outbox.tell(line, to=set(holders) - managers, about=about, must_act=True, by=by)
+    outbox.tell(line, to=managers, about=invoice, must_act=True, by=by)
 
 
 def schools_told(shares, recharges=()):

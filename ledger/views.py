@@ -367,6 +367,8 @@ def _cancelling(invoice):
             happens.append(NOT_AGAIN)
         elif invoice.is_payout and invoice.about:
             happens.insert(-1, "The awards stand, so this money is due to be paid again")
+        if invoice.is_payout or invoice.from_fund_id:
+            happens.append("Those who manage the fund see this in their daily summary")
     return {"title": title, "happens": happens, "button": button}
 
 

@@ -63,12 +63,13 @@ def test_what_is_left_follows_a_pupil_or_can_be_awarded_again(money, cast):
     assert money.budget.purse().left == 900_000 - 300_000
 
 
-def test_what_was_cancelled_can_be_paid_again(money, cast):
+def test_what_was_cancelled_can_be_paid_again(money, cast, news_to):
     money.award(money.request(), by=cast.organiser)
-    invoice = actions.pay(money.budget, by=cast.organiser)
+    officer, invoice = cast.officer, actions.pay(money.budget, by=cast.organiser)
 
     ledger.cancel(invoice, reason="The wrong day", by=cast.organiser)
 
+    assert news_to(officer)[-1].endswith("Don’t send any money for it")
     assert (money.budget.purse().paid, money.budget.fund.balance()) == (0, 1_000_000)
     assert actions.pay(money.budget, by=cast.organiser) != invoice
     assert (money.budget.purse().paid, money.budget.fund.balance()) == (100_000, 900_000)
@@ -212,3 +213,16 @@ def test_a_payment_that_is_cancelled_after_a_pupil_moved_can_follow_them(money, 
     assert {each.school for each in request.instalments.all()} == {cast.brook_lane}
     assert f"still to be paid to {cast.moss_bank} and {cast.brook_lane}." in words(opened)
     assert "£1,000.00 of an award now goes from Moss Bank" in emails_to(cast.member)[-1].text
+
+
+def test_who_is_told_when_a_school_cancels_what_it_received(money, cast, sign_in, news_to):
+    money.budget.holder, holder = cast.ferndale, cast.third
+    money.budget.save()
+    money.award(money.request(), by=cast.organiser)
+    invoice = actions.pay(money.budget, by=cast.organiser)
+    payments.confirm(payments.record(Recharge.objects.get(), reference="J1", by=cast.organiser), by=cast.member)
+
+    submit(sign_in(cast.member), "ledger:cancel", invoice.pk, reason="Not needed")
+
+    for person in (holder, cast.organiser):
+        assert "£1,000.00 was already paid, and is to be refunded" in news_to(person)[-1]

@@ -136,7 +136,7 @@ def test_nobody_cancels_a_fee_that_only_their_own_school_pays(seven, steward):
     assert actions.cancel(fee, reason="Let off", by=steward)
 
 
-def test_what_a_fund_paid_of_a_cancelled_invoice_is_held_back(seven):
+def test_what_a_fund_paid_of_a_cancelled_invoice_is_held_back(seven, news_to):
     fund, head = seven.fund(), seven.heads[1]
     enter(fund, pence=100_000, text="Opening balance", by=seven.organiser)
     paid = {"net_pence": 125_000, "vat_pence": 0, "payers": {seven.schools[1]: (125_000, 0)}}
@@ -147,3 +147,4 @@ def test_what_a_fund_paid_of_a_cancelled_invoice_is_held_back(seven):
     actions.cancel(invoice, reason="Wrong", by=head)
 
     assert fund.unpromised() == 80_000
+    assert "£200.00 was already paid, and is to be refunded" in news_to(seven.organiser)[-1]
