@@ -215,7 +215,7 @@ def test_a_payment_that_is_cancelled_after_a_pupil_moved_can_follow_them(money, 
     assert "£1,000.00 of an award now goes from Moss Bank" in emails_to(cast.member)[-1].text
 
 
-def test_who_is_told_when_a_school_cancels_what_it_received(money, cast, sign_in, news_to):
+def test_who_is_told_when_a_school_cancels_what_it_received(money, cast, sign_in, news_to, emails_to):
     money.budget.holder, holder = cast.ferndale, cast.third
     money.budget.save()
     money.award(money.request(), by=cast.organiser)
@@ -226,3 +226,4 @@ def test_who_is_told_when_a_school_cancels_what_it_received(money, cast, sign_in
 
     for person in (holder, cast.organiser):
         assert "£1,000.00 was already paid, and is to be refunded" in news_to(person)[-1]
+    assert "Pay £1,000.00 back to SEND money." in emails_to(cast.member)[-1].text
