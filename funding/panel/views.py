@@ -117,7 +117,8 @@ def decide(request, asks):
 def _what_was_decided(asks):
     asks.refresh_from_db(fields=["awarded_pence", "decided_at"])
     saved = f"{pounds(asks.awarded_pence)} is awarded" if asks.decided_at and asks.awarded_pence else "Saved"
-    return f"{saved}. {asks.by_schools} will get an email."
+    told = asks.by_schools if asks.decided_at else asks.school.short_name
+    return f"{saved}. {told} will get an email."
 
 
 @requires(Permission.FUNDING_VIEW, on=SENT)

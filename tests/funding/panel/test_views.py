@@ -266,7 +266,8 @@ def test_moving_a_request_up_leaves_decided_ones_in_their_place(money, cast, sig
 
 
 def test_sending_back_what_is_decided_again_announces_no_award(money, cast, sign_in):
-    asks = money.award(money.request(), outcome="part", pence=5_000, by=cast.organiser)
+    joint = money.request(kind="project", partners=[cast.ferndale])
+    asks = money.award(joint, outcome="part", pence=5_000, by=cast.organiser)
     submit(sign_in(cast.member), "funding:disagree", asks.pk, text="It isn’t enough")
     results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=cast.of_cluster.chair)
 
