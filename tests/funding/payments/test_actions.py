@@ -187,7 +187,8 @@ def test_an_award_is_not_taken_away_by_a_form_on_which_nothing_was_chosen(cast, 
     assert "Choose a school, or none" in words(submit(client, "funding:move_award", asks.pk))
     assert FundingRequest.objects.get().awarded_pence == 100_000
 
-    submit(client, "funding:move_award", asks.pk, school="none")
+    done = submit(client, "funding:move_award", asks.pk, school="none")
+    assert "No longer needed The request was decided on Monday 11 January" in words(done)
     assert FundingRequest.objects.get().awarded_pence == 0
 
 
