@@ -43,7 +43,7 @@ def pay(request, budget):
             f"Once the money has gone, {who} it. It counts when the school confirms it",
             "It can’t be undone, only cancelled and credited",
         ],
-        refusal=actions.why_not_paid_by(request.user, due),
+        refusal=budget.group.why_closed or actions.why_not_paid_by(request.user, due),
         button="Pay it",
         done=f"We’re telling the schools. Once the money has gone, {who} each payment.",
         back=budget,

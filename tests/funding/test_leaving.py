@@ -5,6 +5,7 @@ from datetime import timedelta
 import pytest
 import time_machine
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
@@ -15,7 +16,7 @@ from funding.models import Disagreement
 from funding.results import actions as results
 from funding.tasks import tell_panels
 from tests.leaving import person_leaves, school_leaves, takes_over
-from tests.pages import pages_in, send, text
+from tests.pages import pages_in, send, text, words
 
 page = pages_in("funding")
 
@@ -80,7 +81,7 @@ def test_a_deputy_without_a_seat_is_sent_only_requests_they_can_open(cast, money
     assert (cast.deputy.email in told()) == is_told
 
 
-def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, money, told):
+def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, money, told, sign_in):
     money.sits(cast.third, cast.ferndale)
     money.award(money.request(), by=cast.organiser)
     asks = money.request(title="A quiet room")
@@ -94,3 +95,6 @@ def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, m
     assert waiting_for(User.objects.get(pk=cast.organiser.pk)) == []
     with pytest.raises(ValidationError, match="was closed on"):
         money.award(asks, by=cast.organiser)
+    client = sign_in(cast.organiser)
+    assert "Pay it" not in words(client.get(reverse("funding:pay", args=[money.budget.pk])))
+    assert "Pay what is due" not in words(client.get(money.budget.get_absolute_url()))
