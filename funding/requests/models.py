@@ -5,7 +5,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.conf import settings
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, Sum
 from django.urls import reverse
 from django.utils import timezone
 
@@ -101,6 +101,11 @@ class FundingRequestQuerySet(ScopedQuerySet):
         before it got any of the money."""
         got_some = self.model.objects.filter(pk=OuterRef("pk"), instalments__school=OuterRef("school"))
         return self.awarded().filter(Exists(got_some), review_on__lte=timezone.localdate(), review=None)
+
+    def with_own_award(self):
+        """With `own_award_pence`: the award without what followed a pupil to another school."""
+        own = Q(instalments__school=F("school"))
+        return self.annotate(own_award_pence=Sum("instalments__pence", filter=own, default=0))
 
     def locked(self, request):
         """`request` as it is now, locked until the transaction ends."""

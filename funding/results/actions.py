@@ -35,7 +35,7 @@ def ask_for_review(request):
     """Ask the school what came of its award, once."""
     claimed = FundingRequest.objects.filter(pk=request.pk, review_asked_at=None).update(review_asked_at=timezone.now())
     if claimed:
-        emails.ask_for_review(request)
+        emails.ask_for_review(FundingRequest.objects.with_own_award().get(pk=request.pk))
 
 
 def last_day_to_disagree(request):

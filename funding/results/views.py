@@ -21,13 +21,13 @@ SHOWN = 25
 DECIDED = FundingRequest.objects.decided().for_guard()
 
 
-@requires(Permission.FUNDING_WRITE, on=FundingRequest.objects.awarded().for_guard())
+@requires(Permission.FUNDING_WRITE, on=FundingRequest.objects.awarded().with_own_award().for_guard())
 def review(request, asks):
     """Say what came of an award."""
     there = getattr(asks, "review", None)
     return form_page(
         request,
-        ReviewForm(request.POST or None, instance=there or Review(request=asks, spent_pence=asks.awarded_pence)),
+        ReviewForm(request.POST or None, instance=there or Review(request=asks, spent_pence=asks.own_award_pence)),
         lambda form: actions.review(form.instance, seen=form.initial, by=request.user),
         title="What came of it?",
         lead=f"“{asks}”. You said that it works if: {asks.worked_if}",

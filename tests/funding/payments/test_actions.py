@@ -11,6 +11,7 @@ from pypdf import PdfReader
 
 from funding.models import FundingRequest
 from funding.payments import actions
+from funding.results.actions import ask_for_review
 from ledger import actions as ledger
 from ledger.models import Recharge
 from ledger.payments import actions as payments
@@ -51,7 +52,7 @@ def test_a_project_is_paid_at_once_to_its_first_school(money, cast):
     assert (only.school, only.pence, only.due_on) == (cast.moss_bank, 150_000, timezone.localdate())
 
 
-def test_what_is_left_follows_a_pupil_or_can_be_awarded_again(money, cast):
+def test_what_is_left_follows_a_pupil_or_can_be_awarded_again(money, cast, sign_in, emails_to):
     moving, stopping = (money.award(money.request(terms=2), by=cast.organiser) for _ in range(2))
     actions.pay(money.budget, by=cast.organiser)
 
@@ -61,6 +62,9 @@ def test_what_is_left_follows_a_pupil_or_can_be_awarded_again(money, cast):
     assert [each.school for each in moving.instalments.for_listing()] == [cast.moss_bank, cast.brook_lane]
     assert [each.pence for each in stopping.instalments.all()] == [100_000]
     assert money.budget.purse().left == 900_000 - 300_000
+    ask_for_review(moving)
+    assert "Your school was awarded £1,000.00" in emails_to(cast.member)[-1].text
+    assert sign_in(cast.member).get(at("review", moving)).context["form"].initial["spent_pence"] == 100_000
 
 
 def test_what_was_cancelled_can_be_paid_again(money, cast, news_to):
