@@ -282,6 +282,7 @@ def test_other_schools_do_not_read_why_a_school_disagrees(money, cast, sign_in):
 
     for person, reads in [(cast.organiser, True), (cast.lender, False)]:
         assert ("It isn’t fair" in text(sign_in(person).get(asks.get_absolute_url()))) == reads
+    assert "Disagree with the decision" not in text(sign_in(cast.member).get(asks.get_absolute_url()))
 
 
 def test_a_reconsidered_request_comes_last_at_its_next_panel(money, cast):
