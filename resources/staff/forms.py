@@ -7,6 +7,7 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Post, School
 from clusters.permissions.table import GOVERNORS
+from common import dates
 from common.forms import DateField, Details, FormLayout, IfAsked, TimeField
 from common.validators import refuse_unlikely
 from resources.cover.forms import STANDARD_RATED
@@ -159,6 +160,16 @@ class WeeklyTimeForm(forms.ModelForm):
 
 class LastDayForm(forms.Form):
     last_day = DateField(label="Last day", initial=timezone.localdate, help_text="For example, 31 3 2027")
+
+    def __init__(self, *args, latest, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.latest = latest
+
+    def clean_last_day(self):
+        day = self.cleaned_data["last_day"]
+        if day > self.latest:
+            raise forms.ValidationError(f"The last day is already {dates.day(self.latest)}. You can’t make it later")
+        return day
 
 
 class AwayForm(PeriodForm):

@@ -250,7 +250,8 @@ def leave_shared_person(request, sharing):
 @requires(Permission.STAFF_RUN, on=WeeklyTime)
 def end_weekly_time(request, time):
     """End one time of the week."""
-    return _end_page(request, time.shared, f"End {time}", lambda day: actions.end(time.shared, [time], **day))
+    shared = time.shared
+    return _end_page(request, time, f"End {time}", lambda day: actions.end(shared, [time], **day), back=shared)
 
 
 @requires(Permission.STAFF_RUN, on=SharedPerson)
@@ -261,10 +262,10 @@ def stop_sharing(request, shared):
     return _end_page(request, shared, f"Stop sharing {shared.name}", lambda day: actions.stop(shared, **day), back=back)
 
 
-def _end_page(request, shared, title, act, *, back=None):
+def _end_page(request, ending, title, act, *, back):
     return form_page(
         request,
-        LastDayForm(request.POST or None),
+        LastDayForm(request.POST or None, latest=ending.last_day),
         lambda form: act({**form.cleaned_data, "by": request.user}) and None,
         title=title,
         happens=[
@@ -273,9 +274,9 @@ def _end_page(request, shared, title, act, *, back=None):
         ],
         button="End it",
         stops=True,
-        refusal="This has ended." if shared.is_over else "",
+        refusal="This has ended." if ending.is_over else "",
         done="Saved.",
-        back=back or shared,
+        back=back,
     )
 
 

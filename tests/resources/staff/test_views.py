@@ -341,3 +341,12 @@ def test_no_day_before_the_sharing_starts_is_suggested_as_a_day_away(cast, add, 
     shown = sign_in(cast.lender).get(page("be_away", therapist))
 
     assert shown.context["form"]["starts_on"].value() == therapist.starts_on
+
+
+def test_a_later_last_day_is_not_ignored(cast, add, agree, therapist, sign_in):
+    time, client = add(cast.moss_bank), sign_in(cast.lender)
+    agree()
+
+    for url in (page("end_weekly_time", time), page("stop_sharing", therapist)):
+        send(client, url, **boxes("last_day", "29 1 2027"))
+        assert "is already Friday 29 January" in words(send(client, url, **boxes("last_day", "26 2 2027")))
