@@ -64,9 +64,11 @@ def away(absence, *, by, is_back=False):
             is_open = visit.missed.get(sharing.school_id) == (None if is_back else AWAY)
             if is_open and sharing.counts_on(visit.day) and not sharing.is_employer:
                 missed.setdefault(sharing.school, []).append(visit)
+    inside = () if shared.group.is_closed else members.member_schools(shared.group)
     for school, those in missed.items():
         to, context = members.budget_holders([school]), {"school": school, "visits": those, "is_back": is_back}
         context["to_come"] = [visit for visit in those if visit.day >= timezone.localdate()]
+        context["may_ask_cover"] = school in inside
         _send("away", absence, to=to, by=by, shared=shared, absence=absence, **context)
 
 

@@ -350,3 +350,18 @@ def test_a_later_last_day_is_not_ignored(cast, add, agree, therapist, sign_in):
     for url in (page("end_weekly_time", time), page("stop_sharing", therapist)):
         send(client, url, **boxes("last_day", "29 1 2027"))
         assert "is already Friday 29 January" in words(send(client, url, **boxes("last_day", "26 2 2027")))
+
+
+def test_cover_is_offered_only_while_the_group_is_open(cast, add, agree, therapist, sign_in, emails_to):
+    add(cast.moss_bank)
+    agree()
+    employer, school = sign_in(cast.lender), sign_in(cast.sbm)
+    submit(employer, "resources:be_away", therapist.pk, **boxes("starts_on", "14 1 2027"))
+    assert "ask for cover" in words(school.get(therapist.get_absolute_url()))
+
+    close(cast.cluster, reason="Merged", by=cast.officer)
+    submit(employer, "resources:be_away", therapist.pk, **boxes("starts_on", "21 1 2027"))
+
+    assert school.get(page("ask_cover", cast.cluster)).status_code in (403, 404)
+    assert "ask for cover" not in words(school.get(therapist.get_absolute_url()))
+    assert "Ask for cover" not in emails_to(cast.sbm)[-1].text
