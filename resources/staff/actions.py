@@ -99,8 +99,9 @@ def add_times(time, *, weekdays, schools, by):
 
 @transaction.atomic
 def ask(shared, *, by):
-    """Ask the schools that haven't been asked yet. Raises ValidationError if there are none."""
+    """Ask the schools that haven't been asked yet. Raises ValidationError if there are none, and in a closed group."""
     shared = SharedPerson.objects.locked(shared)
+    Group.objects.lock_open(shared.group)
     schools = [each for each in shared.schools.all() if not (each.asked_at or each.agreed_at)]
     if not schools:
         raise ValidationError("All schools in the timetable have been asked.")

@@ -25,6 +25,7 @@ from resources.staff.forms import AwayForm, LastDayForm, PriceForm, ShareForm, W
 from resources.staff.timetable import AWAY, Total, coming_months, unknown_terms, visits
 
 COMING_UP = 8
+CLOSED = "The group has closed, so you can’t agree to this any more. You can still say no."
 FREE_DAYS = "Holidays, closed days and days when they’re away cost nothing"
 
 
@@ -173,7 +174,7 @@ def ask_to_share(request, shared):
         ],
         told=told,
         button="Ask them",
-        refusal="" if schools else "All schools in the timetable have been asked.",
+        refusal=shared.group.why_closed if schools else "All schools in the timetable have been asked.",
         done="We’re asking the schools." if told else members.NOBODY_TOLD,
         back=shared,
     )
@@ -193,7 +194,7 @@ def agree_to_share(request, sharing):
         title=f"Will {sharing.school.short_name} share {shared.name}?",
         lead=f"{shared.job_title}, employed by {shared.employer}, until {dates.day(shared.last_day)}.",
         rows=[*_why(shared, sharing), *([] if shared.is_free else months)],
-        warnings=unknown_terms(shared, sharing),
+        warnings=[CLOSED] if shared.group.is_closed else unknown_terms(shared, sharing),
         happens=[
             "You pay nothing"
             if shared.is_free

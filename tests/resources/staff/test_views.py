@@ -365,3 +365,14 @@ def test_cover_is_offered_only_while_the_group_is_open(cast, add, agree, therapi
     assert school.get(page("ask_cover", cast.cluster)).status_code in (403, 404)
     assert "ask for cover" not in words(school.get(therapist.get_absolute_url()))
     assert "Ask for cover" not in emails_to(cast.sbm)[-1].text
+
+
+def test_no_school_is_asked_in_a_closed_group_where_it_cannot_agree(cast, add, therapist, sign_in):
+    add(cast.moss_bank)
+    asked = actions.ask(therapist, by=cast.lender).schools.get()
+    add(cast.ferndale, weekday=0)
+
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    assert "was closed on" in words(send(sign_in(cast.lender), page("ask_to_share", therapist)))
+    assert "you can’t agree to this any more" in words(sign_in(cast.sbm).get(page("agree_to_share", asked)))
