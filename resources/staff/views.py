@@ -96,6 +96,7 @@ def shared_person(request, shared):
         "sees_timetable": sees_timetable,
         "visits": coming[:COMING_UP],
         "absences": [each for each in absences if each.ends_on > shared.charged_until],
+        "too_late": [each for each in absences if each.is_over and actions.is_from_today(each, by=request.user)],
         "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
         "led": led,
         "runs": runs,

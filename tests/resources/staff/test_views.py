@@ -376,3 +376,14 @@ def test_no_school_is_asked_in_a_closed_group_where_it_cannot_agree(cast, add, t
 
     assert "was closed on" in words(send(sign_in(cast.lender), page("ask_to_share", therapist)))
     assert "you can’t agree to this any more" in words(sign_in(cast.sbm).get(page("agree_to_share", asked)))
+
+
+def test_only_the_school_is_offered_to_take_back_a_past_absence(cast, add, agree, therapist, sign_in, now):
+    add(cast.moss_bank)
+    agree()
+    now.move_to(datetime(2027, 1, 15, 9, tzinfo=UTC))
+
+    done = submit(sign_in(cast.sbm), "resources:be_away", therapist.pk, **boxes("starts_on", "14 1 2027"))
+
+    assert "Coming after all" in words(done)
+    assert "Coming after all" not in words(sign_in(cast.lender).get(therapist.get_absolute_url()))
