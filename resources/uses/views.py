@@ -58,6 +58,12 @@ def used_page(request, row, *, title, rows):
         button="Confirm" if answers else "Save",
         check=check,
         refusal=row.why_not_used,
-        done=lambda row: "Both schools have agreed it." if row.agreed_at else f"Saved. {other} is asked to confirm it.",
+        done=lambda row: _what_was_saved(row, other),
         back=row,
     )
+
+
+def _what_was_saved(row, other):
+    if row.is_free:
+        return "Saved."
+    return "Both schools have agreed it." if row.agreed_at else f"Saved. {other} is asked to confirm it."

@@ -138,3 +138,12 @@ def test_a_head_of_both_schools_and_one_business_manager_agree_it(cast, draft, n
     url = reverse("resources:used", args=[booking.pk])
     assert [url in text(sign_in(each).get(reverse("to_do"))) for each in (first, second)] == [False, True]
     assert "Both schools have agreed it" in text(submit(sign_in(second), "resources:used", booking.pk, quantity="2"))
+
+
+def test_the_other_school_is_not_said_to_have_agreed_free_hours(cast, covered, sign_in):
+    CoverRequest.objects.update(rate_pence=None, rate_unit="", vat_percent=None)
+
+    done = send(sign_in(cast.sbm), page("confirm_cover", covered), quantity="3")
+
+    assert CoverRequest.objects.get().agreed_at
+    assert "Both schools have agreed" not in text(done)
