@@ -17,8 +17,18 @@ from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
 
 
+def _in_the_evening(at, typed, start):
+    """`at`, or 12 hours later if it was `typed` like "8" or "7:30" for an event with a `start` from midday on."""
+    if start and at.hour < 12 <= start.hour and re.fullmatch(r"[1-9][\d:.]*", typed.strip()):
+        return at.replace(hour=at.hour + 12)
+    return at
+
+
 class ProgrammeField(LinesField):
     """A line for each part of the day, as ProgrammeItems that aren't saved yet."""
+
+    start = end = None
+    """The event's times, once the form has read them."""
 
     def clean(self, value):
         items = [self._read(line, number) for number, line in enumerate(super().clean(value), start=1)]
@@ -37,6 +47,8 @@ class ProgrammeField(LinesField):
         evening = re.fullmatch(r"(\d\d?)(?:[:.]\d\d)? ?p.*", said["until"] or "", re.IGNORECASE)
         if evening and said["at"].strip()[-1].isdigit() and 7 <= at.hour <= int(evening[1]) < 12:
             at = at.replace(hour=at.hour + 12)  # "7 to 8pm"
+        if self.end and (later := _in_the_evening(at, said["at"], self.start)) <= self.end:
+            at = later
         capacity = int(said["capacity"]) if said["capacity"] else None
         item = ProgrammeItem(at=at, title=said["title"].strip(), detail=said["detail"] or "", capacity=capacity)
         try:
@@ -129,6 +141,12 @@ class EventForm(forms.ModelForm):
             self.initial |= {"date": start.date(), "start": start.time(), "end": end.time()}
             self.initial |= {"room": session.room, "join_link": session.join_link}
             self.initial["programme"] = [item.line for item in event.items.with_taken()]
+
+    def clean_end(self):
+        start, programme = self.cleaned_data.get("start"), self.fields["programme"]
+        end = _in_the_evening(self.cleaned_data["end"], str(self["end"].data), start)
+        programme.start, programme.end = start, end
+        return end
 
     def clean(self):
         cleaned = super().clean()

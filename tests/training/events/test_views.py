@@ -55,6 +55,17 @@ def test_a_programme_that_cannot_be_read_says_which_line(plan):
     assert not Event.objects.exists()
 
 
+def test_an_evening_needs_no_pm(plan):
+    assert "must end after it starts" in text(plan(start="6", end="8am"))
+
+    assert "6pm to 8pm" in text(plan(start="6", end="8", programme="11 Setting up\n6 Tea\n7.15 Quiz"))
+    assert [item.line for item in Event.objects.get().items.with_taken()] == [
+        "11am Setting up",
+        "6pm Tea",
+        "7:15pm Quiz",
+    ]
+
+
 def test_publishing_tells_those_it_is_for(cast, event, sign_in, told):
     told()
     client, url = sign_in(cast.organiser), reverse("training:publish_event", args=[event.pk])
