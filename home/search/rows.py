@@ -47,8 +47,10 @@ WITH meeting AS MATERIALIZED (
     FROM item i JOIN meetings_paper p ON p.item_id = i.id
 
     UNION ALL
-    SELECT 'Training', CASE WHEN cancelled_at IS NULL THEN 'Course' ELSE 'Cancelled' END, 'training:detail', id::text,
-        'course' || id, title, description, group_id, NULL, 0, 1, words
+    SELECT 'Training',
+        CASE WHEN cancelled_at IS NOT NULL THEN 'Cancelled'
+            ELSE coalesce((SELECT 'Event' FROM training_event WHERE course_id = training_course.id), 'Course') END,
+        'training:detail', id::text, 'course' || id, title, description, group_id, NULL, 0, 1, words
     FROM training_course WHERE id IN (
         SELECT id FROM training_course WHERE group_id = ANY(%(courses)s)
         UNION ALL SELECT course_id FROM training_course_other_groups WHERE group_id = ANY(%(seated)s)

@@ -160,6 +160,12 @@ def test_the_address_of_its_course_leads_to_the_event(cast, event, sign_in):
     assert sign_in(cast.organiser).get(Course.objects.get().get_absolute_url()).url == event.get_absolute_url()
 
 
+def test_the_search_calls_it_an_event(cast, event, sign_in):
+    found = sign_in(cast.organiser).get(reverse("search"), {"q": "child talks"})
+
+    assert "North cluster Event" in words(found)
+
+
 def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
     plan(is_public="on")
     event = Event.objects.get()
