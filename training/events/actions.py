@@ -77,10 +77,10 @@ def change(event, items, *, seen, by):
     fewer places than people have.
     """
     course, session = event.course, event.session
-    Course.objects.locked(course)
+    is_published = Course.objects.locked(course).opened_at is not None
     editing.claim(course, seen=seen)
     before = type(session).objects.select_related("host_school").get(pk=session.pk)
-    if before.has_begun:
+    if is_published and before.has_begun:
         raise ValidationError("This event has begun, so it can no longer be changed.")
     taken = session.places.count()
     if course.maximum < taken:
@@ -119,7 +119,7 @@ def change(event, items, *, seen, by):
 def cancel(event, *, reason, by):
     """Cancel `event`, and tell everyone who has a ticket why. Raises ValidationError once it has begun."""
     course = Course.objects.locked(event.course)
-    if event.session.has_begun:
+    if course.opened_at and event.session.has_begun:
         raise ValidationError("This event has begun, so it can no longer be cancelled.")
     course.cancelled_at, course.cancel_reason, course.version = timezone.now(), reason, course.version + 1
     course.save()

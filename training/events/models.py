@@ -142,6 +142,8 @@ class Event(models.Model):
         """Why nobody can book or change anything any more; empty while they can."""
         if self.course.cancelled_at:
             return f"This event was cancelled on {dates.day(self.course.cancelled_at)}: {self.course.cancel_reason}"
+        if not self.is_published:
+            return ""  # its date can still be changed
         if self.session.is_over:
             return "This event is over."
         return "This event has begun." if self.session.has_begun else ""

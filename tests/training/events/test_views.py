@@ -276,6 +276,18 @@ def test_an_event_starts_in_the_future(plan, now):
     assert "The event must start in the future" in text(plan())
 
 
+@pytest.mark.parametrize(
+    ("name", "typed", "said"),
+    [("change", {"date_month": "5"}, "Saved."), ("cancel", {"reason": "No time"}, "The event is cancelled.")],
+)
+def test_an_event_that_was_never_published_is_not_over(cast, event, sign_in, now, name, typed, said):
+    now.move_to(event.session.ends_at)
+    client = sign_in(cast.organiser)
+
+    assert "Change it first" in text(submit(client, "training:publish_event", event.pk))
+    assert said in text(submit(client, f"training:{name}_event", event.pk, **typed))
+
+
 def test_a_day_on_which_a_school_is_closed_is_checked_first(cast, plan, sign_in):
     cast.ferndale.closed_days.create(day="2027-03-11", reason="INSET")
 
