@@ -90,7 +90,7 @@ def guests(request, event):
     """Who comes and what they need; on the day, a press checks each of them in."""
     everyone = event.tickets.by_name()
     ticket = _numbered(request.POST.get("come") or request.POST.get("undo"), everyone)
-    if ticket and event.is_today_or_over:
+    if ticket and event.is_today_or_over and not event.course.cancelled_at:
         is_done = press(request, lambda: actions.check_in(ticket, has_come="come" in request.POST, by=request.user))
         return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
     typed = request.GET.get("q", "").strip()

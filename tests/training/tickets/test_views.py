@@ -223,7 +223,7 @@ def test_nobody_is_checked_in_on_the_day_to_which_an_event_moves(cast, event, si
     assert not event.session.places.attended().exists()
 
 
-def test_a_cancelled_event_tells_nobody_that_they_have_a_place(cast, event, sign_in):
+def test_a_cancelled_event_tells_nobody_that_they_have_a_place(cast, event, sign_in, now):
     ticket, client = actions.book(event, [], by=cast.member), sign_in(cast.member)
 
     events.cancel(event, reason="Snow", by=cast.organiser)
@@ -231,6 +231,12 @@ def test_a_cancelled_event_tells_nobody_that_they_have_a_place(cast, event, sign
     for page in (text(client.get(each.get_absolute_url())) for each in (event, ticket)):
         assert "Snow" in page
         assert "You have a place" not in page
+
+    now.move_to(event.session.starts_at)
+    guests = sign_in(cast.organiser).post(reverse("training:guests", args=[event.pk]), {"come": ticket.pk}, follow=True)
+    assert not Place.objects.attended().exists()
+    assert "Snow" in text(guests)
+    assert 'name="come"' not in text(guests)
 
 
 def test_a_guest_reads_before_confirming_that_it_is_full(cast, event, client, book):
