@@ -31,7 +31,11 @@ def ticket(request, token):
             is_full=ticket.event.session.places.count() >= ticket.event.course.maximum,
             shows=(checksum(ticket.event.price, ticket.event.session, ticket, ticket.needs), HAS_CHANGED),
             button="Confirm my place",
-            done="Thank you. Your ticket is on its way to you by email.",
+            done=lambda ticket: (
+                "Thank you. Your ticket is on its way to you by email."
+                if ticket.place
+                else "Thank you. You’re on the waiting list."
+            ),
             **_about(ticket),
         )
     return form_page(
@@ -55,7 +59,7 @@ def cancel_ticket(request, token):
         None,
         lambda _: actions.cancel(ticket),
         title="Cancel your place?" if ticket.place else "Leave the waiting list?",
-        happens=["Someone else can have it", "We’ll delete your booking"],
+        happens=["Someone else can have it" if ticket.place else "You’ll lose your turn", "We’ll delete your booking"],
         button="Cancel my place" if ticket.place else "Leave the waiting list",
         stops=True,
         done="It’s cancelled, and we’ve deleted your booking.",

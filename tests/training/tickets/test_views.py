@@ -246,6 +246,8 @@ def test_a_guest_reads_before_confirming_that_it_is_full(cast, event, client, bo
         actions.book(event, [], by=by)
 
     assert "you’ll join the waiting list" in text(client.get(link))
+    assert "Thank you. You’re on the waiting list." in text(press(client, client.get(link)))
+    assert "Someone else can have it" not in text(client.get(f"{link}cancel/"))
 
 
 def test_the_event_as_a_file_has_the_link_to_join_only_for_whoever_has_a_place(cast, plan, sign_in):
