@@ -32,6 +32,16 @@ def test_only_those_with_a_place_hear_of_a_new_link(cast, plan, sign_in):
     assert not event.course.group.history.filter(text__contains="anew").exists()
 
 
+def test_who_gets_an_added_place_is_not_told_that_someone_cancelled(cast, plan, sign_in, emails_to):
+    event = plan(maximum="1")
+    for person in (cast.sbm, cast.member):
+        actions.book(event, [], by=person)
+
+    change(sign_in(cast.organiser), event, maximum="2")
+
+    assert "A place has come up. This is what you have now." in emails_to(cast.member)[-1].text
+
+
 def test_of_a_workshop_that_runs_twice_the_nearest_is_the_one_that_moved(cast, plan, sign_in):
     event = plan(
         maximum="9", programme="11am Phonics, room 4\n11am Maths, room 5\n2pm Phonics, room 4\n2pm Art, room 5"
