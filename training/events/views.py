@@ -196,7 +196,7 @@ def change_event(request, event):
         button="Save",
         lead=told,
         refusal=event.why_closed,
-        done=lambda told: "Saved. We’re telling everyone with a ticket." if told else "Saved.",
+        done=lambda told: "Saved. We’re telling everyone whose ticket it affects." if told else "Saved.",
         back=event,
     )
 
