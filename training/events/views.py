@@ -260,7 +260,7 @@ def cancel_event(request, event):
         warnings=warnings_of_cancelling(event.course),
         happens=[
             f"{count(tickets, 'person gets', 'people get')} an email with your reason" if tickets else "Nobody is told",
-            *(["Its page is public, and will show your reason"] if event.is_public else []),
+            *(["Its page is public, and will show your reason"] if event.is_public and event.is_published else []),
             "A cancelled event can’t be reinstated",
         ],
         button="Cancel the event",

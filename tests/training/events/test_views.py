@@ -170,6 +170,7 @@ def test_public_events_are_listed_for_everyone(cast, plan, sign_in, client):
     plan(is_public="on")
     event = Event.objects.get()
     assert "Every child talks" not in text(client.get(reverse("training:events")))
+    assert "page is public" not in text(sign_in(cast.organiser).get(reverse("training:cancel_event", args=[event.pk])))
 
     send(sign_in(cast.organiser), reverse("training:publish_event", args=[event.pk]))
 
