@@ -50,7 +50,7 @@ def story(request, story):
     user = request.user
     is_member = user.has_perm(Permission.PARTNERSHIP_VIEW, story)
     tried = list(story.tried_by.all()) if is_member else []  # they told the group, not the public
-    own = members.schools_spoken_for(user, story.group) if is_member else []
+    own = members.schools_spoken_for(user, story.group) if is_member and not story.withdrawn_at else []
     context = {
         "story": story,
         "may_change": is_member and user.has_perm(Permission.STORY_CHANGE, story),

@@ -48,6 +48,12 @@ def test_another_school_tried_it_too_and_can_take_that_back(cast, sign_in, page,
     assert news_to(cast.member) == []
 
 
+def test_nobody_is_asked_whether_they_tried_a_withdrawn_story(cast, sign_in, page, story):
+    Story.objects.update(school=None, withdrawn_at=timezone.now())
+
+    assert "tried this too" not in text(sign_in(cast.member).get(page("story", story)))
+
+
 def test_several_schools_can_have_tried_it(cast, story):
     actions.try_too(story, cast.brook_lane, has_tried=True, by=cast.organiser)
     actions.try_too(story, cast.college, has_tried=True, by=cast.principal)
