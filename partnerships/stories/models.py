@@ -111,8 +111,8 @@ class Story(models.Model):
     @property
     def opening(self):
         """The first paragraph that is no heading, to tell in a list what it's about."""
-        paragraphs = re.split(r"\n\s*\n", self.text.strip())
-        return next((each.rstrip()[:1_000] for each in paragraphs if not each.startswith("#")), "")
+        text = re.sub(r"^#.*", "", self.text, flags=re.MULTILINE)
+        return re.split(r"\n\s*\n", text.strip())[0].rstrip()[:1_000]
 
     @property
     def is_public(self):

@@ -127,7 +127,12 @@ def test_the_pages_take_few_queries(cast, partnership, member, page, rows):
 
 @pytest.mark.parametrize(
     ("text", "opening"),
-    [("We share one.\r\n\r\n- cheaper", "We share one."), ("# Why\n\nIt’s cheaper.", "It’s cheaper."), ("# Why", "")],
+    [
+        ("We share one.\r\n\r\n- cheaper", "We share one."),
+        ("# Why\n\nIt’s cheaper.", "It’s cheaper."),
+        ("# Why", ""),
+        ("# Why\r\nIt’s cheaper.", "It’s cheaper."),
+    ],
 )
 def test_a_list_of_stories_shows_how_each_begins(text, opening):
     assert Story(text=text).opening == opening
