@@ -34,6 +34,13 @@ class ProgrammeField(LinesField):
         items = [self._read(line, number) for number, line in enumerate(super().clean(value), start=1)]
         if len({(item.at, item.title) for item in items}) < len(items):
             raise ValidationError("Two lines are the same. Remove one of them")
+        times = [item.at for item in items]
+        for item in items:
+            if item.capacity is not None and times.count(item.at) == 1:
+                raise ValidationError(
+                    f"Nothing else starts at {dates.clock(item.at)}, so everyone goes to “{item}”. "
+                    "Remove its number in brackets, or add another choice at that time"
+                )
         return sorted(items, key=lambda item: item.at)
 
     def _read(self, line, number):

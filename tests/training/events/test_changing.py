@@ -22,7 +22,7 @@ def test_an_event_keeps_a_role_that_the_council_took_off_its_list(cast, sign_in)
 def test_saying_what_one_needs_keeps_the_workshop(cast, sign_in):
     event = publish(cast.cluster, by=cast.organiser, is_public="on")
     ticket = tickets.book(event, [event.items.get(title="Twenty words a week")], by=cast.member)
-    programme = "11am When a child says nothing (12 places)\n1pm Twenty words a week (1 place)"
+    programme = "11am When a child says nothing\n1pm Twenty words a week"
     submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=programme)
     assert ticket.choices.count() == 1
     client = sign_in(cast.member)
@@ -35,7 +35,7 @@ def test_booking_a_workshop_that_has_just_gone_says_so(cast, sign_in):
     event = publish(cast.cluster, by=cast.organiser, is_public="on")
     chosen, client = event.items.get(title="Twenty words a week"), sign_in(cast.member)
     opened = client.get(event.get_absolute_url())
-    programme = "11am When a child says nothing (12 places)"
+    programme = "11am When a child says nothing"
     submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=programme)
     page = press(client, opened, at_1100=chosen.pk)
     assert "The programme has just changed" in words(page)

@@ -52,6 +52,7 @@ def test_a_programme_that_cannot_be_read_says_which_line(plan):
 
     assert "Start line 2 with a time" in page
     assert "Shorten line 1, or put a comma after its title" in text(plan(programme=f"9am {'Tea ' * 50}"))
+    assert "Nothing else starts at 11am" in text(plan(programme="9am Tea\n11am Phonics (5 places)"))
     assert not Event.objects.exists()
 
 
