@@ -66,7 +66,7 @@ def test_nobody_learns_whether_someone_else_comes(event, book, client):
     assert Ticket.objects.count() == 1
 
 
-def test_someone_with_an_account_has_a_ticket_at_once(cast, event, choices, sign_in):
+def test_someone_with_an_account_has_a_ticket_at_once(cast, event, choices, sign_in, now):
     client = sign_in(cast.site_manager)
 
     page = text(send(client, event.get_absolute_url(), at_1100=str(choices[0].pk)))
@@ -75,6 +75,15 @@ def test_someone_with_an_account_has_a_ticket_at_once(cast, event, choices, sign
     place = Place.objects.get()
     assert (place.person, place.school) == (cast.site_manager, cast.moss_bank)
     assert "See or change your ticket" in text(client.get(event.get_absolute_url()))
+
+    now.move_to(event.session.starts_at)
+    assert "See your ticket" in text(sign_in(cast.site_manager).get(event.get_absolute_url()))
+
+    now.move_to(event.session.ends_at)
+    client = sign_in(cast.site_manager)
+    for page in (text(client.get(each.get_absolute_url())) for each in (event, place.ticket)):
+        assert "This event is over." in page
+        assert "You have a place" not in page
 
 
 def test_who_comes_without_signing_in_is_known_by_their_address(cast, event, book, client):
