@@ -94,7 +94,7 @@ def cancel(ticket):
     event = ticket.event
     _refuse_closed(event)
     if ticket.confirmed_at:
-        emails.cancelled(event, [ticket], why="")
+        emails.cancelled(event, [ticket], why="", is_for_them=is_for(event, ticket))
     ticket.delete()
     if ticket.place:
         ticket.place.delete()
@@ -137,7 +137,7 @@ def let_in(ticket, *, instead_of, by):
 def turn_away(event):
     """Take those whom `event` is no longer for off its waiting list, and tell them. In the caller's transaction, with
     the course locked."""
-    others = [each for each in event.tickets.waiting().for_page() if not _is_for(event, each)]
+    others = [each for each in event.tickets.waiting().for_page() if not is_for(event, each)]
     emails.turned_away(event, others)
     for ticket in others:
         ticket.delete()
@@ -147,7 +147,7 @@ def fill(event, *, but=None):
     """Give what is free to those who wait, the first first, and tell them, `but` whoever is told anyway. In the
     caller's transaction, with the course locked."""
     left = event.course.maximum - event.session.places.count()
-    moved_up = dict.fromkeys(islice((each for each in event.tickets.waiting() if _is_for(event, each)), max(left, 0)))
+    moved_up = dict.fromkeys(islice((each for each in event.tickets.waiting() if is_for(event, each)), max(left, 0)))
     for ticket in moved_up:
         ticket.place = _place_for(ticket, event)
         ticket.save()
@@ -166,7 +166,7 @@ def fill(event, *, but=None):
             emails.ticket(Ticket.objects.for_page().get(pk=ticket.pk), has_moved_up=True)
 
 
-def _is_for(event, ticket):
+def is_for(event, ticket):
     """Whether `event` is for the person of `ticket`, who may have left their school since they asked."""
     return event.is_public or bool(ticket.user and event.school_of(ticket.user))
 

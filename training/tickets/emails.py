@@ -37,9 +37,10 @@ def without_link(changes):
     return {name: change for name, change in changes.items() if name != "join_link"}
 
 
-def cancelled(event, tickets, *, why):
+def cancelled(event, tickets, *, why, is_for_them=True):
     """The event is cancelled, and `why`; or they gave up their place themselves."""
-    _send("cancelled", event, tickets, why=why, in_calendar=True, removes=why or "Your place is cancelled")
+    removes = why or "Your place is cancelled"
+    _send("cancelled", event, tickets, why=why, is_for_them=is_for_them, in_calendar=True, removes=removes)
 
 
 def turned_away(event, tickets):

@@ -54,10 +54,15 @@ def cancel_ticket(request, token):
     ticket = Ticket.objects.with_token(token)
     if ticket is None:
         return _gone(request)
+
+    def cancel(_):
+        actions.cancel(ticket)
+        return redirect(ticket.event if actions.is_for(ticket.event, ticket) else "training:events")
+
     return form_page(
         request,
         None,
-        lambda _: actions.cancel(ticket),
+        cancel,
         title="Cancel your place?" if ticket.place else "Leave the waiting list?",
         happens=["Someone else can have it" if ticket.place else "You’ll lose your turn", "We’ll delete your booking"],
         button="Cancel my place" if ticket.place else "Leave the waiting list",
@@ -72,6 +77,7 @@ def _about(ticket):
     return {
         "about": "training/tickets/_about.html",
         "back": ticket.event,
+        "may_go_back": ticket.event.is_public or ticket.user_id is not None,
         "refusal": ticket.event.why_closed,
         "event": ticket.event,
         "ticket": ticket,

@@ -306,3 +306,18 @@ def test_support_is_not_led_to_the_link_of_a_ticket(event, book, sign_in):
 
     assert support.get(f"/admin/r/{kind.pk}/{Ticket.objects.get().pk}/").status_code == 404
     assert f'href="{event.get_absolute_url()}"' in support.get(f"/admin/training/event/{event.pk}/change/").text
+
+
+def test_nobody_who_cancels_is_led_to_an_event_that_is_no_longer_public(cast, event, book, client):
+    press(client, client.get(book()))
+    guest, outsider = Ticket.objects.get(), actions.book(event, [], by=cast.outsider)
+    event.is_public = False
+    event.save()
+    assert event.get_absolute_url() not in text(client.get(guest.get_absolute_url()))
+
+    for ticket in (guest, outsider):
+        page = send(client, reverse("training:cancel_ticket", args=[ticket.token]))
+
+        assert page.request["PATH_INFO"] == reverse("training:events")
+        assert "It’s cancelled" in text(page)
+        assert "See the event" not in Email.objects.latest("pk").body
