@@ -9,6 +9,8 @@ from partnerships import years
 
 WIDTH, HEIGHT = 680, 340
 LEFT, RIGHT, TOP, BOTTOM = 74, WIDTH - 18, 16, HEIGHT - 44
+CHARACTER = 17
+"""The room that a character of the scale needs on a phone, where the text is largest."""
 COLOURS = ["#0b6b60", "#c0142b", "#1d70b8", "#b85400", "#6f3fa0", "#2e7d1f"]
 COLOURS += ["#c91f88", "#262626", "#007a99", "#6b0f3a", "#6f6f00", "#6b4a2b"]
 # Each begins and ends at the middle of the mark.
@@ -91,20 +93,22 @@ class Tick:
 class Chart:
     """`values` ({line: {year: value}}) of a measure over the years `span`; `latest` says the last ones."""
 
-    width, height, left, right, top, bottom = WIDTH, HEIGHT, LEFT, RIGHT, TOP, BOTTOM
+    width, height, right, top, bottom = WIDTH, HEIGHT, RIGHT, TOP, BOTTOM
     ground = BOTTOM - TOP
     """How high it is between its edges."""
 
     def __init__(self, measure, values, span, latest):
         every = [value for of_line in values.values() for value in of_line.values()]
         self.scale = _scale(min(every), max(every), measure.decimals)
-        self.step = (RIGHT - LEFT) / len(span)
-        self.x = {year: round(LEFT + self.step * (number + 0.5), 1) for number, year in enumerate(span)}
+        # A unit in words would leave no room for the lines.
+        self.up = [Tick(self._y(value), measure.format(value).partition(" ")[0]) for value in self.scale]
+        self.left = max(LEFT, *(CHARACTER * len(tick.text) for tick in self.up))
+        self.step = (RIGHT - self.left) / len(span)
+        self.x = {year: round(self.left + self.step * (number + 0.5), 1) for number, year in enumerate(span)}
         self.title, self.latest = measure.title, latest
         self.description = f"A line chart of {years.label(span[0])} to {years.label(span[-1])}. Latest: {self.latest}. "
         self.description += "The table holds every figure."
         self.lines = [self._line(number, line, values[line]) for number, line in enumerate(values)]
-        self.up = [Tick(self._y(value), measure.format(value)) for value in self.scale]
         self.across = [Tick(self.x[year], years.label(year), number % 2 == 1) for number, year in enumerate(span)]
         with_value = {year for of_line in values.values() for year in of_line}
         self.bare = [

@@ -64,3 +64,14 @@ def test_the_scale_is_no_finer_than_the_figures_are_written(choose, enter):
     measure.decimals = 0
 
     assert [tick.text for tick in Picture(measure).chart.up] == ["3", "4", "5"]
+
+
+def test_the_scale_has_room_for_its_numbers(choose, enter):
+    measure = enter(choose("Ours"), {"Ours": {2023: "95", 2024: "100"}})
+    measure.unit = "%"
+    chart = Picture(measure).chart
+    assert chart.up[-1].text == "100.00%"
+    assert 110 < chart.left < chart.across[0].at
+
+    measure.unit = "pupils in each year"
+    assert Picture(measure).chart.up[-1].text == "100.00"
