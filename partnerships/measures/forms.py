@@ -1,6 +1,7 @@
 """Forms of a measure: what is measured against whom, and the figures by year."""
 
 from django import forms
+from django.core.exceptions import ValidationError
 
 from common.editing import SharedForm
 from common.forms import LinesField
@@ -39,6 +40,12 @@ class MeasureForm(SharedForm, forms.ModelForm):
                 self.initial["ours"] = line.name
             else:
                 self.initial.setdefault("others", []).append(line.name)
+
+    def clean_is_public(self):
+        is_public, measure = self.cleaned_data["is_public"], self.instance
+        if is_public and not measure.is_public and (shown := measure.group.measures.public().first()):
+            raise ValidationError(f"The public page shows one chart. Untick this for “{shown}” first")
+        return is_public
 
     @property
     def lines(self):

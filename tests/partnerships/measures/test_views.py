@@ -167,3 +167,11 @@ def test_the_figures_of_a_line_that_was_added_while_the_page_was_open_stay(cast,
     press(lead, opened, **{f"figure_{ours.pk}_2025": "0.1"})
 
     assert lines() == {"Ours": 1, "England": 2}
+
+
+def test_a_second_chart_for_the_public_page_is_refused(lead, page, choose):
+    for measure in (choose(), choose(title="Attendance")):
+        shown = press(lead, lead.get(page("change_measure", measure)), is_public="on")
+
+    assert "The public page shows one chart. Untick this for “Progress 8” first" in text(shown)
+    assert Measure.objects.public().get().title == "Progress 8"
