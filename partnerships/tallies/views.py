@@ -58,7 +58,8 @@ def enter_numbers(request, group):
     """Enter the numbers of one's own school, ?school=, for the school year ?year=: those of the summer term are often
     known in September."""
     school = members.one_of(members.schools_led_by(request.user, group), request.GET.get("school"))
-    year, tallies = years.shown(request.GET.get("year")), group.tallies.current()
+    year = years.shown(request.GET.get("year"))
+    tallies = group.tallies.counted_in(year)
     known = {(each.tally_id, each.term): each.number for each in TermNumber.objects.of_school(school, year)}
     earlier = TermNumber.objects.of_predecessors(school, year, tallies).select_related("school")
     return form_page(

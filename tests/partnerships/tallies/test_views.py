@@ -120,3 +120,14 @@ def test_a_title_whose_spelling_is_corrected_keeps_its_numbers(cast, counted, si
 
     assert cast.cluster.tallies.current().get(title=title).numbers.exists() == keeps
     assert cast.foreign_cluster.tallies.get().title == "Late arrivals"
+
+
+def test_last_years_number_can_be_corrected_when_it_is_no_longer_counted(cast, counted, sign_in):
+    counted.numbers.update(year=year_of() - 1)
+    actions.choose(cast.cluster, [], by=cast.organiser)
+    head, last_year = sign_in(cast.member), f"?year={year_of() - 1}"
+    assert last_year in text(head.get(at("numbers", cast.cluster)))
+
+    page = send(head, at("enter_numbers", cast.cluster) + last_year, **{f"number_{counted.pk}_autumn": 5})
+
+    assert "<b>9</b>" in text(page)
