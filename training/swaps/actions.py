@@ -73,7 +73,7 @@ def accept(swap, *, own=None, by):
     if swap.to_school not in course.schools():
         raise ValidationError(f"{swap.to_school} is no longer in {course.for_whom}.")
     if not swap.session and course.queue().exists():
-        raise ValidationError("Schools are waiting for a place, so you can no longer give this one to another school.")
+        raise ValidationError("Schools are waiting for a place, so you can no longer take this one.")
     swap.place.course, day = course, swap.place.session
     if swap.session:
         _change_days(swap, own, by=by)

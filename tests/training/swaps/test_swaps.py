@@ -137,7 +137,7 @@ def test_nobody_is_passed_over_who_waits_since_a_place_was_offered(cast, opened,
     swap = actions.offer(place, cast.brook_lane, by=cast.sbm)
     places.reserve(course, cast.ferndale, by=cast.third)
 
-    with pytest.raises(ValidationError, match="Schools are waiting for a place"):
+    with pytest.raises(ValidationError, match="Schools are waiting for a place, so you can no longer take this one"):
         actions.accept(swap, by=cast.organiser)
 
 
