@@ -116,7 +116,7 @@ def _entry(request, qualification, school, **page):
         lambda form: actions.keep(form.instance, form.cleaned_data["file"], school=school, by=user),
         lead=f"For someone who works at {school}. Those from courses booked here are added for you.",
         about="training/qualifications/_titles.html",
-        happens=["You and the person are reminded 60 days and 14 days before it must be renewed"],
+        happens=["You’re reminded 60 days and 14 days before a renewal. So is the person, if they have an account"],
         refusal=actions.OWN if qualification.user == user else "",
         done="The qualification is saved.",
         back=reverse("training:qualifications", args=[school.pk]),

@@ -49,8 +49,9 @@ def test_someone_without_an_account_is_known_by_name(cast, add, sign_in):
 
     both = send(client, add, user=cast.site_manager.pk, name="The caretaker", **AWARDED)
     nobody = send(client, add, **AWARDED)
-    send(client, add, name="The caretaker", job="Caretaker", **AWARDED)
+    saved = send(client, add, name="The caretaker", job="Caretaker", **AWARDED)
 
+    assert all("So is the person, if they have an account" in text(page) for page in (nobody, saved))
     assert "Choose someone from the list or enter a name, not both" in text(both)
     assert "Choose who has it, or enter a name" in text(nobody)
     kept = Qualification.objects.get()
