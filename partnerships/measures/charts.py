@@ -11,6 +11,8 @@ WIDTH, HEIGHT = 680, 340
 LEFT, RIGHT, TOP, BOTTOM = 74, WIDTH - 18, 16, HEIGHT - 44
 CHARACTER = 17
 """The room that a character of the scale needs on a phone, where the text is largest."""
+YEAR = 62
+"""The room that the name of a year needs."""
 COLOURS = ["#0b6b60", "#c0142b", "#1d70b8", "#b85400", "#6f3fa0", "#2e7d1f"]
 COLOURS += ["#c91f88", "#262626", "#007a99", "#6b0f3a", "#6f6f00", "#6b4a2b"]
 # Each begins and ends at the middle of the mark.
@@ -109,7 +111,8 @@ class Chart:
         self.description = f"A line chart of {years.label(span[0])} to {years.label(span[-1])}. Latest: {self.latest}. "
         self.description += "The table holds every figure."
         self.lines = [self._line(number, line, values[line]) for number, line in enumerate(values)]
-        self.across = [Tick(self.x[year], years.label(year), number % 2 == 1) for number, year in enumerate(span)]
+        named = span[:: ceil(YEAR / self.step)]
+        self.across = [Tick(self.x[year], years.label(year), number % 2 == 1) for number, year in enumerate(named)]
         with_value = {year for of_line in values.values() for year in of_line}
         self.bare = [
             (round(self.x[year] - self.step / 2, 1), round(self.step, 1)) for year in span if year not in with_value

@@ -75,3 +75,9 @@ def test_the_scale_has_room_for_its_numbers(choose, enter):
 
     measure.unit = "pupils in each year"
     assert Picture(measure).chart.up[-1].text == "100.00"
+
+
+def test_a_long_chart_names_every_other_year(choose, enter):
+    chart = Picture(enter(choose("Ours"), {"Ours": {2015: "3", 2025: "5"}})).chart
+
+    assert [tick.text for tick in chart.across] == ["2015/16", "2017/18", "2019/20", "2021/22", "2023/24", "2025/26"]
