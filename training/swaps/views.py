@@ -6,6 +6,7 @@ from common import dates
 from common.money import pounds
 from common.pages import form_page
 from training.costs.actions import invoice_of
+from training.helpers.emails import who_books
 from training.models import Course, Place, Swap
 from training.swaps import actions
 from training.swaps.forms import InReturnForm, OfferForm
@@ -48,6 +49,9 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
     def offer(form):
         school, session = form.offer
         actions.offer(place, school, session=session, by=request.user)
+        if who_books([school]):
+            return "We’re asking them. You’ll get an email when they accept."
+        return f"It’s offered, but {school.short_name} hasn’t signed up yet, so we can’t email them. Please tell them."
 
     return form_page(
         request,
@@ -56,7 +60,7 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
         lead=", ".join(str(each) for each in (place.school, place.who, place.session) if each),
         happens=["They get an email. Nothing changes unless they accept", *happens],
         refusal=place.why_closed or refusal,
-        done="We’re asking them. You’ll get an email when they accept.",
+        done=lambda sentence: sentence,
         back=place.course,
         **page,
     )

@@ -260,3 +260,9 @@ def test_swapping_is_offered_when_the_other_day_is_full(cast, course, ours, thei
     course.sessions.update(capacity=1)
 
     assert "Swap days" in text(sign_in(cast.sbm).get(course.get_absolute_url()))
+
+
+def test_who_offers_a_place_learns_that_nobody_there_gets_the_email(cast, ours, sign_in):
+    page = send(sign_in(cast.sbm), reverse("training:give_place", args=[ours.pk]), chosen=f"{cast.ferndale.pk}-")
+
+    assert "Ferndale hasn’t signed up yet, so we can’t email them" in text(page)
