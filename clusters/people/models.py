@@ -138,7 +138,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         person."""
         lately = timezone.now() - timedelta(days=1)
         schools = {"school__authority": authority, "school__kind": "school"}
-        posts = self.unanswered().not_replaced().exclude(user=but)
+        posts = self.unanswered().not_replaced().exclude(user=but).exclude(school__status="closed")
         posts = posts.filter(job=Job.HEAD, offered_at__lt=lately, **schools)
         return posts.exclude(reminded_at__gte=lately).select_related("school", "user").order_by("school__name", "pk")
 

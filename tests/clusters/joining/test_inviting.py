@@ -11,7 +11,7 @@ from openpyxl import Workbook
 
 from accounts import actions as accounts
 from clusters.joining import actions
-from clusters.models import Group, Post
+from clusters.models import Group, Post, School
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from outbox.models import Email
@@ -193,6 +193,8 @@ def test_everyone_is_reminded_at_one_press_but_not_within_a_day(cast, schools, s
     actions.invite_all([invitation], by=cast.officer)
     client, page = sign_in(cast.officer), f"/area/{cast.ashworth.code}/remind/"
     assert "or got an email in the last day" in text(client.get(page))
+    people.offer(schools[1], job=Job.HEAD, email="closed@beckside.example", name="B. Aziz", by=cast.officer)
+    School.objects.filter(pk=schools[1].pk).update(status=School.Status.CLOSED)
 
     time_machine.move_to(timezone.now() + timedelta(days=2))
     client = sign_in(cast.officer)
