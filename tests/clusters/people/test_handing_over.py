@@ -25,7 +25,7 @@ def test_until_someone_accepts_nothing_changes(cast, offered):
     assert list(members.organisers(cast.cluster)) == [cast.organiser]
     email = Email.objects.get()
     assert (email.address, email.subject) == (cast.member.email, "Invitation: organiser of North cluster")
-    assert "in place of Head teacher, Brook Lane" in " ".join(email.text.split())
+    assert "2026, in their place." in email.text
     assert "The hall is promised." in email.text
     assert offered.answer_url in email.text
 
@@ -33,6 +33,7 @@ def test_until_someone_accepts_nothing_changes(cast, offered):
 def test_where_an_officer_offers_it_the_organiser_is_told_too(cast, organising):
     actions.hand_over(organising, cast.member, by=cast.officer)
 
+    assert "in place of Head teacher, Brook Lane" in Email.objects.get(address=cast.member.email).text
     assert Email.objects.to(cast.organiser).get().subject == (
         "Governance officer, Ashworth offered your role to Head teacher, Moss Bank: organiser of North cluster"
     )
