@@ -28,6 +28,7 @@ from clusters.permissions.table import (
     GROUP_JOBS,
     LEADERS,
     SOLE,
+    Job,
     Permission,
     job_name,
 )
@@ -215,6 +216,10 @@ def hand_over(request, post):
             done="The offer has been withdrawn.",
             back=group,
         )
+    invitations_lapse = (
+        f"After the handover, {post.user}’s open invitations to run the group or lead one of its organisations may "
+        "stop working. A governance officer can send them again"
+    )
     return form_page(
         request,
         HandOverForm(request.POST or None, post=post),
@@ -227,6 +232,7 @@ def hand_over(request, post):
         happens=[
             f"{post.user} stays {post.job_in_text} until the other person accepts",
             "Until then you can withdraw the offer here",
+            *([invitations_lapse] if post.job in {Job.ORGANISER, Job.CHAIR} else []),
         ],
         button="Ask them to take over",
         refusal="" if post.is_held else f"{post.holder} doesn’t have this role today, so it can’t be handed over.",

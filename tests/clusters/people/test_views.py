@@ -191,6 +191,7 @@ def test_an_invitation_is_sent_again_once(cast, sign_in, post):
 def test_a_post_is_handed_over_and_withdrawn_on_one_page(cast, sign_in, organising):
     browser, page = sign_in(cast.organiser), at("hand_over", organising)
 
+    assert "open invitations to run the group or lead one of its organisations may stop" in text(browser.get(page))
     assert "Choose who takes over" in text(send(browser, page))
     offered = send(browser, page, to=cast.member.pk, note="The hall is promised.")
     assert "The person you chose gets an email." in text(offered)
