@@ -188,9 +188,13 @@ class CouncilForm(forms.Form):
         return cleaned
 
     def _council(self, cleaned):
-        if self.part or cleaned.get("council"):
-            return self.part.authority if self.part else cleaned["council"]
+        if self.part:
+            return self.part.authority
         name, code = " ".join(cleaned.get("name", "").split()), cleaned.get("code", "")
+        if council := cleaned.get("council"):
+            if name or code:
+                self.add_error("name" if name else "code", "Choose “A new council”, or clear the name and code")
+            return council
         if not name and "name" not in self.errors:
             self.add_error("name", "Enter the name of the new council")
         if not code and "code" not in self.errors:
@@ -203,6 +207,9 @@ class CouncilForm(forms.Form):
         council = self.part.authority if self.part else cleaned.get("council")
         name, email = cleaned.get("officer_name"), cleaned.get("officer_email")
         if council and _officers_of(council).exists() and not (self.part and (name or email)):
+            if name or email:
+                problem = f"{council} already has a governance officer. Clear this name and email address"
+                self.add_error("officer_name", problem)
             return None
         if not name and "officer_name" not in self.errors:
             self.add_error("officer_name", "Enter the name of the first governance officer")

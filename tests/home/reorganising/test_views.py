@@ -163,6 +163,18 @@ def test_all_other_schools_and_a_list_are_not_taken_together(officer, plan):
     assert "Woodshire keeps no schools, and ends on" in text(checked)
 
 
+def test_an_existing_council_and_the_details_of_a_new_one_are_not_taken_together(officer, plan):
+    other = factories.authority("802", "Elsewhere")
+    factories.post(factories.person(), other, Job.OFFICER)
+
+    refused = add(officer, council=other.pk, **new_council("East Wood", "991", which="rest"))
+    checked = press(officer, refused, name="", code="", officer_name="", officer_email="")
+
+    assert "Choose “A new council”, or clear the name and code" in text(refused)
+    assert "Elsewhere already has a governance officer" in text(refused)
+    assert "Check what Elsewhere takes over" in text(checked)
+
+
 def test_a_new_councils_name_and_officer_can_be_corrected_until_the_officer_accepts(officer, plan):
     press(officer, add(officer, **new_council("East Wod", "991", which="rest")))
     change = reverse("change_council", args=[Reorganisation.objects.get().parts.get().pk])
