@@ -110,7 +110,7 @@ def leave_out(part, *, by):
         return  # someone else has just left it out
     if not plan.parts.filter(is_own=False).exclude(pk=part.pk).exists() and plan.asked_at:
         raise ValidationError("A plan needs at least one other council. Withdraw the plan instead.")
-    if plan.asked_at:
+    if plan.asked_at or part.is_new:
         outbox.withdraw(about=part)
         line = f"{by} took {part.authority} out of the plan for {plan.authority}"
         outbox.tell(line, to=members.officers_of(part.authority), about=part.authority, url=reverse("home"), by=by)
@@ -164,11 +164,12 @@ def agree(part, *, seen, by):
 
 @transaction.atomic
 def withdraw(plan, *, by):
-    """Give the plan up. Whoever was asked is told."""
+    """Give the plan up. Whoever was asked is told, and so are the officers of the councils that it added."""
     plan = _locked(plan)
     plan.withdrawn_at = timezone.now()
     plan.save(update_fields=["withdrawn_at"])
-    for part in plan.parts.for_listing().filter(is_own=False) if plan.asked_at else ():
+    others = plan.parts.for_listing().filter(is_own=False)
+    for part in others if plan.asked_at else others.filter(is_new=True):
         outbox.withdraw(about=part)
         outbox.tell(
             f"{by} withdrew the plan", to=members.officers_of(part.authority), about=part, url=reverse("home"), by=by

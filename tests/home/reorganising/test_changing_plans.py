@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Group, Reorganisation, School, Succession
+from clusters.models import Group, LocalAuthority, Reorganisation, School, Succession
 from clusters.people.actions import decline
 from clusters.reorganisations import actions
 from clusters.reorganisations.followers import codes_now
@@ -14,7 +14,7 @@ from config.tasks import reorganise
 from funding.models import Question
 from outbox.models import Email, News
 from tests import factories
-from tests.home.reorganising.conftest import split
+from tests.home.reorganising.conftest import join, split
 from tests.pages import press, submit, text, words
 
 
@@ -160,6 +160,22 @@ def test_whoever_reads_that_a_plan_fell_through_can_open_its_link(county, sign_i
     }[what]()
 
     assert sign_in(reader).get(News.objects.filter(reader=reader).latest("pk").url, follow=True).status_code == 200
+
+
+@pytest.mark.parametrize("is_left_out", [True, False])
+def test_a_new_councils_officer_is_told_even_before_being_asked(cast, sign_in, tomorrow, news_to, is_left_out):
+    plan = actions.plan(cast.ashworth, takes_effect_on=tomorrow, by=cast.officer)
+    new = LocalAuthority(name="East", code="991")
+    actions.give(plan, new, takes_rest=True, officer=("Officer, East", "officer@991.example"), by=cast.officer)
+    officer, client = join(new), sign_in(cast.officer)
+
+    if is_left_out:
+        submit(client, "change_council", plan.parts.get().pk, instead="yes")
+    else:
+        submit(client, "withdraw_reorganisation", plan.pk)
+
+    [line] = news_to(officer)
+    assert ("took East out of the plan" if is_left_out else "withdrew the plan") in line
 
 
 def test_the_only_council_cannot_be_left_out_and_its_form_stays(cast, sign_in):
