@@ -267,6 +267,7 @@ def carry_out(plan):
         by = officers[0] if officers and other.planned_by not in officers else other.planned_by
         _ask_again(other, by=by)  # about more than was agreed
     if division.ends:
+        outbox.take_back_all(about=plan)  # its officers can no longer open it
         _end(plan.authority, followed_by=next(part.authority for part in division.moving if part.takes_rest))
     return division
 

@@ -114,6 +114,7 @@ def test_old_links_work_where_schools_went_there_and_back(cast, client):
     midnight()
     assert client.get(reverse("clusters:reorganised", args=["801"])).status_code == 200
     assert codes_now()[1] == {"801": "803", "802": "803"}
+    assert not News.objects.filter(line__endswith="agreed for Third").exists()  # nobody can open that plan now
 
 
 def test_a_colleagues_change_to_a_council_is_kept(cast, sign_in):
