@@ -207,3 +207,11 @@ def test_a_council_that_two_officers_leave_out_is_left_out_once(county, told):
 
     assert told() == {}
     assert part.reorganisation.parts.get(is_own=False).authority.posts.not_ended().exists()
+
+
+def test_a_council_whose_own_part_stays_the_same_is_not_told_otherwise(cast, emails_to):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+
+    actions.give(plan, factories.authority("803", "Third"), schools=[cast.ferndale], by=cast.officer)
+
+    assert "The plan has changed since, for your council or another." in emails_to(cast.outsider)[-1].text
