@@ -221,3 +221,15 @@ def test_a_summary_does_not_end_with_what_an_urgent_line_has_corrected(reader, c
     assert to_whom() == sorted([reader.email, cast.sbm.email])
     assert news_to(reader) == ["North cluster: Closed", "North cluster: Open after all"]
     assert news_to(cast.sbm) == []
+
+
+@pytest.mark.parametrize("is_wanted", [True, False])
+def test_a_later_line_of_a_summary_keeps_its_own_link(reader, cast, is_wanted):
+    outbox.choose_summary(reader.pk, is_wanted=is_wanted)
+    for url in ("/bookings/1/", "/bookings/2/", "/bookings/1/"):
+        outbox.tell("What you booked has changed", to=[reader], about=cast.cluster, url=url, must_act=True)
+
+    outbox.summarise(reader, until=timezone.now() + timedelta(minutes=1))
+
+    said = Email.objects.get().text
+    assert (said.count("/bookings/1/"), said.count("/bookings/2/")) == (1, 1)
