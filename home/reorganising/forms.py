@@ -105,7 +105,8 @@ class CouncilForm(forms.Form):
                 ("named", Choice("Some", "List them below")),
                 *self.fields["which"].choices[1:],
             ]
-        self.initial["which"] = "rest" if plan.parts.filter(is_own=False).exists() else "named"
+        self.planned = list(plan.parts.filter(is_own=False).values_list("authority", "authority__name", "schools"))
+        self.initial["which"] = "rest" if self.planned else "named"
         if part:
             self._show(part)
         self.lines, self.found = self._read() if self.is_bound else ([], [])
@@ -216,6 +217,12 @@ class CouncilForm(forms.Form):
         if not email and "officer_email" not in self.errors:
             self.add_error("officer_email", "Enter the email address of the first governance officer")
         return name, email
+
+    @property
+    def taken_from(self):
+        """{name of another council: how many of the chosen schools the plan names for it}."""
+        own, chosen = self.settled["authority"].pk, {school.pk for school in self.settled["schools"]}
+        return Counter(name for council, name, school in self.planned if council != own and school in chosen)
 
     @property
     def left_out(self):

@@ -175,6 +175,11 @@ def _check(form, plan):
     return {
         "title": f"Check what {name} takes over",
         "rows": rows,
+        "warnings": [
+            f"The plan gives {count(number, 'school')} on this list to {other}. "
+            f"If you save, {name} gets {'it' if number == 1 else 'them'} instead"
+            for other, number in form.taken_from.items()
+        ],
         "about": "home/reorganising/_schools.html",
         "schools": schools,
         "happens": [

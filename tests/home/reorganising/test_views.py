@@ -50,6 +50,8 @@ def test_a_county_is_split_with_a_few_ticks_and_both_sides_agree(county, officer
     checked = add(officer, **new_council("East Wood", "991", areas=EAST))
     assert "240 schools" in text(checked)
     press(officer, checked)
+    again = add(officer, **new_council("West Wood", "992", text="990000\n990001\n990399"))
+    assert "The plan gives 2 schools on this list to East Wood. If you save, West Wood gets them instead" in text(again)
     planned = press(officer, add(officer, **new_council("West Wood", "992", which="rest")))
     assert "Check where they go" in text(planned)
     assert "Woodshire keeps" not in text(planned)
