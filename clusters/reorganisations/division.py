@@ -9,7 +9,8 @@ from clusters.models import Group, Membership, ReorganisationPart, School, Succe
 
 class Division:
     """A few queries, however many schools there are. Each of its `parts` gets `its_schools`, `its_partners` and
-    `its_groups`; a group or a partner whose name is taken there gets a `new_name`.
+    `its_groups`; a group or a partner whose name is taken there gets a `new_name`. Closed schools move too, but only
+    its `open_schools` are counted.
 
     A group goes with most of its schools, unless someone decided otherwise, a governor group with its cluster, a
     working party or network with the group that it's part of, and a partner with most of its groups. `divided` are the
@@ -55,6 +56,8 @@ class Division:
         for school in schools.order_by("name", "urn").only("kind", "name", "local_name", "urn", "status"):
             part = self._part_of[school.pk] = self._named.get(school.pk, self._rest)
             (part.its_partners if school.is_partner else part.its_schools).append(school)
+        for part in self.parts:
+            part.open_schools = [school for school in part.its_schools if not school.is_closed]
 
     def _add_successors(self):
         """An academy that opens while the plan waits goes where the school that it follows was to go."""

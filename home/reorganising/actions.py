@@ -23,8 +23,7 @@ def take_effect(plan):
     there_now = [part.authority for part in parts]
     terms.copy_terms(plan.authority, to=there_now)
     for part in parts:
-        open_ones = [school for school in part.its_schools if not school.is_closed]
-        terms.change_calendar(open_ones, old=plan.authority, new=part.authority)
+        terms.change_calendar(part.open_schools, old=plan.authority, new=part.authority)
     # A council that had groups before has its own form, which its schools know.
     new = [part.authority for part in parts if part.authority.groups.count() == len(part.its_groups)]
     questions.copy_questions(plan.authority, to=new)

@@ -97,7 +97,7 @@ class CouncilForm(forms.Form):
         self.area_schools = _areas_of(self.schools)
         self._ask_which_council()
         self.fields["areas"].choices = [
-            (name, Choice(name, count(len(schools), "school"))) for name, schools in self.area_schools.items()
+            (name, Choice(name, count_open(schools))) for name, schools in self.area_schools.items()
         ]
         if not self.area_schools:
             del self.fields["areas"]
@@ -228,6 +228,11 @@ class CouncilForm(forms.Form):
     def left_out(self):
         """The lines that are not to count."""
         return [line.text for line in self.lines if self.cleaned_data.get(line.question) == LEAVE_OUT]
+
+
+def count_open(schools):
+    """Such as "3 schools", without those that have closed."""
+    return count(sum(not school.is_closed for school in schools), "school")
 
 
 def _officers_of(authority):

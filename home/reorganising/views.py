@@ -21,7 +21,7 @@ from common import dates
 from common.pages import checksum, form_page
 from common.wording import count, listed
 from home.reorganising.actions import agree_transfer
-from home.reorganising.forms import CouncilForm, DayForm, GroupsForm
+from home.reorganising.forms import CouncilForm, DayForm, GroupsForm, count_open
 from partnerships.models import Notice
 
 
@@ -167,9 +167,7 @@ def _check(form, plan):
     rows = [("Council", f"{name} ({council.code})")]
     if officer:
         rows.append(("First governance officer", "\n".join(officer)))
-    rows.append(
-        ("Schools", "All that aren’t going to another council" if said["takes_rest"] else count(len(schools), "school"))
-    )
+    rows.append(("Schools", "All that aren’t going to another council" if said["takes_rest"] else count_open(schools)))
     if form.left_out and schools:
         rows.append(("Left out", "\n".join(form.left_out)))
     return {

@@ -58,6 +58,7 @@ def test_everything_moves_on_its_day_and_once(county, tomorrow):
     plan = split(county, tomorrow)
     reorganise()
     assert School.objects.of_authority(county.authority).count() == 400
+    School.objects.filter(pk=county.schools[-1].pk).update(status="closed")
 
     midnight()
     lines = HistoryLine.objects.count()
@@ -73,6 +74,7 @@ def test_everything_moves_on_its_day_and_once(county, tomorrow):
     emails = Email.objects.filter(template__contains="reorganisations").order_by("pk")
     told = dict(emails.values_list("address", "subject"))
     assert told["officer@991.example"] == "East Wood has taken over 240 schools of Woodshire"
+    assert told["officer@992.example"] == "West Wood has taken over 159 schools of Woodshire"
     assert told[county.officer.email] == "The reorganisation of Woodshire has taken effect"
     assert plan.parts.get(authority=west).schools.count() == 160
 

@@ -15,7 +15,7 @@ from outbox.models import Email
 from tests import factories
 from tests.documents.files import spreadsheet
 from tests.home.reorganising.conftest import EAST, build, join, split
-from tests.pages import press, queries, text
+from tests.pages import press, queries, text, words
 
 
 def in_boxes(day):
@@ -234,3 +234,14 @@ def test_a_plan_whose_day_has_come_says_whether_the_councils_were_asked(officer,
     for asked_at, said in (None, "The councils weren’t asked in time"), (timezone.now(), "Not everyone agreed in time"):
         Reorganisation.objects.update(takes_effect_on=timezone.localdate(), asked_at=asked_at)
         assert said in text(officer.get(url))
+
+
+def test_closed_schools_move_too_but_are_not_counted(county, officer, plan):
+    closed = factories.school("Old School", area=county.authority, district=EAST[0], status="closed")
+    assert "81 schools" not in text(add(officer))
+
+    checked = add(officer, **new_council("East Wood", "991", areas=EAST))
+
+    assert "240 schools" in text(checked)
+    assert f"{closed} (closed)" in text(checked)
+    assert "schools 240" in words(press(officer, checked))
