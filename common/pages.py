@@ -78,7 +78,8 @@ def form_page(
     button = button or ("Continue" if check else "Save")
     if not may_go_back:
         back, more["back_name"] = "home", "Home"
-    if instead and "instead" in request.POST:
+    step = request.POST.get("step")  # pressed on the second page: "save" or "edit"
+    if instead and "instead" in request.POST and step != "edit":
         form, check, (_, act, done) = None, None, instead
     elif "instead" in request.POST and not (check or refusal):  # that button has gone, and the main one would act
         return answered_before(request) or _open_afresh(request, HAS_CHANGED)
@@ -103,7 +104,6 @@ def form_page(
     }
 
     page["shown"] = shows[0] if shows else _summary_of(page)
-    step = request.POST.get("step")  # pressed on the second page: "save" or "edit"
 
     def second_page():
         if checked := check and check(form):

@@ -47,7 +47,7 @@ def declare(request):
         ],
         refusal="" if schools else "Only governors, head teachers and clerks declare interests.",
         button="Save" if not last or last.is_of_this_year else "This is right for this year",
-        instead=None if asks_first else nothing,
+        instead=None if asks_first and "step" not in request.POST else nothing,
         check=_before_deleting if asks_first else None,
         done="Your interests are saved.",
         back="home",

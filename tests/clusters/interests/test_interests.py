@@ -68,6 +68,9 @@ def test_nothing_to_declare_takes_what_was_typed_back(cast, sign_in):
 
     asked = press(client, client.get(PAGE), instead="yes")
     assert "Do you have nothing to declare?" in text(asked)
+    back = press(client, asked, step="edit")
+    assert 'name="instead"' in text(back)
+    assert FIRM in back.context["form"]["interests"].value()
     assert declared() == [[FIRM]]
     press(client, asked)
 
