@@ -57,7 +57,7 @@ def establish(group, *, with_schools, asked=None, by):
     if cluster:
         requests.answer_with(group, by=by)
     if cluster and with_schools:
-        put_in(group, members.member_schools(cluster).open(), starts_on=timezone.localdate(), by=by)
+        put_in(group, members.member_schools(cluster).not_closed(), starts_on=timezone.localdate(), by=by)
     return group
 
 

@@ -12,7 +12,7 @@ from common.pages import form_page
 @requires(Permission.GROUP_START_NETWORK, on=Group)
 def start(request, cluster):
     """Start a network of the people who have one role at the schools of a cluster."""
-    schools = members.member_schools(cluster).open()
+    schools = members.member_schools(cluster).not_closed()
     agreeing = [school for school in schools if request.user.has_perm(Permission.SCHOOL_JOIN_GROUP, school)]
     if len(agreeing) == len(schools):
         joining = "Every school of the cluster is in it from today"

@@ -127,7 +127,7 @@ def establish_request(request, asked):
         groups.establish(form.instance, with_schools=True, asked=asked, by=request.user)
         return redirect(form.instance)
 
-    councils = list(members.member_schools(cluster).open().values_list("authority", flat=True))
+    councils = list(members.member_schools(cluster).not_closed().values_list("authority", flat=True))
     schools = count(len(councils), "school")
     asked_first = ". Schools of other councils are invited first" if set(councils) - {cluster.authority_id} else ""
     return form_page(

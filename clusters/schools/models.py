@@ -70,6 +70,10 @@ class SchoolQuerySet(ScopedQuerySet):
         """Schools that take part: open, or open but proposed to close."""
         return self.schools().filter(status__in=[School.Status.OPEN, School.Status.PROPOSED_TO_CLOSE])
 
+    def not_closed(self):
+        """Open schools and those proposed to open, as a new academy still is while the register is late."""
+        return self.schools().exclude(status=School.Status.CLOSED)
+
     def still_open(self):
         """Open schools, without those whose successor has taken over while the register is late."""
         return self.open().exclude(_is_followed(), closes_on__lt=timezone.localdate())

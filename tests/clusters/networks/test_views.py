@@ -3,7 +3,7 @@
 import pytest
 from django.urls import reverse
 
-from clusters.models import Group, Post, SchoolInvitation
+from clusters.models import Group, Post, School, SchoolInvitation
 from clusters.people import actions as people
 from outbox.models import News
 from tests import factories
@@ -34,6 +34,7 @@ def test_sencos_of_a_cluster_meet_as_its_head_teachers_do(cast, sign_in):
 
 
 def test_an_officer_brings_the_schools_along(cast, sign_in):
+    School.objects.filter(pk=cast.brook_lane.pk).update(status=School.Status.PROPOSED_TO_OPEN)  # the register is late
     started(cast, sign_in(cast.officer), job="safeguarding", name="Keeping children safe")
 
     network = Group.objects.get(name="Keeping children safe")
