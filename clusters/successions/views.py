@@ -25,6 +25,7 @@ def successions(request, authority):
 def succession(request, succession):
     """One proposal: confirm it, or dismiss it."""
     plan, school = actions.plan(succession, by=request.user), succession.predecessor
+    successor = succession.successor or f"URN {succession.successor_urn}"
     refusal, decided_at = "", succession.confirmed_at or succession.dismissed_at
     if decided_at:
         verb = "confirmed" if succession.confirmed_at else "dismissed"
@@ -44,8 +45,8 @@ def succession(request, succession):
             "Places on courses and panels, bookings and awards don’t move. The groups’ organisers are told. Places and "
             "bookings that are still to come when the old school’s leaders have left are cancelled",
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
-            if len(plan.successors) < 2
-            else f"If you dismiss it, only {succession.successor or succession.successor_urn} is left out",
+            if len(plan.successors) + len(plan.missing) < 2
+            else f"If you dismiss it, only {successor} is left out",
             "You can’t undo either",
         ],
         refusal=refusal,
@@ -53,7 +54,7 @@ def succession(request, succession):
         instead=(
             "Dismiss",
             lambda _: actions.dismiss(succession, by=request.user),
-            f"Dismissed. Nothing of {school} moves.",
+            f"Dismissed. Nothing of {school} moves to {successor}.",
         ),
         done=f"Confirmed. The memberships of {school} move to the new school.",
         back=reverse("clusters:successions", args=[school.authority.code]),

@@ -86,3 +86,12 @@ def test_a_term_that_ends_between_the_days_of_a_split_does_not_stop_it(old, acad
     follows(factories.school("Juniors", opened_on=date(2027, 9, 1)), old)
     page = submit(sign_in(cast.officer), "clusters:succession", link.pk, people=[cast.governor.posts.get().pk])
     assert "Confirmed." in words(page), page.context["form"].errors
+
+
+def test_dismissing_one_school_of_a_split_does_not_say_that_nothing_moves(old, academy, cast, sign_in):
+    missing = Succession.objects.create(predecessor=old, successor_urn=140_000)
+    follows(academy, old)
+    client, page = sign_in(cast.officer), missing.get_absolute_url()
+
+    assert "If you dismiss it, only URN 140000 is left out" in text(client.get(page))
+    assert f"Dismissed. Nothing of {old} moves to URN 140000." in text(send(client, page, instead="yes"))
