@@ -1,6 +1,7 @@
 """Pages that put partners in groups, and say who leads them and where they are."""
 
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import Group, Membership, School
 from clusters.partners import actions
@@ -8,6 +9,7 @@ from clusters.partners.forms import LeaderForm, PartnerForm, PostalAddressForm
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
+from common import dates
 from common.pages import form_page
 
 
@@ -18,6 +20,8 @@ def add_partner(request, group):
 
     def done(plan):
         (partner,) = plan.new or plan.invited or plan.waiting or [each.school for each in plan.already]
+        if plan.new and plan.starts_on > timezone.localdate():
+            return f"{partner} joins {group} on {dates.day(plan.starts_on)}."
         return f"{partner} is in {group}." if plan.new else f"{partner} has been invited. Its leader can accept."
 
     return form_page(

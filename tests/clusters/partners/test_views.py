@@ -30,6 +30,8 @@ def test_an_organisation_is_added_by_name_or_from_the_list(cast, organiser):
     west = factories.partner("West College", area=cast.ashworth)
     assert "There’s already an organisation with this name" in add(name="west college", kind="college")
     assert "West College is in North cluster." in add(organisation=west.pk)
+    later = add(name="New College", kind="college", starts_on_year=2027)
+    assert "New College joins North cluster on Tuesday 23 November 2027." in later
     assert "already in North cluster, or has been invited" in add(organisation=west.pk)
 
 
