@@ -8,7 +8,7 @@ from django.db import connection, models, transaction
 from django.db.models import F, Q
 
 from accounts.models import User
-from clusters.models import Group, HistoryLine, LocalAuthority, Post, Qualification, School
+from clusters.models import Group, HistoryLine, LocalAuthority, Qualification, School
 from clusters.permissions.table import Job
 from common.replacing import by_itself, replace, text_fields
 from home.personal_data.export import relations
@@ -42,7 +42,7 @@ def erase(user):
     typed = {label_of(post): post.name for post in user.posts.exclude(name="")}
     user.posts.not_ended().delete()
     # What someone did for groups ends with their job at the school, which says more.
-    last = Post.objects.filter(user=user).order_by("ends_on", F("school").asc(nulls_first=True)).last()
+    last = user.posts.exclude(accepted_at=None).order_by("ends_on", F("school").asc(nulls_first=True)).last()
     former = f"Former {last.title}" if last else "Someone who has left"
     new_name, new_email = former[: User._meta.get_field("name").max_length], f"{user.pk}{ERASED}"
     instead = {user.name: new_name, user.email: new_email}

@@ -345,3 +345,12 @@ def test_reminders_keep_an_earlier_address_only_if_it_is_someone_elses_now(cast,
     erase(leaver)
 
     assert Email.objects.filter(reply_to=EMAIL).exists() is is_passed_on
+
+
+def test_nobody_is_called_after_a_role_that_they_declined(cast, leaver):
+    offer = people.offer(cast.brook_lane, job=Job.GOVERNOR, email=EMAIL, name=NAME, by=cast.organiser)
+    people.decline(offer, by=leaver)
+
+    erase(leaver)
+
+    assert leaver.name == FORMER
