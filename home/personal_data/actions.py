@@ -6,6 +6,7 @@ from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import connection, models, transaction
 from django.db.models import F, Q
+from django.utils import timezone
 
 from accounts.models import User
 from clusters.models import Group, HistoryLine, LocalAuthority, Qualification, School
@@ -48,6 +49,7 @@ def erase(user):
     instead = {user.name: new_name, user.email: new_email}
     means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
+    user.grants_received.not_ended().update(ends_on=timezone.localdate())
     user.grants_received.update(name="")  # as someone else typed it
     earlier = user.emails.exclude(address__in=User.objects.values("email")).values("address")
     Email.objects.filter(Q(sender=user) | Q(reply_to__in=earlier)).update(reply_to="")

@@ -354,3 +354,12 @@ def test_nobody_is_called_after_a_role_that_they_declined(cast, leaver):
     erase(leaver)
 
     assert leaver.name == FORMER
+
+
+def test_a_reader_who_is_erased_is_no_longer_listed_as_reading(cast, sign_in):
+    erase(cast.of_cluster.auditor)
+
+    said = text(sign_in(cast.organiser).get(f"/groups/{cast.cluster.slug}/grants/"))
+
+    assert "ended on" in said
+    assert "Invite again" not in said
