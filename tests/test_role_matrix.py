@@ -77,7 +77,9 @@ def outcome(response):
     """What the person met, in the matrix's words."""
     if response.status_code == 302 and response.url.startswith(reverse("account_login")):
         return SIGN_IN
-    return {403: NO, 404: HIDDEN, 410: EXPIRED, 200: YES, 301: YES, 302: YES, 405: YES}[response.status_code]
+    outcomes = {403: NO, 404: HIDDEN, 410: EXPIRED, 200: YES, 301: YES, 302: YES, 405: YES}
+    assert response.status_code in outcomes, f"{response.wsgi_request.path}: {response.text[:200]}"
+    return outcomes[response.status_code]
 
 
 def links_on(response):
