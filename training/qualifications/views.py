@@ -81,20 +81,18 @@ def _correct(request, entered):
     schools = [each for each in entered.corrected_by() if request.user.has_perm(Permission.QUALIFICATION_RECORD, each)]
     if not schools:
         return gone_or_hidden(request)
-
-    def delete(_):
-        actions.remove(entered, school=schools[0], by=request.user)
-
-    if entered.source:
+    if entered.source or "delete" in request.GET:
+        when = "Do this if they have left your school, or have renewed it with an account of their own."
         return form_page(
             request,
             None,
-            delete,
+            lambda _: actions.remove(entered, school=schools[0], by=request.user),
             title=f"Delete “{entered.title}” of {entered.holder}?",
-            lead="Do this if they have left your school, or have renewed it with an account of their own.",
+            lead=when if entered.source else "",
             happens=["Its certificate is deleted too, and nobody is reminded to renew it", "You can’t undo this"],
             button="Delete it",
             stops=True,
+            refusal=actions.OWN if entered.user == request.user else "",
             done="The qualification has been deleted.",
             back=reverse("training:qualifications", args=[schools[0].pk]),
             back_name="Staff qualifications",
@@ -104,7 +102,7 @@ def _correct(request, entered):
         entered,
         schools[0],
         title="Correct a qualification",
-        instead=("Delete it", delete, "The qualification has been deleted."),
+        instead=("Delete it", lambda _: redirect(f"{request.path}?delete"), ""),
     )
 
 

@@ -78,8 +78,12 @@ def test_a_school_corrects_and_deletes_what_was_entered_but_not_what_a_course_aw
     assert Qualification.objects.get().number == "4712"
     assert Certificate.objects.get().file.name == file
 
+    asked = press(client, client.get(page), instead="yes")
+    assert "Its certificate is deleted too" in text(asked)
+    sign_in(cast.site_manager).post(f"{page}?delete")
+    assert Qualification.objects.exists()
     with django_capture_on_commit_callbacks(execute=True):
-        press(client, client.get(page), instead="yes")
+        press(client, asked)
     assert not Qualification.objects.exists()
     assert not default_storage.exists(file)
 
