@@ -13,7 +13,9 @@ from partnerships.notices.models import Notice
 
 @transaction.atomic
 def post(notice, groups, *, by):
-    """Post `notice` to `groups` and tell their people."""
+    """Post `notice` to `groups` and tell their people. It replaces an expired one with the same title."""
+    if expired := Notice.objects.of_authority(notice.authority).expired().filter(title=notice.title).first():
+        withdraw(expired, by=by)
     notice.posted_by = by
     constraints.save(notice)
     notice.groups.set(groups)

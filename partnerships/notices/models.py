@@ -23,6 +23,9 @@ class NoticeQuerySet(ScopedQuerySet):
     def not_withdrawn(self):
         return self.filter(withdrawn_at__isnull=True)
 
+    def expired(self):
+        return self.not_withdrawn().filter(ends_on__lte=timezone.localdate())
+
     def current(self):
         """Notices that hold today."""
         return self.not_withdrawn().filter(Q(ends_on__isnull=True) | Q(ends_on__gt=timezone.localdate()))

@@ -71,12 +71,15 @@ def test_a_notice_that_nobody_could_read_is_refused(cast, officer, typed, refusa
     assert refusal in text(send(officer, POST, title="Grants", text="Apply", **{"groups": [cast.cluster.pk], **typed}))
 
 
-def test_a_title_is_used_once(cast, officer, post):
+def test_a_title_is_taken_until_its_notice_expires(cast, officer, post):
     post("Grants")
 
     checked = send(officer, POST, title="Grants", text="Apply", groups=[cast.cluster.pk])
 
     assert "There’s already a notice with this title." in text(confirm(officer, checked))
+    Notice.objects.update(ends_on=timezone.localdate())
+    confirm(officer, checked)
+    assert Notice.objects.current().get().text == "Apply"
 
 
 def test_a_notice_is_for_the_people_of_its_groups_alone(cast, sign_in, post):
