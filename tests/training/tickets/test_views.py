@@ -236,9 +236,11 @@ def test_nobody_is_checked_in_on_the_day_to_which_an_event_moves(cast, event, si
 def test_a_cancelled_event_tells_nobody_that_they_have_a_place(cast, event, sign_in, now):
     ticket, client = actions.book(event, [], by=cast.member), sign_in(cast.member)
 
+    event.items.all().delete()
     events.cancel(event, reason="Snow", by=cast.organiser)
 
     for page in (text(client.get(each.get_absolute_url())) for each in (event, ticket)):
+        assert "Programme to follow" not in page
         assert "Snow" in page
         assert "You have a place" not in page
 
