@@ -32,7 +32,7 @@ HEADINGS = {
     "first": r"first|forename|given",
     "last": r"surname|(last|family)([ -]?names?|$)",
     "job": r"roles?|post(?! code)|job|position|designation|responsibility",
-    "school": r"school|academy|establishment|organisation",
+    "school": r"(?<!head of )(school|academy)|establishment|organisation",
     "": r"^(?!.*name).*title$",  # Mr or Mrs
     "name": r"name|head|head ?teacher|principal|contact",
 }

@@ -66,6 +66,15 @@ def test_an_excel_file_with_headings_names_people_in_two_columns_and_their_roles
     assert [(post.job, post.name) for post in posts] == [("head", "A. Tate"), ("sbm", "C. Rudd")]
 
 
+def test_the_column_head_of_school_holds_names(cast, schools, page, sign_in):
+    content = "School,Head of school,Email\nAbbey Road Primary School,A. Tate,head@abbeyroad.example"
+    client = sign_in(cast.officer)
+
+    press(client, press(client, client.get(page), file=SimpleUploadedFile("heads.csv", content.encode())))
+
+    assert heads() == {("Abbey Road Primary School", "head@abbeyroad.example", "A. Tate")}
+
+
 def test_a_title_is_no_name_and_the_commas_of_an_address_part_no_columns(cast, schools, page, sign_in):
     address = '"1 High Street, Moss Bank, Ashworth, Lancashire, AS1 1AA, England, UK"'
     rows = [f"{school.urn},Mrs,A.,Tate,head@{school.urn}.example,{address},{address}" for school in schools[:2]]
