@@ -363,3 +363,4 @@ def test_a_reader_who_is_erased_is_no_longer_listed_as_reading(cast, sign_in):
 
     assert "ended on" in said
     assert "Invite again" not in said
+    assert "Someone who has left" in said
