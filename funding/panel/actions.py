@@ -238,8 +238,9 @@ def _refuse_too_much(budget, request, pence, *, by):
     if pence > in_fund:
         if not by.has_perm(Permission.FUND_VIEW, budget.fund):
             raise ValidationError(NOT_ENOUGH.format(budget.fund))
-        has = f"it has {pounds(max(in_fund, 0))} that isn’t promised"
-        raise ValidationError(f"Money was taken out of the fund {budget.fund}: {has}. Put it back first.")
+        why = "Money was taken out of the fund, is promised for something else or is still to be refunded."
+        most = f"Only {pounds(in_fund)}" if in_fund > 0 else "Nothing"
+        raise ValidationError(f"{most} can be awarded. {why}")
 
 
 def _locked_undecided(request):

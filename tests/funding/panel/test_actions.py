@@ -151,7 +151,7 @@ def test_who_leaves_their_school_leaves_the_panel(money, cast):
 def test_nothing_is_awarded_that_was_taken_out_of_the_fund(money, cast):
     enter(money.budget.fund, pence=-950_000, text="Moved", by=cast.organiser)
 
-    with pytest.raises(ValidationError, match=r"it has £500\.00 that isn’t promised"):
+    with pytest.raises(ValidationError, match=r"Only £500\.00 can be awarded"):
         money.award(money.request(60_000), by=cast.organiser)
 
 

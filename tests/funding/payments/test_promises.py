@@ -91,6 +91,8 @@ def test_a_cancelled_payment_cannot_be_spent_until_it_is_refunded(money, fund, c
     refund = payments.record(Recharge.objects.unpaid().get(), reference="J2", by=cast.member)
     with pytest.raises(ValidationError, match=r"has £1,000\.00 left.* £3,000\.00 is still to be refunded"):
         enter(fund, pence=-100_001, text="Moved", by=cast.organiser)
+    with pytest.raises(ValidationError, match=r"Only £1,000\.00 can be awarded.* still to be refunded"):
+        money.award(money.request(100_001), by=cast.organiser)
     shown = words(sign_in(cast.organiser).get(fund.get_absolute_url()))
     assert "Promised £6,000.00 Still to be refunded £3,000.00 Left £1,000.00" in shown
     payments.confirm(refund, by=cast.organiser)
