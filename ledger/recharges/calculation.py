@@ -152,7 +152,7 @@ def _next_step(recharge, school):
         invoice += f", including {pounds(abs(recharge.vat_pence))} VAT"
     if isinstance(recharge.payer, Fund):
         return f"{other} pays you {amount}."
-    if recharge.invoice.cancels and recharge.invoice.cancels.is_payout:
+    if isinstance(recharge.payee, Fund) and recharge.invoice.cancels and recharge.invoice.cancels.is_payout:
         return f"Pay {amount} back to {other}."
     # Who is owed money sends the invoice, and whoever gives it back the credit note.
     if recharge.creditor == school:
