@@ -1,14 +1,18 @@
 """A child's name that someone wrote in spite of all goes everywhere at once."""
 
+import time
+
 import pytest
+from django.db import connection, transaction
 
 from clusters.models import HistoryLine
-from funding.models import Remark, Review
+from funding.models import FundingRequest, Remark, Review
+from funding.panel.actions import move_up
 from funding.requests import removing
 from outbox.models import Email, News
 from tests.funding.conftest import written
 from tests.pages import press, text
-from tests.together import overlapping
+from tests.together import at_once, overlapping
 
 
 def test_the_chair_removes_a_name_from_requests_questions_and_emails(money, cast, sign_in):
@@ -100,3 +104,19 @@ def test_saving_at_the_same_moment_does_not_put_a_name_back(money, cast, sign_in
     assert (Review.objects.get().text, sent.plan) == ("Now one child talks.", "Help one child.")
     press(head, refused)
     assert Review.objects.values_list("text", "reached").get() == ("Now one child talks.", "partly")
+
+
+@pytest.mark.django_db(transaction=True)
+def test_removing_a_name_and_changing_the_order_do_not_wait_for_each_other(money, cast):
+    first, second = money.request(), money.request()
+    first.save()  # an UPDATE of both now reaches it last
+    with connection.cursor() as cursor:
+        cursor.execute("ANALYZE funding_fundingrequest")
+
+    @transaction.atomic
+    def remove_slowly():
+        FundingRequest.objects.locked(first)
+        time.sleep(0.5)
+        return removing.remove("Tadeusz", group=cast.cluster, by=cast.organiser)
+
+    assert at_once(remove_slowly, lambda: move_up(second)) == [0, None]
