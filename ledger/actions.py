@@ -336,9 +336,9 @@ def why_not_cancelled(invoice, recharges, *, by):
     others = [recharge for recharge in recharges if not _may_end(recharge, by)]
     if any(is_deserted(recharge.payee) for recharge in others):
         return "The school that was paid has closed. Ask someone who manages the group’s money and pays none of this."
-    paid = dict.fromkeys(str(each.payee) for each in recharges if each.paid_pence and is_member(each.payee))
+    paid = dict.fromkeys(each.payee for each in recharges if each.paid_pence and is_member(each.payee))
     if others and paid and len({each.payee for each in recharges}) > 1:  # none of them can cancel alone
-        return f"Ask {wording.listed(paid)} to return the money first, so that the payments can be undone."
+        return f"{_who_returns_it(paid, by)}, so that the payments can be undone."
     if schools := dict.fromkeys(str(recharge.payee) for recharge in others if not isinstance(recharge.payee, Fund)):
         is_paid = any(recharge.paid_pence for recharge in others)
         if len(schools) > 1 and not is_paid:
@@ -353,6 +353,14 @@ def why_not_cancelled(invoice, recharges, *, by):
     if let_off and all(works_at(school, by) for school in let_off):
         return f"You work at {let_off[0]}, which pays this. Ask an organiser at another school, or invite one."
     return ""
+
+
+def _who_returns_it(paid, by):
+    """Nobody is told to ask their own school, if it is among those that were `paid`."""
+    others = [str(school) for school in paid if not speaks_for(school, by)]
+    if len(others) == len(paid):
+        return f"Ask {wording.listed(others)} to return the money first"
+    return "Return the money first" + (f", and ask {wording.listed(others)} to do the same" if others else "")
 
 
 def _may_end(recharge, by):

@@ -88,6 +88,8 @@ def test_two_schools_that_are_owed_are_not_sent_to_each_other(seven):
 
     with pytest.raises(ValidationError, match=f"Ask {first} to return the money first"):
         ledger.cancel(invoice, reason="Twice", by=seven.heads[1])
+    with pytest.raises(ValidationError, match="Return the money first, so"):
+        ledger.cancel(invoice, reason="Twice", by=seven.heads[0])
 
 
 def test_a_closed_group_is_not_promised_that_an_invoice_can_be_added_again(seven, sign_in):
