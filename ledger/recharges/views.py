@@ -164,7 +164,9 @@ def _who_is_reminded(recharges):
     return f"We’re reminding {listed(dict.fromkeys(str(recharge.payer) for recharge in recharges))}."
 
 
-@requires(Permission.RECHARGE_VIEW, on=Recharge.objects.for_guard().select_related("included_in__invoice"))
+@requires(
+    Permission.RECHARGE_VIEW, on=Recharge.objects.for_guard().select_related("included_in__invoice", "invoice__cancels")
+)
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""
     rows = recharge.payments.select_related("recorded_by", "confirmed_by").order_by("pk")
@@ -173,6 +175,7 @@ def recharge(request, recharge):
         "payments": rows,
         "to_confirm": payments.asked_to_confirm_for([recharge], request.user),
         "included": recharge.includes.for_listing(),
+        "pdf_title": document.title_of(recharge),
         "schools": _whose_books(recharge, request.user),
     }
     return render(request, "ledger/recharges/detail.html", context)

@@ -158,13 +158,15 @@ def test_an_award_that_is_decided_again_a_term_later_keeps_its_terms(money, cast
     assert days == ["2027-04-26", "2027-09-01"]
 
 
-def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast):
+def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast, sign_in):
     money.award(money.request(), by=cast.organiser)
     credit = ledger.cancel(actions.pay(money.budget, by=cast.organiser), reason="Too soon", by=cast.organiser)
 
     paper = PdfReader(io.BytesIO(draw(credit.recharges.get()))).pages[0].extract_text()
 
     assert "Cancelled remittance advice" in paper
+    shown = sign_in(cast.member).get(credit.recharges.get().get_absolute_url())
+    assert "Cancelled remittance advice (PDF)" in words(shown)
     assert "how to pay" not in paper
 
 
