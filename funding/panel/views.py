@@ -20,6 +20,7 @@ from funding.panel.seats import (
     seats_of,
     votes_that_count,
     why_no_part,
+    why_not_answered_by,
     why_not_decided_by,
 )
 from funding.requests.actions import send_back
@@ -68,7 +69,8 @@ def request(request, asks):
         context["has_unpaid"] = not all(each.is_paid for each in instalments)
         context["budgets"] = asks.budget.open_to_requests() if is_in_group else []
         context["review"] = getattr(asks, "review", None)
-        context["disagreement"] = getattr(asks, "disagreement", None)
+        context["disagreement"] = disagreement = getattr(asks, "disagreement", None)
+        context["can_answer"] = disagreement and not (disagreement.answered_at or why_not_answered_by(user, asks))
     return render(request, "funding/panel/request.html", context)
 
 

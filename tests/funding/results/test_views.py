@@ -179,3 +179,12 @@ def test_whoever_awards_the_reserve_is_asked_to_decide_again(money, cast, sign_i
     press(officer, officer.get(at("answer_disagreement", request)), text="They do.", is_decided_again="yes")
 
     assert told()[cast.organiser.email] == ["Moss Bank asks for £1,000.00, which can’t wait"]
+
+
+def test_only_those_who_can_answer_a_disagreement_are_offered_to(money, cast, sign_in):
+    request = money.award(money.request(), outcome="no", by=cast.organiser)
+    head = sign_in(cast.member)
+    press(head, head.get(at("disagree", request)), text="We need it.")
+
+    assert "Answer by" in text(sign_in(cast.officer).get(request.get_absolute_url()))
+    assert "Someone else must answer by" in text(sign_in(cast.organiser).get(request.get_absolute_url()))
