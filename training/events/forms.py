@@ -34,13 +34,6 @@ class ProgrammeField(LinesField):
         items = [self._read(line, number) for number, line in enumerate(super().clean(value), start=1)]
         if len({(item.at, item.title) for item in items}) < len(items):
             raise ValidationError("Two lines are the same. Remove one of them")
-        times = [item.at for item in items]
-        for item in items:
-            if item.capacity is not None and times.count(item.at) == 1:
-                raise ValidationError(
-                    f"Nothing else starts at {dates.clock(item.at)}, so everyone goes to “{item}”. "
-                    "Remove its number in brackets, or add another choice at that time"
-                )
         return sorted(items, key=lambda item: item.at)
 
     def _read(self, line, number):
@@ -154,6 +147,19 @@ class EventForm(forms.ModelForm):
         end = _in_the_evening(self.cleaned_data["end"], str(self["end"].data), start)
         programme.start, programme.end = start, end
         return end
+
+    def clean_programme(self):
+        items = self.cleaned_data["programme"]
+        if [item.line for item in items] == self.initial.get("programme"):
+            return items
+        times = [item.at for item in items]
+        for item in items:
+            if item.capacity is not None and times.count(item.at) == 1:
+                raise ValidationError(
+                    f"Nothing else starts at {dates.clock(item.at)}, so everyone goes to “{item}”. "
+                    "Remove its number in brackets, or add another choice at that time"
+                )
+        return items
 
     def clean(self):
         cleaned = super().clean()

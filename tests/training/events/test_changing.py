@@ -19,6 +19,15 @@ def test_an_event_keeps_a_role_that_the_council_took_off_its_list(cast, sign_in)
     assert Event.objects.get().jobs == ["Attendance lead"]
 
 
+def test_a_programme_that_is_left_alone_does_not_stop_another_change(cast, sign_in):
+    event, client = publish(cast.cluster, by=cast.organiser), sign_in(cast.organiser)
+    event.items.filter(title="Tea and toast").update(capacity=20)  # as an earlier release allowed
+
+    assert "Saved" in words(submit(client, "training:change_event", event.pk, room="Town hall"))
+    changed = submit(client, "training:change_event", event.pk, programme="11am Twenty words a week (1 place)")
+    assert "Nothing else starts at 11am" in words(changed)
+
+
 def test_saying_what_one_needs_keeps_the_workshop(cast, sign_in):
     event = publish(cast.cluster, by=cast.organiser, is_public="on")
     ticket = tickets.book(event, [event.items.get(title="Twenty words a week")], by=cast.member)
