@@ -18,6 +18,8 @@ from training.places.emails import cancelled_since_shared
 from training.tickets import actions as tickets
 from training.tickets import emails as ticket_emails
 
+HAS_PASSED = "The date of this event has passed. Change it first."
+
 
 @transaction.atomic
 def plan(event, items, *, by):
@@ -50,7 +52,7 @@ def publish(event, *, by):
     if course.opened_at:
         raise ValidationError(f"This event was published on {dates.day(course.opened_at)}.")
     if event.session.has_begun:
-        raise ValidationError("The date of this event has passed. Change it first.")
+        raise ValidationError(HAS_PASSED)
     course.opened_at = course.confirmed_at = timezone.now()
     course.version += 1
     course.save()

@@ -214,6 +214,7 @@ def _closed_schools(form):
 def publish_event(request, event):
     """Let people book, once one has seen who is told."""
     whom, told = lower_first(event.for_whom), event.invited()
+    too_late = actions.HAS_PASSED if event.session.has_begun else ""
     return form_page(
         request,
         None,
@@ -225,7 +226,7 @@ def publish_event(request, event):
         ],
         told=told,
         button="Publish it",
-        refusal=event.why_closed or ("It’s already been published." if event.is_published else ""),
+        refusal=event.why_closed or ("It’s already been published." if event.is_published else too_late),
         done=f"It’s published{', and we’re letting people know' if told else ''}.",
         back=event,
     )

@@ -286,7 +286,9 @@ def test_an_event_that_was_never_published_is_not_over(cast, event, sign_in, now
     now.move_to(event.session.ends_at)
     client = sign_in(cast.organiser)
 
-    assert "Change it first" in text(submit(client, "training:publish_event", event.pk))
+    assert "Change it first" in text(client.get(reverse("training:publish_event", args=[event.pk])))
+    with pytest.raises(ValidationError, match="Change it first"):
+        actions.publish(event, by=cast.organiser)
     assert said in text(submit(client, f"training:{name}_event", event.pk, **typed))
 
 
