@@ -111,7 +111,7 @@ class Story(models.Model):
     @property
     def opening(self):
         """The first paragraph that is no heading, to tell in a list what it's about."""
-        text = re.sub(r"^#.*", "", self.text, flags=re.MULTILINE)
+        text = re.sub(r"^#+(?!\S).*", "", self.text, flags=re.MULTILINE)
         return re.split(r"\n\s*\n", text.strip())[0].rstrip()[:1_000]
 
     @property

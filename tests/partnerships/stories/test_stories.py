@@ -131,6 +131,7 @@ def test_the_pages_take_few_queries(cast, partnership, member, page, rows):
         ("We share one.\r\n\r\n- cheaper", "We share one."),
         ("# Why\n\nIt’s cheaper.", "It’s cheaper."),
         ("# Why", ""),
+        ("We joined\n#BookWeek in May.", "We joined\n#BookWeek in May."),
         ("# Why\r\nIt’s cheaper.", "It’s cheaper."),
     ],
 )
