@@ -153,7 +153,7 @@ def remark(request, *, text, by):
 def move_up(request):
     """Let the panel decide about `request` before the one above it."""
     Budget.objects.locked(request.budget)
-    list(request.round.requests.select_for_update(no_key=True).order_by("pk"))  # an UPDATE locks them in any order
+    request.round.requests.lock_all()
     ordering.move_up(request, request.round.requests.sent().for_listing())
 
 

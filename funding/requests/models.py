@@ -107,6 +107,10 @@ class FundingRequestQuerySet(ScopedQuerySet):
         own = Q(instalments__school=F("school"))
         return self.annotate(own_award_pence=Sum("instalments__pence", filter=own, default=0))
 
+    def lock_all(self):
+        """Lock them by id until the transaction ends. An UPDATE would lock them in any order, and could deadlock."""
+        list(self.select_for_update(no_key=True, of=["self"]).order_by("pk"))
+
     def locked(self, request):
         """`request` as it is now, locked until the transaction ends."""
         self.select_for_update(of=["self"]).get(pk=request.pk)

@@ -15,7 +15,7 @@ def remove(text, *, group, by):
     """Write "one child" wherever `text` stands in what schools asked of `group`, and in the emails about it. Returns in
     how many places it stood, apart from drafts: only their school may know what they say."""
     requests = FundingRequest.objects.filter(budget__group=group)
-    list(requests.select_for_update(no_key=True, of=["self"]).order_by("pk").only("pk"))  # whoever saves one waits
+    requests.lock_all()  # or someone who is saving one could put the name back
     requests.filter(~Q(not_names=[])).update(not_names=[])
     sent = list(requests.sent().values_list("pk", flat=True))  # read once: a draft may be sent meanwhile
     number = _remove_from(requests.filter(pk__in=sent), text)
