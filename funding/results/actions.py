@@ -91,7 +91,7 @@ def answer(disagreement, *, text, is_decided_again, by):
         constraints.save(request)
         request.votes.filter(interest__in=["", OWN_SCHOOL]).delete()  # what people declared themselves stays
         if request.is_urgent:
-            request_emails.urgent(FundingRequest.objects.locked(request), by=by)  # without those votes
+            request_emails.urgent(FundingRequest.objects.locked(request), by=by)  # read again: its votes were deleted
     history.record(f"answered {request.school}, which disagrees", by=by, group=request.budget.group, about=request)
     emails.answered(request, disagreement, by=by)
     return request

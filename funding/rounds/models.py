@@ -122,5 +122,5 @@ class Round(models.Model):
 
     @property
     def is_to_meet(self):
-        """Needs `meeting`."""
+        """Whether the panel is still to meet. Needs `meeting`."""
         return self.meets_on >= timezone.localdate() and not (self.meeting and self.meeting.was_called_off)

@@ -50,7 +50,7 @@ def erase(user):
     means_others = _may_mean_others(user)
     qualifications.delete(user.qualifications.all())
     user.grants_received.not_ended().update(ends_on=timezone.localdate())
-    user.grants_received.update(name="Someone who has left")  # it was typed by someone else
+    user.grants_received.update(name="Someone who has left")  # instead of the name that was typed
     earlier = user.emails.exclude(address__in=User.objects.values("email")).values("address")
     Email.objects.filter(Q(sender=user) | Q(reply_to__in=earlier)).update(reply_to="")
     guarded = _tables_with_triggers()

@@ -76,11 +76,11 @@ class Fund(models.Model):
         balance at once, but the school has the money until the refund is confirmed."""
         subsidies = self.subsidised.asked().exclude(pk=besides and besides.pk)
         payouts = self.invoices.filter(cancels__net_pence__lt=0, cancels__corrects=None, recharges__left_pence__gt=0)
-        helped = self.subsidised.filter(recharges__debtor_fund=self, recharges__left_pence__lt=0)
+        subsidies_to_refund = self.subsidised.filter(recharges__debtor_fund=self, recharges__left_pence__lt=0)
         rows = subsidies.values_list("subsidy_net_pence", Value(0)).union(
             *(find(self, besides).values_list("pence", Value(0)) for find in OTHER_PROMISES),
             payouts.values_list(Value(0), "recharges__left_pence"),
-            helped.values_list(Value(0), -F("recharges__left_pence")),
+            subsidies_to_refund.values_list(Value(0), -F("recharges__left_pence")),
             all=True,
         )
         return sum(promised for promised, _ in rows), sum(refund for _, refund in rows)

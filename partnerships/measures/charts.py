@@ -9,9 +9,9 @@ from partnerships import years
 
 WIDTH, HEIGHT = 680, 340
 LEFT, RIGHT, TOP, BOTTOM = 74, WIDTH - 18, 16, HEIGHT - 44
-CHARACTER = 17
+CHARACTER_WIDTH = 17
 """The room that a character of the scale needs on a phone, where the text is largest."""
-YEAR = 62
+YEAR_WIDTH = 62
 """The room that the name of a year needs."""
 COLOURS = ["#0b6b60", "#c0142b", "#1d70b8", "#b85400", "#6f3fa0", "#2e7d1f"]
 COLOURS += ["#c91f88", "#262626", "#007a99", "#6b0f3a", "#6f6f00", "#6b4a2b"]
@@ -104,14 +104,14 @@ class Chart:
         self.scale = _scale(min(every), max(every), measure.decimals)
         # A unit in words would leave no room for the lines.
         self.up = [Tick(self._y(value), measure.format(value).partition(" ")[0]) for value in self.scale]
-        self.left = max(LEFT, *(CHARACTER * len(tick.text) for tick in self.up))
+        self.left = max(LEFT, *(CHARACTER_WIDTH * len(tick.text) for tick in self.up))
         self.step = (RIGHT - self.left) / len(span)
         self.x = {year: round(self.left + self.step * (number + 0.5), 1) for number, year in enumerate(span)}
         self.title, self.latest = measure.title, latest
         self.description = f"A line chart of {years.label(span[0])} to {years.label(span[-1])}. Latest: {self.latest}. "
         self.description += "The table holds every figure."
         self.lines = [self._line(number, line, values[line]) for number, line in enumerate(values)]
-        named = span[:: ceil(YEAR / self.step)]
+        named = span[:: ceil(YEAR_WIDTH / self.step)]
         self.across = [Tick(self.x[year], years.label(year), number % 2 == 1) for number, year in enumerate(named)]
         with_value = {year for of_line in values.values() for year in of_line}
         self.bare = [

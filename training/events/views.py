@@ -63,7 +63,7 @@ def event(request, pk):
         tickets.ask(event, form.items, **said)  # only its owner may open the ticket
         return redirect(f"{event.get_absolute_url()}?asked=yes")
 
-    has_booked = "You have a ticket." if ticket else CONFIRM if "asked" in request.GET else ""
+    why_no_form = "You have a ticket." if ticket else CONFIRM if "asked" in request.GET else ""
     more = {}
     if may_run := user.has_perm(Permission.COURSE_RUN, event):
         more["delivery"] = Email.objects.about(event.course).delivery()
@@ -74,7 +74,7 @@ def event(request, pk):
         form,
         book,
         title=str(event),
-        refusal=event.why_closed or has_booked or event.why_not(user),
+        refusal=event.why_closed or why_no_form or event.why_not(user),
         button="Book my place" if event.left else "Join the waiting list",
         done=_what_came_of_it,
         back=event,

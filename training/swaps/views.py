@@ -60,7 +60,7 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
         lead=", ".join(str(each) for each in (place.school, place.who, place.session) if each),
         happens=["They get an email. Nothing changes unless they accept", *happens],
         refusal=place.why_closed or refusal,
-        done=lambda sentence: sentence,
+        done=str,
         back=place.course,
         **page,
     )
