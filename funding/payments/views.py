@@ -10,13 +10,14 @@ from common.wording import listed
 from funding.models import Budget, FundingRequest, Instalment
 from funding.payments import actions
 from funding.payments.forms import MoveForm
+from ledger.models import Recharge
+from outbox.models import label_of
 
 
 @requires(Permission.FUNDING_SET, on=Budget)
 def pay(request, budget):
     """Let the fund pay all that is due to the schools."""
     due = Instalment.objects.of_budget(budget).due().for_listing()
-    inside = members.member_schools(budget.group)
     records = request.user.has_perm(Permission.RECHARGE_RECORD, budget.group)
     who = "you record" if records else "the group’s organiser or business manager records"
 
@@ -30,12 +31,7 @@ def pay(request, budget):
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead=f"{budget.held_by} holds the money.",
-        warnings=[
-            f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
-            "To pay another school instead, the chair or an organiser must first move its award."
-            for school in actions.schools_of(due)
-            if school.is_closed or school not in inside
-        ],
+        warnings=_before_paying(budget, actions.schools_of(due)),
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",
@@ -48,6 +44,22 @@ def pay(request, budget):
         done=f"We’re telling the schools. Once the money has gone, {who} each payment.",
         back=budget,
     )
+
+
+def _before_paying(budget, schools):
+    """Warnings about those of `schools` that have gone, or still have the money of a cancelled payment."""
+    inside = members.member_schools(budget.group)
+    gone = [
+        f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
+        "To pay another school instead, the chair or an organiser must first move its award."
+        for school in schools
+        if school.is_closed or school not in inside
+    ]
+    refunds = Recharge.objects.about(label_of(budget)).payable_by(schools).for_listing()
+    return gone + [
+        f"{each.payer} was paid before, and its refund of {pounds(each.left_pence)} hasn’t been confirmed yet."
+        for each in refunds
+    ]
 
 
 @as_strict_as(Permission.FUNDING_SET)

@@ -95,5 +95,8 @@ def test_a_cancelled_payment_cannot_be_spent_until_it_is_refunded(money, fund, c
         money.award(money.request(100_001), by=cast.organiser)
     shown = words(sign_in(cast.organiser).get(fund.get_absolute_url()))
     assert "Promised £6,000.00 Still to be refunded £3,000.00 Left £1,000.00" in shown
+    pay_again = reverse("funding:pay", args=[money.budget.pk])
+    assert "its refund of £3,000.00 hasn’t been confirmed yet" in text(sign_in(cast.organiser).get(pay_again))
     payments.confirm(refund, by=cast.organiser)
     assert fund.unpromised() == 400_000
+    assert "refund" not in text(sign_in(cast.organiser).get(pay_again))
