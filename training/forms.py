@@ -17,6 +17,7 @@ from common.facts import simple_fields
 from common.forms import (
     DateField,
     FormLayout,
+    HoursMixin,
     IfAsked,
     LinesField,
     LinkField,
@@ -24,6 +25,7 @@ from common.forms import (
     ReasonField,
     TimeField,
     VatField,
+    read_hours,
 )
 from common.school_days import year_of
 from common.validators import refuse_unlikely
@@ -108,7 +110,7 @@ class ChangeCourseForm(SharedForm, CourseForm):
             self.fields.pop("decision", None)  # it would quote the one that someone else chose
 
 
-class SessionForm(forms.ModelForm):
+class SessionForm(HoursMixin, forms.ModelForm):
     """One time at which a course is given."""
 
     date = DateField(label="Date", help_text="For example, 14 1 2027", validators=[refuse_unlikely])
@@ -182,7 +184,8 @@ def _read(line, start, end):
     day, _, hours = line.partition(",")
     try:
         if hours:
-            start, end = (TimeField().clean(each) for each in re.split(" to |[-–]", hours))
+            typed_start, typed_end = re.split(" to |[-–]", hours)
+            start, end = read_hours(typed_start, typed_end)
         return _on(dates.day_typed(day), start, end)
     except (ValueError, ValidationError) as unclear:
         raise ValidationError(f"Enter “{line}” like 21 1 2027, or like 21 1 2027, 9am to 1pm") from unclear

@@ -9,7 +9,7 @@ from clusters.models import School
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
-from common.forms import DateField, LinesField, LinkField, TimeField
+from common.forms import DateField, HoursMixin, LinesField, LinkField, TimeField
 from common.school_days import ONE_DAY, weekdays
 from meetings.models import AgendaItem, Meeting
 
@@ -88,7 +88,7 @@ class GroupForm(forms.Form):
         self.fields["group"].choices = [("", "Choose a group"), *((group.slug, str(group)) for group in groups)]
 
 
-class MeetingForm(forms.ModelForm):
+class MeetingForm(HoursMixin, forms.ModelForm):
     """When, where and about what a meeting is. Its instance brings the group, whose `schools` may host it; the buttons
     begin with `usual_times`. `chosen_day` and `times` hold what is chosen, as far as it can be read."""
 

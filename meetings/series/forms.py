@@ -8,7 +8,7 @@ from django import forms
 from django.utils import timezone
 
 from common.facts import simple_fields
-from common.forms import DateField, FormLayout, LinesField, LinkField, TimeField
+from common.forms import DateField, FormLayout, HoursMixin, LinesField, LinkField, TimeField
 from meetings.models import AgendaItem, Meeting
 from meetings.series.pattern import HALF_TERM, MONTH, WHICH, Pattern
 
@@ -16,7 +16,7 @@ TURNS, ONLINE = "turns", "online"
 LONGEST = timedelta(days=731)
 
 
-class SeriesForm(forms.Form):
+class SeriesForm(HoursMixin, forms.Form):
     """When, where and about what the meetings are. `schools` may host them."""
 
     helper = FormLayout(

@@ -8,7 +8,7 @@ from django.core.exceptions import NON_FIELD_ERRORS
 
 from common import dates
 from common.editing import SharedForm
-from common.forms import DateField, ReasonField, TimeField
+from common.forms import DateField, ReasonField, TimeField, in_the_evening
 from common.validators import refuse_unlikely
 from common.wording import lower_first
 from meetings.decisions.forms import DecisionField, ask_which_decision
@@ -89,6 +89,9 @@ class BookingForm(SlotForm):
         if ticked:
             whole = times.Slot(ticked[0].starts_at, ticked[-1].ends_at)
             starts, ends = map(dates.in_london, (whole.starts_at, whole.ends_at))
+            for name in ("start", "end"):
+                if cleaned.get(name) and starts.hour >= 12:
+                    cleaned[name] = in_the_evening(cleaned[name], self[name].data)
             cleaned |= {"date": starts.date(), "start": cleaned.get("start") or starts.time()}
             cleaned["end"] = cleaned.get("end") or ends.time()
             self.has_gap = any(one.ends_at != other.starts_at for one, other in pairwise(ticked))

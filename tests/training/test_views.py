@@ -339,6 +339,14 @@ def test_a_session_that_cannot_be_is_refused(cast, course, when, sign_in, typed,
     assert Session.objects.count() == 1
 
 
+def test_an_evening_needs_no_pm(cast, course, when, sign_in):
+    typed = when(start="6", end="8", further_days="21 1 2027, 7 to 9pm")
+
+    send(sign_in(cast.organiser), page("add_session", course), **typed)
+
+    assert [(start.hour, end.hour) for start, end in Session.objects.latest("pk").times] == [(18, 20), (19, 21)]
+
+
 def test_whoever_picks_a_day_without_school_is_warned_first(cast, course, when, sign_in):
     ClosedDay.objects.create(school=cast.moss_bank, day="2027-01-15", reason="INSET")
     client, add = sign_in(cast.organiser), page("add_session", course)

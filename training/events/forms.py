@@ -11,17 +11,10 @@ from django.utils import timezone
 from clusters.permissions.table import job_name
 from common import dates
 from common.editing import SharedForm
-from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, TimeField
+from common.forms import DateField, FormLayout, HoursMixin, IfAsked, LinesField, LinkField, TimeField, in_the_evening
 from common.validators import refuse_unlikely
 from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
-
-
-def _in_the_evening(at, typed, start):
-    """`at`, or 12 hours later if it was `typed` like "8" or "7:30" for an event with a `start` from midday on."""
-    if start and at.hour < 12 <= start.hour and re.fullmatch(r"[1-9][\d:.]*", typed.strip()):
-        return at.replace(hour=at.hour + 12)
-    return at
 
 
 class ProgrammeField(LinesField):
@@ -47,7 +40,7 @@ class ProgrammeField(LinesField):
         evening = re.fullmatch(r"(\d\d?)(?:[:.]\d\d)? ?p.*", said["until"] or "", re.IGNORECASE)
         if evening and said["at"].strip()[-1].isdigit() and 7 <= at.hour <= int(evening[1]) < 12:
             at = at.replace(hour=at.hour + 12)  # "7 to 8pm"
-        if self.end and (later := _in_the_evening(at, said["at"], self.start)) <= self.end:
+        if self.start and self.start.hour >= 12 and (later := in_the_evening(at, said["at"])) <= self.end:
             at = later
         capacity = int(said["capacity"]) if said["capacity"] else None
         item = ProgrammeItem(at=at, title=said["title"].strip(), detail=said["detail"] or "", capacity=capacity)
@@ -58,7 +51,7 @@ class ProgrammeField(LinesField):
         return item
 
 
-class EventForm(forms.ModelForm):
+class EventForm(HoursMixin, forms.ModelForm):
     """All that an organiser says of `event`. Once the form is valid, the event carries it, but for the programme."""
 
     kind = forms.CharField(
@@ -143,9 +136,8 @@ class EventForm(forms.ModelForm):
             self.initial["programme"] = [item.line for item in event.items.with_taken()]
 
     def clean_end(self):
-        start, programme = self.cleaned_data.get("start"), self.fields["programme"]
-        end = _in_the_evening(self.cleaned_data["end"], str(self["end"].data), start)
-        programme.start, programme.end = start, end
+        end, programme = super().clean_end(), self.fields["programme"]
+        programme.start, programme.end = self.cleaned_data.get("start"), end
         return end
 
     def clean_programme(self):

@@ -311,6 +311,14 @@ def test_without_javascript_another_group_is_shown_before_anyone_is_invited(cast
     assert Meeting.objects.get().group == other
 
 
+def test_seven_to_nine_pm_is_an_evening(cast, sign_in, booking):
+    client = sign_in(cast.organiser)
+
+    press(client, client.get(booking), "save", day="2027-01-14", time="other", start="7", end="9pm")
+
+    assert Meeting.objects.get().starts_at == datetime(2027, 1, 14, 19, tzinfo=UTC)
+
+
 def test_errors_are_listed_in_the_order_of_the_page(cast, sign_in, booking):
     client, wrong = (
         sign_in(cast.organiser),

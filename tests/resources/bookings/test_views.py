@@ -61,6 +61,14 @@ def test_weekly_bookings_say_what_they_cost_together(cast, minibus, book):
     assert re.search(r"All 3 bookings.{0,80}About £150.00", checked)
 
 
+def test_exact_times_of_an_evening_need_no_pm(cast, book):
+    Resource.objects.update(closes_at="22:00")
+
+    book(cast.sbm, **tick((14, 18, 20)), start="7", end="7:30")
+
+    assert (Booking.objects.get().starts_at, Booking.objects.get().ends_at) == (at(14, 19), at(14, 19.5))
+
+
 def test_exact_times_shorten_what_is_ticked(cast, book):
     ticked = tick((14, 8, 10), (14, 10, 12))
 
