@@ -9,7 +9,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 
 import funding.home
-from clusters.models import Group, LocalAuthority, Post, ReorganisationPart, School, Succession
+from clusters.models import Group, LocalAuthority, Post, Reorganisation, ReorganisationPart, School, Succession
 from clusters.permissions.roles import AWARDS_MONEY, roles_of
 from clusters.permissions.table import WHO_MAY, Job, Permission
 from common import dates
@@ -57,6 +57,9 @@ class Area:
                 url = reverse("clusters:register", args=[code])
                 yield ToDo("Import the school register", "Then you can add clusters and people", "Import", url)
             return
+        for plan in self.authority.reorganisations.held_up() if self.authority.has_plan_held_up else ():
+            last_day = plan.takes_effect_on - timedelta(days=1)
+            yield ToDo(str(plan), "Needs every council’s agreement", "Check", plan.get_absolute_url(), last_day)
         if not self.clusters:
             url, schools = reverse("clusters:new_cluster", args=[code]), count(self.schools, "school")
             yield ToDo("Set up your first cluster", f"{schools} of {self.authority} can join", "Set it up", url)
@@ -109,6 +112,7 @@ def areas_of(user):
     found = LocalAuthority.objects.filter(pk__in=authorities)
     found = found.annotate(has_terms=Exists(terms), has_successors=Exists(successors))
     found = found.annotate(has_disagreements=Exists(FundingRequest.objects.of_authority(OuterRef("pk")).to_answer()))
+    found = found.annotate(has_plan_held_up=Exists(Reorganisation.objects.of_authority(OuterRef("pk")).held_up()))
     return [Area(authority, user) for authority in found]
 
 

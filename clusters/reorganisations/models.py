@@ -1,5 +1,7 @@
 """The plan by which an authority splits or merges, and what each of the others takes over."""
 
+from datetime import timedelta
+
 from django.conf import settings
 from django.db import models
 from django.db.models import Exists, OuterRef, Q
@@ -11,6 +13,7 @@ from clusters.permissions.table import Permission
 from common import dates
 
 PERSON = settings.AUTH_USER_MODEL
+NEAR = timedelta(weeks=2)
 
 
 class ReorganisationQuerySet(ScopedQuerySet):
@@ -31,10 +34,18 @@ class ReorganisationQuerySet(ScopedQuerySet):
     def due(self):
         """Those whose day has come, with everyone's agreement. One that leads to an authority that ended waits for a
         change."""
-        missing = Q(agreed_at=None) | Q(authority__ended_on__isnull=False)
-        waiting = ReorganisationPart.objects.filter(missing, reorganisation=OuterRef("pk"))
         day = Q(asked_at__isnull=False, takes_effect_on__lte=timezone.localdate())
-        return self.open().filter(day, ~Exists(waiting))
+        return self.open().filter(day, ~_waits_for_a_council())
+
+    def held_up(self):
+        """Those whose day is near or over, and that can't take effect as things stand."""
+        near = self.open().filter(takes_effect_on__lte=timezone.localdate() + NEAR)
+        return near.filter(Q(asked_at=None) | _waits_for_a_council())
+
+
+def _waits_for_a_council():
+    missing = Q(agreed_at=None) | Q(authority__ended_on__isnull=False)
+    return Exists(ReorganisationPart.objects.filter(missing, reorganisation=OuterRef("pk")))
 
 
 class Reorganisation(models.Model):

@@ -22,6 +22,7 @@ from outbox.models import Email
 from partnerships.models import Notice
 from tests import factories
 from tests.home.reorganising.conftest import agree_for, build, split
+from tests.pages import text
 from tests.register_files import school, written
 from tests.together import at_once
 
@@ -93,6 +94,22 @@ def test_a_large_county_takes_as_many_queries_as_a_small_one(db, tomorrow):
 def test_everything_that_belongs_to_an_authority_is_thought_of():
     """Whoever adds something says here that home/reorganising takes care of it."""
     assert {relation.related_name for relation in LocalAuthority._meta.related_objects} == CARRIED
+
+
+def test_a_plan_that_may_miss_its_day_is_on_its_officers_home_page(db, tomorrow, sign_in):
+    county = build(number=20)
+    plan = split(county, tomorrow + timedelta(weeks=2), agreed=False)
+    client, needs = sign_in(county.officer), "Needs every council’s agreement"
+    assert needs not in text(client.get("/"))
+
+    Reorganisation.objects.update(takes_effect_on=tomorrow - timedelta(days=1))
+    assert f"{needs}, was due on" in text(client.get("/"))
+
+    Reorganisation.objects.update(takes_effect_on=tomorrow)
+    assert f"{needs}, by today" in text(client.get("/"))
+    for part in plan.parts.filter(is_own=False):
+        agree_for(part)
+    assert needs not in text(client.get("/"))
 
 
 def test_nothing_moves_until_everyone_has_agreed_and_a_change_asks_again(county, tomorrow):
