@@ -10,6 +10,9 @@ from django.utils import timezone
 from common.validators import refuse_invisible, refuse_links
 from outbox.models import label_of
 
+ERASED = "@erased.invalid"
+"""How the addresses of people end who were erased."""
+
 
 class UserQuerySet(models.QuerySet):
     def to_invite_again(self, since):

@@ -7,6 +7,7 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.models import ERASED
 from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet, ends_after_it_starts
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
@@ -88,8 +89,9 @@ class Grant(Dated, models.Model):
 
     @property
     def address(self):
-        """Where the person gets email; empty for a group, and where it says already who they are."""
-        return self.to_person.email if self.to_person_id and self.name else ""
+        """Where the person gets email; empty for a group, once they are erased, and if `reader` says it."""
+        address = self.to_person.email if self.to_person_id and self.name else ""
+        return "" if address.endswith(ERASED) else address
 
     @property
     def page(self):

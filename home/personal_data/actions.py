@@ -8,7 +8,7 @@ from django.db import connection, models, transaction
 from django.db.models import F, Q
 from django.utils import timezone
 
-from accounts.models import User
+from accounts.models import ERASED, User
 from clusters.models import Group, HistoryLine, LocalAuthority, Qualification, School
 from clusters.permissions.table import Job
 from common.replacing import by_itself, replace, text_fields
@@ -20,8 +20,6 @@ from resources.models import SharedPerson
 from training.models import Place
 from training.qualifications import actions as qualifications
 
-ERASED = "@erased.invalid"
-"""How the addresses of people end who were erased."""
 NO_NAMES = {"Post.job", "Event.jobs", "LocalAuthority.added_jobs", "Group.seats", "School.former_names"}
 """Columns that name jobs and schools, whatever a person is called."""
 

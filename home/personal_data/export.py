@@ -17,7 +17,7 @@ SECRET = {"password", "token_hash", "session_key", "data", "attachments", "encry
 """Columns with which someone could sign in as the person or read their calendar, or that hold files."""
 OF_OTHERS = {"email", "address", "reply_to", "request", "substitute"}
 """Columns of related rows that may name someone else."""
-ABOUT_THEM = {"actor", "given_by", "made_by", "owner", "person", "recipient", "user"}
+ABOUT_THEM = {"actor", "given_by", "made_by", "owner", "person", "recipient", "to_person", "user"}
 """Columns that lead to the person from rows about them. Others, such as "sender" or "decided_by", lead from rows that
 may be about someone else, or that the person may no longer read: their words and amounts are left out."""
 OWN = {GroupRequest._meta.get_field("asked_by")}

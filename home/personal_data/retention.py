@@ -8,12 +8,12 @@ from django.db.models import Exists, Max, OuterRef, Q
 from django.db.models.functions import Greatest
 from django.utils import timezone
 
-from accounts.models import User
+from accounts.models import ERASED, User
 from clusters.models import Grant, GroupRequest, Post
 from common.wording import count
 from funding.models import FundingRequest
 from funding.requests import removing
-from home.personal_data.actions import ERASED, erase
+from home.personal_data.actions import erase
 from outbox.models import Email, Text
 from training.models import Ticket
 

@@ -20,6 +20,7 @@ from clusters.models import HistoryLine, Qualification
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from home.personal_data.actions import erase
+from home.personal_data.export import data_of
 from home.personal_data.retention import PERIODS
 from meetings.models import Attendance
 from outbox import actions as outbox
@@ -364,3 +365,11 @@ def test_a_reader_who_is_erased_is_no_longer_listed_as_reading(cast, sign_in):
     assert "ended on" in said
     assert "Invite again" not in said
     assert "Someone who has left" in said
+    assert "erased.invalid" not in said
+
+
+def test_a_readers_data_have_the_name_that_was_typed_for_them(cast):
+    auditor = cast.of_cluster.auditor
+    auditor.grants_received.update(name="Mrs Ledger")
+
+    assert data_of(auditor)["grant: to person"][0]["name"] == "Mrs Ledger"
