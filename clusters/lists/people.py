@@ -29,7 +29,7 @@ HEADINGS = {
     "email": r"e-?mail",
     "urn": r"urn|seed",
     "number": r"dfe|laestab|(?<!phone )number",
-    "first": r"first|forename|given",
+    "first": r"first(name)?|forenames?|given",
     "last": r"surname|(last|family)([ -]?names?|$)",
     "job": r"roles?|post(?! code)|job|position|designation|responsibility",
     "school": r"(?<!head of )(school|academy)|establishment|organisation",
@@ -41,6 +41,8 @@ CONTENT = {"email": r".+@.*", "urn": r"\d{5,7}|\d{3}-\d{4}", "number": r"(\d{3}/
 """What stands in most cells of a column without a heading."""
 NUMBER_OR_TITLE = re.compile(r"[\W\d]+|(mr|mrs|ms|miss|mx|dr)\.?", re.I)
 """A cell such as a phone number or "Mrs"."""
+TWO_WORDS = re.compile(r"[^\W\d]\S*\s+[^\W\d]")
+"""How a name begins, unlike "Yes" or a phone number."""
 SCHOOLS = re.compile(
     r"school|primary|infant|junior|academy|high|college|nursery|c ?of ?e|catholic|\bst\b|saint|ysgol|s[cg]oil", re.I
 )
@@ -86,11 +88,7 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     width = max(map(len, rows), default=0)
     columns = [[row[number].strip() if number < len(row) else "" for row in rows] for number in range(width)]
     if _are_headings(rows[0], headings):
-        named = [_by_heading(cells[0], headings) for cells in columns]
-        for number, (heading, *cells) in enumerate(columns):
-            if heading.lower() == "title" and "job" not in named:  # it may mean Mr or Mrs, or a job
-                named[number] = _job_if_any(cells)
-        return named, True
+        return _kinds_by_heading(columns, headings), True
     kinds = [_by_content([cell for cell in cells if cell], content) for cells in columns]
     while kinds.count("ends") > 1:  # a term begins before it ends
         kinds[kinds.index("ends")] = ""
@@ -114,6 +112,17 @@ def doubt_about(kinds, rows):
 
 def _are_headings(row, headings):
     return sum(bool(_by_heading(cell.strip(), headings)) for cell in row) > 1 and not any("@" in cell for cell in row)
+
+
+def _kinds_by_heading(columns, headings):
+    kinds = [_by_heading(cells[0], headings) for cells in columns]
+    has_names = {"name", "first", "last"} & {*kinds}
+    for number, (heading, *cells) in enumerate(columns):
+        if heading.lower() == "title" and "job" not in kinds:  # it may mean Mr or Mrs, or a job
+            kinds[number] = _job_if_any(cells)
+        elif kinds[number] != "name" and ROLE_HEADING.fullmatch(heading):
+            kinds[number] = "name" if not has_names and any(map(TWO_WORDS.match, cells)) else ""
+    return kinds
 
 
 def _by_heading(cell, headings):
@@ -184,3 +193,5 @@ JOBS |= {"ht": Job.HEAD, "co-headteacher": Job.HEAD, "sbm": Job.SBM, "bursar": J
 JOBS |= {"deputy head teacher": Job.DEPUTY, "assistant headteacher": Job.DEPUTY, "assistant head teacher": Job.DEPUTY}
 JOBS |= {"clerk to governors": Job.GOVERNORS_CLERK}
 ACTING = re.compile(r"^(acting|executive|interim) ")
+ROLE_HEADING = re.compile(rf"(name of )?(school |academy )?({'|'.join(JOBS)}|contact)(['’]?s)?( name)?", re.I)
+"""It stands above the people's names, unless another column has those."""

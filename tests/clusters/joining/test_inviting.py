@@ -294,3 +294,19 @@ def test_the_next_head_is_not_named_at_the_address_of_the_one_who_leaves(cast, s
     refused = press(client, form, next_name="Nia New", next_email=cast.member.email)
 
     assert f"{cast.member} signs in with this address" in text(refused)
+
+
+@pytest.mark.parametrize(
+    "pasted",
+    [
+        "School business manager,School,Email\nAnn Lee,Moss Bank,a@x.example",
+        "School,Governor,Chair,Email\nMoss Bank,Ann Lee,Yes,a@x.example",
+        "School,Clerk,Forenames,Surname,Email\nMoss Bank,Bob Ray,Ann,Lee,a@x.example",
+    ],
+)
+def test_the_name_is_found_wherever_the_list_has_it(cast, page, sign_in, pasted):
+    client = sign_in(cast.officer)
+
+    checked = press(client, client.get(page), job=Job.SBM, text=pasted)
+
+    assert "Ann Lee, school business manager<br>a@x.example" in text(checked)
