@@ -84,6 +84,8 @@ class GovernorsForm(ListForm):
             if len(same) == 1 and not _may_be_another(person, by_email=key == person.email):
                 self.chosen[person.number] = same[0]
                 return
+        if not same and not schools:
+            same = self.known.get(person.email, [])
         if not same:
             super().ask_about(person)
             school = self.school_of(person)

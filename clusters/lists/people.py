@@ -93,7 +93,9 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     while kinds.count("ends") > 1:  # a term begins before it ends
         kinds[kinds.index("ends")] = ""
     names = [number for number, kind in enumerate(kinds) if kind == "name"]
-    if len(names) > 1 and not {"school", "urn", "number"} & {*kinds}:
+    pasted_name = _name_beside_address(columns[kinds.index("email")][0]) if "email" in kinds else ""
+    has_other_name = len(names) > 1 or (names and pasted_name not in ("", columns[names[0]][0]))
+    if has_other_name and not {"school", "urn", "number"} & {*kinds}:
         kinds[names.pop(0)] = "school"
     if len(names) > 1 and sum(" " in cell for cell in columns[names[0]]) <= len(rows) / 2:
         kinds[names[0]], kinds[names[1]] = "first", "last"
@@ -122,6 +124,10 @@ def _kinds_by_heading(columns, headings):
             kinds[number] = _job_if_any(cells)
         elif kinds[number] != "name" and ROLE_HEADING.fullmatch(heading):
             kinds[number] = "name" if not has_names and any(map(TWO_WORDS.match, cells)) else ""
+    if "email" not in kinds and kinds.count("name") == 1:
+        number = kinds.index("name")
+        if all(map(_name_beside_address, filter(None, columns[number][1:]))):
+            kinds[number] = "email"
     return kinds
 
 
@@ -166,7 +172,7 @@ def people_of(rows, kinds, authority, job):
     return [
         Person(
             number=number,
-            name=_name_in(row)[:LONGEST_NAME],
+            name=(_name_in(row) or _name_beside_address(row.get("email", "")))[:LONGEST_NAME],
             email=User.objects.normalize_email(bare_address(row.get("email", ""))),
             job=jobs.get(ACTING.sub("", said), "") if (said := row.get("job", "").lower()) else job,
             line=lines.get(text) or PastedLine(text or f"row {number}", problem="No school is given"),
@@ -181,6 +187,13 @@ def _name_in(row):
     name, last = row.get("name") or row.get("first", ""), row.get("last", "")
     is_whole = f" {last} ".casefold() in f" {row.get('name', '')} ".casefold()
     return name if is_whole else f"{name} {last}".strip()
+
+
+def _name_beside_address(cell):
+    """ "Ann Lee" for "Ann Lee <ann@…>" or "Lee, Ann <ann@…>", as Outlook copies them."""
+    named = re.match(r"([^<@]+)<.+@", cell)
+    name = named[1].strip(" '\"“”") if named else ""
+    return re.sub(r"^(\S+), (\S+)$", r"\2 \1", name)
 
 
 JOBS = {job.label.lower(): job for job in SCHOOL_JOBS}

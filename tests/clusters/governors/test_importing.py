@@ -217,3 +217,12 @@ def test_a_list_renews_a_term_whose_end_was_announced(cast, sign_in, page):
     press(client, press(client, client.get(page), text=f"{HEADINGS}\n{row}"))
 
     assert cast.governor.posts.get().last_day == date(2030, 8, 31)
+
+
+def test_someone_on_two_boards_is_known_by_their_address_whatever_name_is_with_it(cast, sign_in, page):
+    factories.post(cast.governor, cast.brook_lane, Job.GOVERNOR)
+    client = sign_in(cast.officer)
+
+    asked = press(client, client.get(page), text=f"Email,Term ends\nAnnie <{cast.governor.email}>,31/8/2030")
+
+    assert "Governor, Brook Lane Primary School" in text(asked)

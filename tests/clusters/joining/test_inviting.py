@@ -302,6 +302,10 @@ def test_the_next_head_is_not_named_at_the_address_of_the_one_who_leaves(cast, s
         "School business manager,School,Email\nAnn Lee,Moss Bank,a@x.example",
         "School,Governor,Chair,Email\nMoss Bank,Ann Lee,Yes,a@x.example",
         "School,Clerk,Forenames,Surname,Email\nMoss Bank,Bob Ray,Ann,Lee,a@x.example",
+        "Moss Bank,Ann Lee <a@x.example>",
+        'School\tEmail\nMoss Bank\t"Lee, Ann" <a@x.example>;',
+        "School,Business manager name\nMoss Bank,Ann Lee <a@x.example>",
+        "Moss Bank,Ann Lee,The office <a@x.example>",
     ],
 )
 def test_the_name_is_found_wherever_the_list_has_it(cast, page, sign_in, pasted):
