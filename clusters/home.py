@@ -46,12 +46,11 @@ def _invitations(user):
 
 def _interests(user):
     """Governors declare their interests each school year. Who had none last time says so again with one press."""
-    governed = {school for school, jobs in roles_of(user).jobs.items() if jobs & {*BOARD}}
-    declared = list(Declaration.objects.of_person(user)) if governed else []
-    if governed - {each.school_id for each in declared if each.is_of_this_year}:
+    is_governor = any(jobs & {*BOARD} for jobs in roles_of(user).jobs.values())
+    if is_governor and (post := Declaration.objects.post_due_of(user)):
         text, page = f"Your interests as a governor, {school_days.year_in_words()}", reverse("clusters:declare")
-        if declared and declared[0].interests:
-            yield ToDo(text, f"Last time: {declared[0]}", "Check", page)
+        if post.last_interests:
+            yield ToDo(text, f"Last time: {'; '.join(post.last_interests)}", "Check", page)
         else:
             detail = "Businesses, charities or family that the school deals with"
             yield ToDo(text, detail, "Nothing to declare", page, press="nothing", page=page)

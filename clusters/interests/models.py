@@ -5,12 +5,13 @@ from datetime import timedelta
 from django.conf import settings
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.utils import timezone
 
 from clusters.people.models import Post
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import BOARD, GOVERNORS, Job, Permission
+from clusters.schools.models import School
 from common import dates, school_days
 
 DECLARE = {Job.HEAD, *GOVERNORS}
@@ -28,12 +29,22 @@ class DeclarationQuerySet(ScopedQuerySet):
         """Those since September."""
         return self.filter(declared_at__gte=dates.midnight(school_days.first_of_year()))
 
-    def posts_to_ask(self):
-        """The posts of governors who haven't declared anything to their school this year and weren't asked to."""
+    def posts_due(self):
+        """The posts of governors who haven't declared anything to their school this year, unless it has closed."""
         theirs = self.of_this_year().filter(user=OuterRef("user"), school=OuterRef("school"))
-        not_asked = Q(interests_asked_on=None) | Q(interests_asked_on__lt=school_days.first_of_year())
+        gone = School.objects.already_gone().filter(pk=OuterRef("school"))
         posts = Post.objects.current().accepted().exclude(school__status="closed")
-        return posts.filter(~Exists(theirs), not_asked, job__in=BOARD)
+        return posts.filter(~Exists(theirs), ~Exists(gone), job__in=BOARD)
+
+    def post_due_of(self, user):
+        """One of the `posts_due` of `user`, with the `last_interests` that they declared anywhere; or None."""
+        last = Subquery(self.of_person(user).values("interests")[:1])
+        return self.posts_due().filter(user=user).annotate(last_interests=last).only("pk").first()
+
+    def posts_to_ask(self):
+        """The `posts_due` whose governors weren't asked this year."""
+        not_asked = Q(interests_asked_on=None) | Q(interests_asked_on__lt=school_days.first_of_year())
+        return self.posts_due().filter(not_asked)
 
 
 class Declaration(models.Model):

@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from clusters import tasks
 from clusters.interests import actions
-from clusters.models import Declaration, Post, School
+from clusters.models import Declaration, Post, School, Succession
 from clusters.permissions.table import Job
 from outbox import actions as outbox
 from tests import factories
@@ -152,12 +152,19 @@ def test_the_pages_take_few_queries(cast, sign_in, number):
     assert queries(client, PAGE) == 4
 
 
-def test_the_governors_of_a_closed_school_are_not_asked(cast, news_to):
-    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2026-08-31")
+@pytest.mark.parametrize("status", [School.Status.CLOSED, School.Status.PROPOSED_TO_CLOSE])
+def test_the_governors_of_a_closed_school_are_not_asked(cast, sign_in, news_to, status):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=status, closes_on="2026-08-31")
+    client = sign_in(cast.governor)
+    if status != School.Status.CLOSED:  # the register is late
+        assert ASKED in text(client.get("/"))
+        Succession.objects.create(predecessor=cast.moss_bank, successor_urn=7, confirmed_at="2026-08-01T08:00Z")
 
     tasks.ask_for_interests()
 
     assert news_to(cast.governor) == []
+    assert ASKED not in text(client.get("/"))
+    assert "Your interests are saved" in text(send(client, PAGE, interests=FIRM))
 
 
 def test_who_types_none_and_presses_nothing_to_declare_can_go_on(cast, sign_in):
