@@ -135,6 +135,7 @@ def test_the_register_lists_who_governs_and_who_did_until_lately(cast, sign_in):
     assert FIRM in rows[1]
     assert "until 30 April 2026" in rows[2]
     assert "Cy Longgone" not in page
+    assert str(cast.moss_bank) in page.partition("</h1>")[2].partition("<table")[0]  # the link above isn't printed
     assert "Head teacher, Moss Bank" not in page.partition("<table")[2].partition("</table")[0]
 
 
