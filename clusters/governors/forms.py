@@ -56,10 +56,11 @@ class GovernorsForm(ListForm):
         "by": r"awarded by|provider|trainer",
         "category": r"(?<!school )type(?! of school)|category|appointed by|appointing body",
         "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid until)",
-        "awarded": r"awarded|completed|attended|(course|training|certificate) date|^date$",
+        "awarded": r"awarded|completed|attended|(course|training|certificate) date"
+        r"|^date( of (the )?(course|training|certificate))?$",
         "certificate": r"certificate|qualification|course|training",
-        "starts": r"(?<!end of )appoint\w*(?!.*(end|expir))|start\w*|from|since",
-        "ends": r"end\w*|expir\w*|until|term",
+        "starts": r"(?<!end of )appoint\w*(?!.*(end|expir))|start\w*|beg[ia]n\w*|from|since",
+        "ends": r"end\w*|expir\w*|until|term|^to$",
         **people.HEADINGS,
     }
     CONTENT = {**people.CONTENT, "ends": r"\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}( .*)?"}

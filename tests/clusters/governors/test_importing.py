@@ -226,3 +226,13 @@ def test_someone_on_two_boards_is_known_by_their_address_whatever_name_is_with_i
     asked = press(client, client.get(page), text=f"Email,Term ends\nAnnie <{cast.governor.email}>,31/8/2030")
 
     assert "Governor, Brook Lane Primary School" in text(asked)
+
+
+def test_dates_are_known_by_the_pages_own_words_and_by_to(cast, sign_in, page):
+    client, headings = sign_in(cast.officer), "Email,Term of office begins,To,Course,Date of the certificate"
+    pasted = f"{headings}\n{cast.governor.email},1/9/2023,31/8/2029,Clerking,14/1/2026"
+
+    checked = text(press(client, client.get(page), text=pasted))
+
+    assert "Since 1 September 2023<br>Until 31 August 2029" in checked
+    assert "Clerking, 14 January 2026" in checked
