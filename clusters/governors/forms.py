@@ -118,6 +118,8 @@ class GovernorsForm(ListForm):
                 del days["ends"]
                 last_day = dates.short_day(post.last_day)
                 self.left_out.append(f"{post.holder} is leaving on {last_day}, so their term won’t be extended")
+            if post and post.is_to_come and days.pop("starts", post.starts_on) != post.starts_on:
+                self.left_out.append(f"{post.holder} was invited from {dates.short_day(post.starts_on)}")
             if post and (term := _new_in(post, person.said.get("category", ""), days)):
                 self.terms[post] = self.terms.get(post, {}) | term
             if post and days.get("starts", post.starts_on) > max(post.starts_on, post.latest_start):

@@ -159,7 +159,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def governors_of(self, authority):
         """The governors and clerks of the schools of `authority`, invited ones among them, by name."""
-        posts = self.held_or_offered().filter(school__authority=authority, job__in=GOVERNORS)
+        posts = self.not_ended().not_called_off().filter(school__authority=authority, job__in=GOVERNORS)
         return posts.select_related("user", "school").order_by("user__name", "pk")
 
     def as_governor(self, user):

@@ -236,3 +236,16 @@ def test_dates_are_known_by_the_pages_own_words_and_by_to(cast, sign_in, page):
 
     assert "Since 1 September 2023<br>Until 31 August 2029" in checked
     assert "Clerking, 14 January 2026" in checked
+
+
+def test_a_governor_who_begins_later_is_found_and_begins_no_sooner(cast, sign_in, page):
+    person = {"email": "ann@x.example", "name": "Ann Lee"}
+    post = people.offer(cast.moss_bank, job=Job.GOVERNOR, **person, starts_on=date(2027, 1, 1), by=cast.officer)
+    client = sign_in(cast.officer)
+
+    checked = press(client, client.get(page), text=f"{HEADINGS}\nMoss Bank,Ann Lee,,,1/9/2023,31/8/2030")
+    press(client, checked)
+
+    post.refresh_from_db()
+    assert (post.starts_on, post.last_day) == (date(2027, 1, 1), date(2030, 8, 31))
+    assert "Ann Lee was invited from 1 January 2027" in text(checked)
