@@ -130,8 +130,16 @@ class GovernorsForm(ListForm):
         if self.problems:
             self.add_error("text", self.problems[:MOST_PROBLEMS])
         if not self.terms and not self.certificates and not self.errors:
-            self.add_error(None, self.left_out[:MOST_PROBLEMS] or "Everything in the list is already on record")
+            ignored = [*self.left_out, *self.unknown_types()]
+            self.add_error(None, ignored[:MOST_PROBLEMS] or "Everything in the list is already on record")
         return cleaned
+
+    def unknown_types(self):
+        """A sentence about each type of governor that is ignored."""
+        governors = {number for number, post in self.chosen.items() if post and post.job in BOARD}
+        said = {person.said.get("category") for person in self.people if person.number in governors}
+        unknown = sorted(text for text in said if text and not _type_in(text))
+        return [f"“{text[:100]}” isn’t a type of governor that we know, so it’s left out" for text in unknown]
 
     def _days_of(self, person):
         days = {}
@@ -189,10 +197,14 @@ def _new_in(post, category, days):
     starts_on = days.get("starts", post.starts_on)
     if starts_on != post.starts_on and starts_on <= post.latest_start:
         new["starts_on"] = starts_on
-    known = next((each for each, words in TYPES if re.search(words, category.lower())), post.category)
+    known = _type_in(category) or post.category
     if known != post.category and post.job in BOARD:
         new["category"] = known
     return new
+
+
+def _type_in(cell):
+    return next((each for each, words in TYPES if re.search(words, cell.lower())), None)
 
 
 def _may_be_another(person, *, by_email):

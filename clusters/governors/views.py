@@ -43,7 +43,7 @@ def _check(form):
     return {
         "title": f"Save {what}?",
         "lead": "",
-        "warnings": [f"A date is left out. {sentence}" for sentence in form.left_out],
+        "warnings": [f"A date is left out. {sentence}" for sentence in form.left_out] + form.unknown_types(),
         "rows": rows[:SHOWN],
         "about": "clusters/lists/_all.html",
         "others": rows[SHOWN:],

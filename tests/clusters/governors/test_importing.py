@@ -249,3 +249,12 @@ def test_a_governor_who_begins_later_is_found_and_begins_no_sooner(cast, sign_in
     post.refresh_from_db()
     assert (post.starts_on, post.last_day) == (date(2027, 1, 1), date(2030, 8, 31))
     assert "Ann Lee was invited from 1 January 2027" in text(checked)
+
+
+def test_a_type_that_is_not_known_is_pointed_out(cast, sign_in, page):
+    client = sign_in(cast.officer)
+
+    for ends in ("", "31/8/2030"):
+        shown = press(client, client.get(page), text=f"{HEADINGS}\n,,{cast.governor.email},Community,,{ends}")
+        assert "“Community” isn’t a type of governor that we know" in text(shown)
+    assert "Save 1 term?" in text(shown)
