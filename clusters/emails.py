@@ -80,7 +80,14 @@ def school_followed(membership, *, successors, by):
     """Those who organise the group hear which schools take the place of one of its own: {school: day}."""
     new = listed([f"{school} from {dates.short_day(day)}" for school, day in successors.items()])
     line = f"{membership.school} is followed by {new}. Its places on courses, bookings and awards don’t move"
+    line = ". ".join([line, *only_invited(membership.school, successors)])
     outbox.tell(line, to=members.organisers(membership.group), about=membership.group, by=by)
+
+
+def only_invited(school, successors):
+    """A sentence about each of `successors` that isn't simply put into the groups of `school`."""
+    others = [each for each in successors if each.authority_id != school.authority_id]
+    return [f"{each} belongs to another council, so it joins by invitation" for each in others]
 
 
 def school_left(membership, *, successors=(), by):

@@ -3,6 +3,7 @@
 from django.shortcuts import render
 from django.urls import reverse
 
+from clusters import emails
 from clusters.models import LocalAuthority, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -56,10 +57,16 @@ def succession(request, succession):
             lambda _: actions.dismiss(succession, by=request.user),
             f"Dismissed. Nothing of {school} moves to {successor}.",
         ),
-        done=f"Confirmed. The memberships of {school} move to the new school.",
+        done=_confirmed(school, plan.successors),
         back=reverse("clusters:successions", args=[school.authority.code]),
         back_name="Academy conversions and mergers",
         succession=succession,
         school=school,
         plan=plan,
     )
+
+
+def _confirmed(school, successors):
+    invited = emails.only_invited(school, successors)
+    moved = [f"The memberships of {school} move to the new school"] if len(invited) < len(successors) else []
+    return ". ".join(["Confirmed", *moved, *invited]) + "."

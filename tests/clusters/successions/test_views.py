@@ -95,3 +95,11 @@ def test_dismissing_one_school_of_a_split_does_not_say_that_nothing_moves(old, a
 
     assert "If you dismiss it, only URN 140000 is left out" in text(client.get(page))
     assert f"Dismissed. Nothing of {old} moves to URN 140000." in text(send(client, page, instead="yes"))
+
+
+def test_a_school_of_another_council_is_said_to_be_only_invited(old, cast, sign_in, news_to):
+    page = text(send(sign_in(cast.officer), follows(cast.far_away, old).get_absolute_url()))
+
+    assert "move to the new school" not in page
+    for said in (page, news_to(cast.organiser)[0]):
+        assert f"{cast.far_away} belongs to another council, so it joins by invitation" in said
