@@ -3,6 +3,7 @@
 from django import forms
 
 from clusters.models import Post
+from common.dates import short_day
 from common.forms import DateField
 from common.validators import refuse_unlikely
 
@@ -20,7 +21,7 @@ class SuccessionForm(forms.Form):
         label="Who moves to the new school?",
         widget=forms.CheckboxSelectMultiple({"class": "govuk-checkboxes--small"}),
         help_text="Each person you tick is invited to the same role there, and leaves the old school. If there are "
-        "several new schools, they choose",
+        "several new schools, they choose. Anyone whose role ends before the move isn’t invited",
     )
 
     def __init__(self, *args, plan, **kwargs):
@@ -28,6 +29,11 @@ class SuccessionForm(forms.Form):
         if None not in plan.successors.values():
             del self.fields["on"]
         self.fields["people"].queryset = plan.people
-        self.fields["people"].label_from_instance = lambda post: f"{post.user}, {post.job_in_text}"
+        self.fields["people"].label_from_instance = _label
         if not plan.people:
             del self.fields["people"]
+
+
+def _label(post):
+    until = f" until {short_day(post.last_day)}" if post.ends_on else ""
+    return f"{post.user}, {post.job_in_text}{until}"

@@ -103,3 +103,13 @@ def test_a_school_of_another_council_is_said_to_be_only_invited(old, cast, sign_
     assert "move to the new school" not in page
     for said in (page, news_to(cast.organiser)[0]):
         assert f"{cast.far_away} belongs to another council, so it joins by invitation" in said
+
+
+def test_the_page_says_that_a_role_which_ends_before_the_move_is_left_out(cast, sign_in):
+    cast.governor.posts.update(ends_on=date(2027, 9, 1))
+    link = follows(factories.school("Academy", opened_on=date(2027, 9, 1)), cast.moss_bank)
+
+    page = text(sign_in(cast.officer).get(link.get_absolute_url()))
+
+    assert f"{cast.governor}, governor until 31 August 2027" in page
+    assert "Anyone whose role ends before the move isn’t invited" in page
