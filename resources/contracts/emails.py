@@ -42,8 +42,12 @@ def left(member, owed_pence, *, by):
     if member.ends_on:
         line = f"{member.school} is leaving on {dates.day(member.last_day)}"
     if owed_pence:
-        line += f". It still owes {pounds(owed_pence)} for the rest of the term: add a shared invoice for it"
-    outbox.tell(line, to=who_is_told(member), about=member.contract, must_act=bool(owed_pence), by=by)
+        line += f". It still owes {pounds(owed_pence)} for the rest of the term"
+        line += ", which it pays the supplier itself" if member.pays_supplier else ": add a shared invoice for it"
+    if member.is_payer:
+        line += ". It goes on paying the supplier for the others, unless an organiser changes who pays"
+    must_act = bool(owed_pence) or member.is_payer
+    outbox.tell(line, to=who_is_told(member), about=member.contract, must_act=must_act, by=by)
 
 
 def stays(member, *, by):

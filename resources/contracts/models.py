@@ -296,6 +296,16 @@ class ContractMember(Dated, models.Model):
         """What the school saves in a year; below nothing, what it pays more."""
         return self.alone_pence - self.together_pence
 
+    @property
+    def is_payer(self):
+        """Whether the school pays the supplier for all the others. Needs the contract."""
+        return self.school_id == self.contract.payer_id
+
+    @property
+    def pays_supplier(self):
+        """Whether the school pays its price to the supplier, and not to another school. Needs the contract."""
+        return self.is_payer or not self.contract.payer_id
+
     def owed_after(self, last_day, *, comes_back_on=None):
         """Pence that the school still owes if it leaves after `last_day`, because the group has signed until the end:
         its price for the days that are left and not invoiced yet, of 365. Nothing if it closes then. Needs the contract

@@ -25,6 +25,7 @@ from resources.schools import own_schools, schools_that_could_join
 BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
 """Facts that a school reads once more before it joins, so that they can't change unseen."""
 JOINS_LATE = "Your school pays from this day. If it began earlier in the contract’s year, go back and enter that day"
+STILL_PAYS = "Your school goes on paying the supplier for the others, unless an organiser changes who pays"
 LEAVING_EARLY = "The group has signed until {}. A school that leaves earlier still owes for the days that are left"
 
 
@@ -219,7 +220,10 @@ def leave_contract(request, member):
             ],
             "happens": [
                 "Invoices that your school has already been sent stay as they are",
-                "The group’s organisers are told what’s still owed, and add a shared invoice for it",
+                "Your school pays the supplier what’s still owed. The group’s organisers are told"
+                if member.pays_supplier
+                else "The group’s organisers are told what’s still owed, and add a shared invoice for it",
+                *([STILL_PAYS] if member.is_payer else []),
             ],
             "button": "Leave the contract",
         }
@@ -248,6 +252,7 @@ def _leave_before_starting(request, member):
         rows=[("Still owed for days not yet invoiced", pounds(actions.owed(member, None)))],
         happens=[
             f"{school} won’t start on {dates.day(member.starts_on)}",
+            *([STILL_PAYS] if member.is_payer else []),
             "The group’s organisers will see this in their daily summary",
         ],
         button="Leave the contract",

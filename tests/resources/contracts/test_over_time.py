@@ -128,3 +128,17 @@ def test_schools_hear_of_another_first_day(cast, contract, member, news_to):
     actions.change(contract, seen=contract.version, by=cast.organiser)
 
     assert "1 October" in news_to(cast.sbm)[-1]
+
+
+@pytest.mark.parametrize(("payer", "is_invoiced"), [("brook_lane", True), ("moss_bank", False), (None, False)])
+def test_a_leaver_that_pays_the_supplier_itself_is_not_invoiced(cast, member, sign_in, news_to, payer, is_invoiced):
+    Contract.objects.update(payer=payer and getattr(cast, payer))
+    sbm = sign_in(cast.sbm)
+
+    checked = submit(sbm, "resources:leave_contract", member.pk, **day_in("last_day", date(2026, 12, 31)))
+    left = confirm(sbm, checked)
+
+    assert ("£399.45, which it pays the supplier itself" in words(left)) != is_invoiced
+    for said in (words(checked), news_to(cast.organiser)[-1]):
+        assert ("add a shared invoice for it" in said) == is_invoiced
+        assert ("goes on paying the supplier for the others" in said) == (payer == "moss_bank")
