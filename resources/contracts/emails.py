@@ -47,13 +47,14 @@ def left(member, owed_pence, *, by):
     if member.is_payer:
         line += ". It goes on paying the supplier for the others, unless an organiser changes who pays"
     must_act = bool(owed_pence) or member.is_payer
-    outbox.tell(line, to=who_is_told(member), about=member.contract, must_act=must_act, by=by)
+    to = [*who_is_told(member), *_payers(member.contract)]
+    outbox.tell(line, to=to, about=member.contract, must_act=must_act, by=by)
 
 
 def stays(member, *, by):
     """The same people."""
     line = f"{member.school} is staying after all. If it was invoiced for leaving early, cancel that invoice"
-    outbox.tell(line, to=who_is_told(member), about=member.contract, must_act=True, by=by)
+    outbox.tell(line, to=[*who_is_told(member), *_payers(member.contract)], about=member.contract, must_act=True, by=by)
 
 
 def ends_earlier(contract, before, *, by):
@@ -102,7 +103,12 @@ def reminder(contract, *, renews):
 def _everyone_in(contract):
     joined = contract.members.not_ended().for_listing()
     schools = [member.school for member in joined if member.starts_on < contract.ends_on]
-    return [*people_with(MONEY_MANAGERS, on=contract), *members.budget_holders(schools)]
+    return [*people_with(MONEY_MANAGERS, on=contract), *members.budget_holders(schools), *_payers(contract)]
+
+
+def _payers(contract):
+    """The leaders of the school that pays the supplier, while it's in the group. It needn't be in the contract."""
+    return members.budget_holders(members.member_schools(contract.group).filter(pk=contract.payer_id))
 
 
 def trained_user_asked(entry, *, by):

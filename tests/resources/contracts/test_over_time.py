@@ -142,3 +142,24 @@ def test_a_leaver_that_pays_the_supplier_itself_is_not_invoiced(cast, member, si
     for said in (words(checked), news_to(cast.organiser)[-1]):
         assert ("add a shared invoice for it" in said) == is_invoiced
         assert ("goes on paying the supplier for the others" in said) == (payer == "moss_bank")
+
+
+@pytest.mark.parametrize("is_in_group", [True, False])
+def test_the_payer_hears_what_changes_its_bill(
+    cast, contract, member, third, sign_in, news_to, emails_to, now, is_in_group
+):
+    Contract.objects.update(payer=cast.ferndale)
+    if not is_in_group:
+        cast.ferndale.memberships.update(ends_on="2026-11-20")
+    organiser, earlier = sign_in(cast.organiser), day_in("last_day", date(2027, 7, 31))
+    earlier |= day_in("renews_on", date(2027, 8, 1))
+
+    actions.leave(member, last_day=date(2026, 12, 31), by=cast.sbm)
+    actions.stay(member, by=cast.sbm)
+    confirm(organiser, submit(organiser, "resources:change_contract", contract.pk, **earlier))
+    now.move_to(datetime(2027, 5, 4, 9, tzinfo=UTC))
+    tasks.remind_of_contracts()
+
+    heard = " ".join([*news_to(third), *(email.subject for email in emails_to(third))])
+    for news in ("is leaving on", "is staying after all", "It now ends on", "Give notice by"):
+        assert (news in heard) == is_in_group
