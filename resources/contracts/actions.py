@@ -52,6 +52,7 @@ def change(contract, *, seen, lowers_prices=False, by):
         )
     if (contract.notice_on, contract.renews_on) != (before.notice_on, before.renews_on):
         contract.reminded_on = None
+    leavers = before.leavers_owing_beyond(contract.ends_on)
     constraints.save(contract)
     terms = _changed_terms(before, contract)
     which = ", ".join(change.label.lower() for change in terms.values())  # more people read history than the contract
@@ -60,6 +61,8 @@ def change(contract, *, seen, lowers_prices=False, by):
         emails.terms_changed(contract, before, describe_changes(terms), by=by)
     if contract.ends_on < before.ends_on:
         emails.ends_earlier(contract, before, by=by)
+        for member in leavers:
+            emails.owes_less(member, by=by)
     if lowers_prices:
         _lower_prices(contract, by=by)
     return contract

@@ -9,6 +9,8 @@ from common.money import pounds
 from common.wording import listed
 from outbox import actions as outbox
 
+OWES_LESS = "{} now owes less for leaving early. If it was invoiced for that, an organiser corrects the invoice"
+
 
 def recorded(contract, schools, *, by):
     """Ask the leaders of each of `schools` whether it joins. Whoever leads several gets one email."""
@@ -63,6 +65,12 @@ def ends_earlier(contract, before, *, by):
     if contract.members.invoiced_beyond(contract.ends_on).exists():
         line += ". Schools were invoiced for longer: an organiser corrects that if the supplier refunds it"
     outbox.tell(line, to=_everyone_in(before), about=contract, must_act=True, by=by)
+
+
+def owes_less(member, *, by):
+    """Those who were told what the school of `member` owed for leaving."""
+    line = f"The contract ends earlier, so {OWES_LESS.format(member.school)}"
+    outbox.tell(line, to=[*who_is_told(member), *_payers(member.contract)], about=member.contract, must_act=True, by=by)
 
 
 def terms_changed(contract, before, news, *, by):

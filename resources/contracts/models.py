@@ -205,6 +205,11 @@ class Contract(Dated, models.Model):
         """ "Brook Lane Primary School, which the others pay their part each year"."""
         return f"{self.payer}. The others pay it their part each year" if self.payer else ""
 
+    def leavers_owing_beyond(self, ends_on):
+        """Its members that owe the payer for leaving early, for days from `ends_on` on."""
+        leavers = [each for each in self.members.for_listing() if each.owed_for_leaving and not each.pays_supplier]
+        return [each for each in leavers if (each.comes_back_on or self.ends_on) > ends_on]
+
     def year_of(self, day):
         """(first day, day after the last) of the year of the contract that `day` is in. Years count from the first day,
         and anew from the renewal day."""

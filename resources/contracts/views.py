@@ -18,6 +18,7 @@ from common.pagination import page_of
 from ledger.models import SharedInvoice
 from outbox.models import label_of
 from resources.contracts import actions
+from resources.contracts.emails import OWES_LESS
 from resources.contracts.forms import ChangeForm, JoinForm, LeaveForm, RecordForm, TrainedUserForm
 from resources.models import Contract, ContractMember, TrainedUser
 from resources.schools import own_schools, schools_that_could_join
@@ -133,11 +134,12 @@ def change_contract(request, contract):
 
     def check(form):
         new, rows, happens = form.instance, [], []
-        if new.ends_on < contract.ends_on and contract.members.not_ended().exists():
+        if new.ends_on < contract.ends_on and contract.members.exists():
             rows.append(("Last day", f"{dates.day(new.last_day)}, instead of {dates.day(contract.last_day)}"))
             happens.append("You can’t make the last day later again")
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
+            happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]
         dearer = contract.members.paying_more_than(new.together_pence).starting_before(new.ends_on)
         if form.cleaned_data["lowers_prices"] and not new.is_over and dearer:
             price = pounds(new.together_pence)

@@ -163,3 +163,18 @@ def test_the_payer_hears_what_changes_its_bill(
     heard = " ".join([*news_to(third), *(email.subject for email in emails_to(third))])
     for news in ("is leaving on", "is staying after all", "It now ends on", "Give notice by"):
         assert (news in heard) == is_in_group
+
+
+@pytest.mark.parametrize("leaves_on", [date(2026, 11, 30), date(2027, 12, 31)])
+def test_a_leaver_owes_less_once_the_contract_is_cut_short(cast, contract, member, now, sign_in, news_to, leaves_on):
+    Contract.objects.update(payer=cast.brook_lane, ends_on=date(2028, 9, 1))
+    tasks.invoice_contracts()
+    actions.leave(member, last_day=leaves_on, by=cast.sbm)
+    now.move_to(datetime(2027, 1, 4, 9, tzinfo=UTC))
+    organiser = sign_in(cast.organiser)
+
+    checked = submit(organiser, "resources:change_contract", contract.pk, **day_in("last_day", date(2027, 8, 31)))
+    assert "Moss Bank Primary School now owes less for leaving early" in words(checked)
+    confirm(organiser, checked)
+
+    assert any("now owes less for leaving early" in line for line in news_to(cast.sbm))
