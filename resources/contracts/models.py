@@ -297,6 +297,11 @@ class ContractMember(Dated, models.Model):
         return f"{self.school} in {self.contract}"
 
     @property
+    def last_day(self):
+        """No later than that of the contract, which may have been cut short since. Needs the contract."""
+        return self.ends_on and min(self.ends_on, self.contract.ends_on) - DAY
+
+    @property
     def saving_pence(self):
         """What the school saves in a year; below nothing, what it pays more."""
         return self.alone_pence - self.together_pence

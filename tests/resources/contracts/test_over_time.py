@@ -175,6 +175,7 @@ def test_a_leaver_owes_less_once_the_contract_is_cut_short(cast, contract, membe
 
     checked = submit(organiser, "resources:change_contract", contract.pk, **day_in("last_day", date(2027, 8, 31)))
     assert "Moss Bank Primary School now owes less for leaving early" in words(checked)
-    confirm(organiser, checked)
+    saved = confirm(organiser, checked)
 
+    assert "31 December 2027" not in words(saved)
     assert any("now owes less for leaving early" in line for line in news_to(cast.sbm))
