@@ -1,15 +1,13 @@
 """Who is told how much was used."""
 
 from clusters import members
-from common.money import pounds
 from outbox import actions as outbox
 
 
 def stated(row, school, *, by):
     """The leaders of the other school read what `school` said in their daily summary, and find it on their home page
     if they have to confirm it."""
-    net, vat = row.cost_of(row.used_quantity)
-    cost = f" for {pounds(net)}" + (f" plus {pounds(vat)} VAT" if vat else "") if net else ""
+    cost = f" for {row.used_cost}" if any(row.cost_of(row.used_quantity)) else ""
     line = f"{school} says it was {row.used_amount}{cost}. Please confirm it, or enter your own figure"
     if row.agreed_at:
         line = f"{school} confirmed {row.used_amount}{cost}"

@@ -8,6 +8,9 @@ from django.utils import timezone
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.scope import ScopedQuerySet
 from common import dates
+from common.money import pounds
+from ledger.models import Recharge
+from ledger.recharges.calculation import route_between
 from resources.prices import Priced, amount
 
 PERSON = settings.AUTH_USER_MODEL
@@ -89,8 +92,14 @@ class Used(Priced):
 
     @property
     def used_cost(self):
-        """ "£24.00 plus £4.80 VAT"."""
-        return self.cost_in_text(self.used_quantity)
+        return self.to_pay_for(self.used_quantity)
+
+    def to_pay_for(self, quantity):
+        """ "£24.00 plus £4.80 VAT", or without VAT where the school pays by journal. Needs both schools."""
+        net, vat = self.cost_of(quantity)
+        if vat and route_between(self.school, self.lender) == Recharge.Route.JOURNAL:
+            return f"{pounds(net)} by journal (no VAT)"
+        return self.cost_in_text(quantity)
 
     @property
     def used_amount(self):

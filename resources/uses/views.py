@@ -35,7 +35,7 @@ def used_page(request, row, *, title, rows):
         usual = 2 * planned if planned else USUAL_MILES if is_in_miles else days * HOURS_A_DAY
         if row.is_free or quantity <= usual or quantity == row.used_quantity:
             return None
-        said = [("You entered", amount(quantity, row.rate_unit)), ("Cost", row.cost_in_text(quantity))]
+        said = [("You entered", amount(quantity, row.rate_unit)), ("Cost", row.to_pay_for(quantity))]
         if is_in_miles:
             return {"title": "That’s a long way", "lead": "Enter the distance, not the odometer reading.", "rows": said}
         if not planned:

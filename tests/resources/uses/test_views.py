@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 
 from accounts.models import User
+from clusters.models import School
 from ledger.models import Recharge
 from resources.bookings.actions import approve, book
 from resources.cover import actions as cover
@@ -147,3 +148,16 @@ def test_the_other_school_is_not_said_to_have_agreed_free_hours(cast, covered, s
 
     assert CoverRequest.objects.get().agreed_at
     assert "Both schools have agreed" not in text(done)
+
+
+@pytest.mark.parametrize(
+    ("kind", "cost"),
+    [("Community school", "£30.02 by journal (no VAT)."), ("Academy converter", "£30.02 plus £6.00 VAT.")],
+)
+def test_a_school_is_asked_to_confirm_vat_only_if_it_pays_it(cast, covered, sign_in, news_to, kind, cost):
+    School.objects.filter(pk=cast.moss_bank.pk).update(type=kind)
+
+    send(sign_in(cast.lender), page("confirm_cover", covered), quantity="2")
+
+    assert f"That comes to {cost}" in text(sign_in(cast.sbm).get(covered.get_absolute_url()))
+    assert f"2 hours for {cost}" in news_to(cast.sbm)[-1]
