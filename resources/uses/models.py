@@ -1,5 +1,7 @@
 """How much of a booking or of cover was used, as both schools agree. Once a month it becomes a recharge."""
 
+from datetime import timedelta
+
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
@@ -107,12 +109,17 @@ class Used(Priced):
 
     @property
     def recharge_month(self):
-        """ "November": on the recharge for which month it is or will be. Empty if it costs nothing."""
-        if not self.agreed_at or not any(self.cost_of(self.used_quantity)):
+        """ "November": the month that its recharge is for. Empty until it has one."""
+        if not self.recharge:
             return ""
-        if self.recharge:
-            return f"{self.recharge.invoice.delivered_on or self.recharge.invoice.invoiced_on:%B}"
-        return f"{dates.in_london(self.agreed_at):%B}"
+        return f"{self.recharge.invoice.delivered_on or self.recharge.invoice.invoiced_on:%B}"
+
+    @property
+    def to_be_charged_on(self):
+        """The first day of the month after it was agreed. None if it costs nothing or is already charged."""
+        if self.recharge_id or not self.agreed_at or not any(self.cost_of(self.used_quantity)):
+            return None
+        return (timezone.localdate(self.agreed_at).replace(day=1) + timedelta(days=32)).replace(day=1)
 
     def sides_of(self, user):
         """Those of the two schools of which `user` is head teacher or business manager."""

@@ -118,7 +118,7 @@ def confirm_the_hours(page):
     look(page)
     press(page, "Confirm 3.25 hours")
 
-    expect(page.get_by_role("main")).to_contain_text("It will be on the recharge for")
+    expect(page.get_by_role("main")).to_contain_text("It will be on a recharge issued on")
     go_by(page.locator(".back"))
     expect(page.get_by_text("covered for each other for 3.25 hours")).to_be_visible()
     look(page)

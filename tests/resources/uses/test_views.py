@@ -30,7 +30,7 @@ def test_one_school_says_how_much_it_was_and_the_other_confirms_with_one_press(c
     assert "Was it 1.5 hours?" in shown
     assert "Confirm 1.5 hours" in shown
     assert Booking.objects.get().agreed_by == cast.sbm
-    assert "It will be on the recharge for January" in text(confirmed)
+    assert "It will be on a recharge issued on 1 February" in text(confirmed)
 
 
 def test_hours_of_cover_are_corrected_by_the_other_school(cast, covered, sign_in):
