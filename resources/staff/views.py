@@ -230,6 +230,7 @@ def _last_day_of_notice(shared):
 def leave_shared_person(request, sharing):
     """Stop sharing someone, with notice."""
     shared = sharing.shared
+    refusal = "" if sharing.agreed_at and not sharing.ends_on else f"{sharing} is already leaving, or hasn’t agreed."
     return form_page(
         request,
         None,
@@ -243,7 +244,7 @@ def leave_shared_person(request, sharing):
         ],
         button="Stop sharing",
         stops=True,
-        refusal="" if sharing.agreed_at and not sharing.ends_on else f"{sharing} is already leaving, or hasn’t agreed.",
+        refusal="This has ended." if shared.is_over else refusal,
         done="Your school is leaving.",
         back=shared,
     )

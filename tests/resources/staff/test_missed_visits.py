@@ -86,6 +86,9 @@ def test_a_missed_last_visit_can_be_entered_until_it_is_charged(cast, therapist,
 
     assert "already been charged" not in text(client.get(page("be_away", therapist)))
     assert page("be_away", therapist) in text(client.get(therapist.get_absolute_url()))
+    leave = page("leave_shared_person", therapist.schools.get())
+    assert leave not in text(client.get(therapist.get_absolute_url()))
+    assert "This has ended." in text(client.get(leave))
 
 
 @pytest.mark.parametrize("host", ["moss_bank", "brook_lane"])
