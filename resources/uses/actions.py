@@ -45,6 +45,7 @@ def state(row, *, quantity, by):
         raise ValidationError("The head teachers and business managers of the two schools agree this.")
     if row.cost_of(quantity)[0] > MOST_PENCE:
         raise ValidationError(f"That would cost more than {pounds(MOST_PENCE)}. Check the number", code="quantity")
+    emails.stop_asking(row)
     school, is_early = row.answers_for(by), row.ends_at > timezone.now()
     is_agreed = row.is_free or (bool(school) and row.used_quantity == quantity)
     if not (school and is_agreed):

@@ -7,8 +7,19 @@ from outbox import actions as outbox
 def stated(row, school, *, by):
     """The leaders of the other school read what `school` said in their daily summary, and find it on their home page
     if they have to confirm it."""
-    cost = f" for {row.used_cost}" if any(row.cost_of(row.used_quantity)) else ""
-    line = f"{school} says it was {row.used_amount}{cost}. Please confirm it, or enter your own figure"
-    if row.agreed_at:
-        line = f"{school} confirmed {row.used_amount}{cost}"
+    line = f"{school} confirmed {_figure(row)}" if row.agreed_at else _question(row)
     outbox.tell(line, to=members.budget_holders([row.other_side(school)]), about=row, by=by)
+
+
+def stop_asking(row):
+    """No summary asks to confirm what `row` says, which is about to be confirmed or corrected."""
+    if row.stated_for_id:
+        outbox.take_back(_question(row), about=row)
+
+
+def _question(row):
+    return f"{row.stated_for} says it was {_figure(row)}. Please confirm it, or enter your own figure"
+
+
+def _figure(row):
+    return f"{row.used_amount} for {row.used_cost}" if any(row.cost_of(row.used_quantity)) else row.used_amount

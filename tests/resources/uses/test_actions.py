@@ -32,10 +32,11 @@ def agree(row, quantity, *people):
 
 def test_it_counts_once_the_other_school_says_the_same(cast, used, news_to):
     assert agree(used, 2, cast.lender, cast.lender).agreed_at is None
-
-    assert agree(used, 2, cast.sbm).agreed_by == cast.sbm
     assert len(news_to(cast.sbm)) == 1
     assert "says it was 2 hours for £24.00. Please confirm it" in news_to(cast.sbm)[0]
+
+    assert agree(used, 2, cast.sbm).agreed_by == cast.sbm
+    assert news_to(cast.sbm) == []
     assert "confirmed 2 hours for £24.00" in news_to(cast.lender)[-1]
     assert "Both schools agreed on" in refusal_of(agree, used, 3, cast.lender)
 
