@@ -27,6 +27,7 @@ BINDING = {"supplier", "notice_on", "renews_on", "who_pays", "note"}
 """Facts that a school reads once more before it joins, so that they can't change unseen."""
 JOINS_LATE = "Your school pays from this day. If it began earlier in the contract’s year, go back and enter that day"
 STILL_PAYS = "Your school goes on paying the supplier for the others, unless an organiser changes who pays"
+STILL_RENEWS = "Schools will be told that it renews. If you’ve given notice, go back and clear the renewal day"
 LEAVING_EARLY = "The group has signed until {}. A school that leaves earlier still owes for the days that are left"
 
 
@@ -137,6 +138,8 @@ def change_contract(request, contract):
         if new.ends_on < contract.ends_on and contract.members.exists():
             rows.append(("Last day", f"{dates.day(new.last_day)}, instead of {dates.day(contract.last_day)}"))
             happens.append("You can’t make the last day later again")
+            if new.renews_on == new.ends_on:
+                happens.append(STILL_RENEWS)
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
             happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]

@@ -113,6 +113,16 @@ def test_a_contract_that_is_cut_short_does_not_renew_after_its_end(cast, sign_in
     assert "The contract now ends before this day" in words(refused)
 
 
+def test_whoever_ends_it_at_its_renewal_hears_that_it_still_counts_as_renewing(cast, sign_in, draft, join):
+    contract = actions.record(draft(ends_on=date(2028, 9, 1)), schools=[], by=cast.organiser)
+    join(contract, cast.moss_bank, cast.sbm)
+    last_day = day_in("last_day", date(2027, 8, 31))
+
+    check = submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, **last_day)
+
+    assert "Schools will be told that it renews" in words(check)
+
+
 def test_a_school_cannot_join_for_a_year_that_would_never_be_invoiced(cast, draft, join, now):
     two_years = draft(payer=cast.brook_lane, ends_on=date(2028, 9, 1), notice_on=None, renews_on=None)
     contract = actions.record(two_years, schools=[], by=cast.organiser)
