@@ -25,6 +25,7 @@ COLUMNS = {
     "job": "Role",
     "": "Leave out",
 }
+NAMES = {"name", "first", "last"}
 HEADINGS = {
     "email": r"e-?mail",
     "urn": r"urn|seed",
@@ -118,17 +119,29 @@ def _are_headings(row, headings):
 
 def _kinds_by_heading(columns, headings):
     kinds = [_by_heading(cells[0], headings) for cells in columns]
-    has_names = {"name", "first", "last"} & {*kinds}
+    has_names = NAMES & {*kinds}
     for number, (heading, *cells) in enumerate(columns):
         if heading.lower() == "title" and "job" not in kinds:  # it may mean Mr or Mrs, or a job
             kinds[number] = _job_if_any(cells)
         elif kinds[number] != "name" and ROLE_HEADING.fullmatch(heading):
             kinds[number] = "name" if not has_names and any(map(TWO_WORDS.match, cells)) else ""
+    if "email" in kinds and (owner := _column_of_owner(columns, columns[kinds.index("email")][0])) is not None:
+        kinds = ["" if kind in NAMES else kind for kind in kinds]
+        kinds[owner] = "name"
     if "email" not in kinds and kinds.count("name") == 1:
         number = kinds.index("name")
         if all(map(_name_beside_address, filter(None, columns[number][1:]))):
             kinds[number] = "email"
     return kinds
+
+
+def _column_of_owner(columns, email_heading):
+    """The number of the column "SBM" for the heading "SBM email", if it has names; otherwise None."""
+    for number, (heading, *cells) in enumerate(columns):
+        is_theirs = re.match(rf"{re.escape(heading)}(['’]s)? e-?mail", email_heading, re.I)
+        if is_theirs and ROLE_HEADING.fullmatch(heading) and any(map(TWO_WORDS.match, cells)):
+            return number
+    return None
 
 
 def _by_heading(cell, headings):

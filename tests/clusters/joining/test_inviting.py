@@ -301,6 +301,7 @@ def test_the_next_head_is_not_named_at_the_address_of_the_one_who_leaves(cast, s
     [
         "School business manager,School,Email\nAnn Lee,Moss Bank,a@x.example",
         "School,Governor,Chair,Email\nMoss Bank,Ann Lee,Yes,a@x.example",
+        "School,Head,SBM,SBM email\nMoss Bank,Bob Ray,Ann Lee,a@x.example",
         "School,Clerk,Forenames,Surname,Email\nMoss Bank,Bob Ray,Ann,Lee,a@x.example",
         "Moss Bank,Ann Lee <a@x.example>",
         'School\tEmail\nMoss Bank\t"Lee, Ann" <a@x.example>;',
