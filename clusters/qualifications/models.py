@@ -60,6 +60,10 @@ class QualificationQuerySet(models.QuerySet):
         )
         return self.annotate(until=until).exclude(Exists(of_user) | Exists(of_name))
 
+    def replaced(self):
+        """Those that `not_replaced` leaves out."""
+        return self.exclude(pk__in=self.not_replaced().values("pk"))
+
 
 def _straight(name):
     """The expression `name` with ' for ’, which phones type."""
@@ -124,6 +128,9 @@ class Qualification(models.Model):
         """The schools that may correct it: the one that entered it while its holder works there, or else any."""
         schools = self.schools()
         return [self.school] if self.school in schools else schools
+
+    def is_replaced(self):
+        return Qualification.objects.filter(pk=self.pk).replaced().exists()
 
     @property
     def is_out_of_date(self):

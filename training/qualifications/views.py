@@ -23,8 +23,10 @@ from training.qualifications.overview import awards_in
 
 @requires(Permission.QUALIFICATION_VIEW, on=School)
 def qualifications(request, school):
-    """Those to be renewed soonest first."""
-    context = {"school": school, "page": page_of(_of_staff(school), request)}
+    """Those to be renewed soonest first; with ?show=replaced, those that another has replaced, perhaps by mistake."""
+    is_replaced = request.GET.get("show") == "replaced"
+    page = page_of(_of_staff(school, is_replaced=is_replaced), request)
+    context = {"school": school, "page": page, "is_replaced": is_replaced, "is_latest": not is_replaced}
     return render(request, "training/qualifications/list.html", context)
 
 
@@ -56,9 +58,10 @@ def group_qualifications(request, group):
     return render(request, "training/qualifications/group.html", context)
 
 
-def _of_staff(school):
-    held = Qualification.objects.of_staff_of(school).not_replaced().with_who_entered(school)
-    return held.select_related("user", "certificate").soonest_to_renew()
+def _of_staff(school, *, is_replaced=False):
+    held = Qualification.objects.of_staff_of(school)
+    held = held.replaced() if is_replaced else held.not_replaced()
+    return held.with_who_entered(school).select_related("user", "certificate").soonest_to_renew()
 
 
 @requires(Permission.QUALIFICATION_RECORD, on=School)
@@ -116,12 +119,17 @@ def _entry(request, qualification, school, **page):
         about="training/qualifications/_titles.html",
         happens=["You’re reminded 60 days and 14 days before a renewal. So is the person, if they have an account"],
         refusal=actions.OWN if qualification.user == user else "",
-        done="The qualification is saved.",
+        done=_saved,
         back=reverse("training:qualifications", args=[school.pk]),
         back_name="Staff qualifications",
         titles=Course.objects.awards_known_at(school),
         **page,
     )
+
+
+def _saved(qualification):
+    where = " It’s under “Replaced”, because they have another of the same name that lasts at least as long."
+    return f"The qualification is saved.{where if qualification.is_replaced() else ''}"
 
 
 @requires(Permission.COURSE_RUN, on=Session)

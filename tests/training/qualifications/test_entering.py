@@ -10,7 +10,7 @@ from clusters.models import HistoryLine, Qualification
 from home.personal_data.actions import erase
 from home.personal_data.export import data_of
 from tests import factories
-from tests.pages import pages_in, press, send, text
+from tests.pages import follow, pages_in, press, send, text
 from tests.resources.helpers import boxes
 from training import tasks
 from training.models import Certificate, RenewalReminder
@@ -116,6 +116,14 @@ def test_a_renewed_one_replaces_the_old(cast, entered, add, sign_in):
     assert "7 December 2029" in shown
     assert "7 December 2026" not in shown
     assert not RenewalReminder.objects.exists()
+
+    replaced = follow(client, client.get(at("qualifications", cast.moss_bank)), "Replaced")
+    assert "7 December 2029" not in text(replaced)
+    assert "Renew soon" not in text(replaced)
+    assert "It’s under “Replaced”" in text(press(client, follow(client, replaced, "Correct"), number="4712"))
+    corrected = text(press(client, follow(client, replaced, "Correct"), renew_by_year="2030"))
+    assert "7 December 2030" in corrected
+    assert "It’s under" not in corrected
 
 
 def test_people_download_the_address_of_their_certificate_and_it_goes_when_they_are_erased(
