@@ -88,13 +88,14 @@ def change(ticket, items, *, needs):
 
 
 @transaction.atomic
-def cancel(ticket):
-    """Give up a place, or a turn on the waiting list. Whoever waits first gets what becomes free."""
+def cancel(ticket, *, is_removed=False):
+    """Give up a place, or a turn on the waiting list; it `is_removed` if an organiser does so. Whoever waits first gets
+    what becomes free."""
     ticket = _locked(ticket)
     event = ticket.event
     _refuse_closed(event)
     if ticket.confirmed_at:
-        emails.cancelled(event, [ticket], why="", is_for_them=is_for(event, ticket))
+        emails.cancelled(event, [ticket], why="", is_for_them=is_for(event, ticket), is_removed=is_removed)
     ticket.delete()
     if ticket.place:
         ticket.place.delete()

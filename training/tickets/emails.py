@@ -37,10 +37,11 @@ def without_link(changes):
     return {name: change for name, change in changes.items() if name != "join_link"}
 
 
-def cancelled(event, tickets, *, why, is_for_them=True):
-    """The event is cancelled, and `why`; or they gave up their place themselves."""
+def cancelled(event, tickets, *, why, is_for_them=True, is_removed=False):
+    """The event is cancelled, and `why`; or they gave up their ticket, or it `is_removed` by an organiser."""
     removes = why or "Your place is cancelled"
-    _send("cancelled", event, tickets, why=why, is_for_them=is_for_them, in_calendar=True, removes=removes)
+    context = {"why": why, "is_for_them": is_for_them, "is_removed": is_removed}
+    _send("cancelled", event, tickets, in_calendar=True, removes=removes, **context)
 
 
 def turned_away(event, tickets):

@@ -121,16 +121,20 @@ def guests(request, event):
 @requires(Permission.COURSE_RUN, on=Event)
 def remove_guest(request, event):
     """Take back the ticket that the address names, such as one that nobody seems to be behind."""
-    ticket = _numbered(request.GET.get("ticket"), event.tickets.by_name())
+    ticket = _numbered(request.GET.get("ticket"), event.tickets.confirmed().for_page())
     back = reverse("training:guests", args=[event.pk])
     if ticket is None:
         return answered_before(request) or redirect(back)
+    if ticket.place:
+        happens = ["They’ll get an email saying their place is cancelled", "Someone else can have it"]
+    else:
+        happens = ["They’ll get an email saying they’re no longer on the waiting list"]
     return form_page(
         request,
         None,
-        lambda _: actions.cancel(ticket),
+        lambda _: actions.cancel(ticket, is_removed=True),
         title=f"Remove {ticket}?",
-        happens=["They’ll get an email saying their place is cancelled", "Someone else can have it"],
+        happens=happens,
         button="Remove",
         stops=True,
         refusal=event.why_closed,

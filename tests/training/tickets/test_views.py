@@ -149,6 +149,20 @@ def test_organisers_remove_whoever_takes_a_place_from_others(cast, event, sign_i
     assert emails_to(cast.member)[-1].subject.startswith("Your place is cancelled")
 
 
+def test_organisers_take_someone_off_the_waiting_list(cast, event, sign_in, emails_to):
+    *placed, waiting = (actions.book(event, [], by=each) for each in (cast.member, cast.deputy, cast.sbm))
+    client, guests = sign_in(cast.organiser), f"/events/{event.pk}/guests/"
+    remove = f"{guests}remove/?ticket={waiting.pk}"
+    assert remove in text(client.get(guests))
+
+    asked = client.get(remove)
+    send(client, remove)
+
+    assert "no longer on the waiting list" in text(asked)
+    assert set(event.tickets.all()) == set(placed)
+    assert emails_to(cast.sbm)[-1].subject.startswith("The organisers have taken you off the waiting list")
+
+
 def test_an_address_or_a_link_that_nobody_can_have_is_refused(event, book, client):
     long = f"{'pat' * 20}@{'.'.join(['parents' * 8] * 4)}.example"
 
