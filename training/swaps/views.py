@@ -58,7 +58,7 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
         OfferForm(request.POST or None, offers=offers, label=label),
         offer,
         lead=", ".join(str(each) for each in (place.school, place.who, place.session) if each),
-        happens=["They get an email. Nothing changes unless they accept", *happens],
+        happens=["They get an email if they’ve signed up. Nothing changes unless they accept", *happens],
         refusal=place.why_closed or refusal,
         done=str,
         back=place.course,

@@ -266,3 +266,5 @@ def test_who_offers_a_place_learns_that_nobody_there_gets_the_email(cast, ours, 
     page = send(sign_in(cast.sbm), reverse("training:give_place", args=[ours.pk]), chosen=f"{cast.ferndale.pk}-")
 
     assert "Ferndale hasn’t signed up yet, so we can’t email them" in text(page)
+    form = sign_in(cast.sbm).get(reverse("training:give_place", args=[ours.pk]))
+    assert "They get an email if they’ve signed up" in text(form)
