@@ -8,7 +8,7 @@ from clusters import members
 from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
-from clusters.permissions.table import Permission
+from clusters.permissions.table import Job, Permission
 from common.pages import form_page
 from partnerships import years
 from partnerships.moving_up import actions
@@ -44,10 +44,20 @@ def add_move(request, group):
         lead="Both schools tick what they have done. Nothing on the list is about a child.",
         button="Add them",
         refusal="" if len(schools) > 1 else f"{group} has only one school so far.",
-        done="We’re telling the other school.",
+        done=lambda move: _who_is_told(move, own),
         back=reverse("partnerships:moves", args=[group.slug]),
         back_name="Moving up",
     )
+
+
+def _who_is_told(move, own):
+    """What to say to whoever added `move`, and leads the schools `own`."""
+    other = move.next_school if move.school in own else move.school
+    if other in own:
+        return "They’ve been added."
+    if members.holders_of([Job.HEAD], [other]):
+        return "We’re telling the other school."
+    return f"They’ve been added. The head teacher of {other.short_name} hasn’t signed up yet. Please contact them."
 
 
 @requires(Permission.MOVE_TICK, on=Move)

@@ -40,6 +40,17 @@ def test_who_leads_both_schools_ticks_for_both(cast, move, sign_in):
     assert "1 of 5 done" in text(head.get(at("moves", cast.cluster)))
 
 
+def test_the_page_says_whether_the_other_school_is_told(cast, sign_in):
+    def add(school, next_school):
+        schools = {"school": school.pk, "next_school": next_school.pk}
+        return text(send(sign_in(cast.member), at("add_move", cast.cluster), **schools))
+
+    assert "We’re telling the other school" in add(cast.moss_bank, cast.brook_lane)
+    assert "The head teacher of Ferndale hasn’t signed up yet" in add(cast.ferndale, cast.moss_bank)
+    factories.post(cast.member, cast.ferndale, Job.HEAD)
+    assert "We’re telling" not in add(cast.moss_bank, cast.ferndale)
+
+
 def test_nobody_speaks_for_two_other_schools(cast, sign_in):
     schools = {"school": cast.ferndale.pk, "next_school": cast.brook_lane.pk}
 
