@@ -108,7 +108,9 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
     assert "Record who came first." in text(page)
 
 
-def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, course, attended, enter):
+def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, course, attended, enter, sign_in):
+    page = text(sign_in(cast.organiser).get(course.get_absolute_url()))
+    assert "Change the course" in page
     other = Qualification.objects.create(user=cast.outsider, title="First aid", awarded_on="2026-01-01")
     enter(**{f"result_{attended[0].pk}": "70"})
 
