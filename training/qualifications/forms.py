@@ -135,6 +135,15 @@ class ResultsForm(forms.Form):
             raise ValidationError(f"The line of {name} says more than we can read. Delete the other columns")
         return new | ({"number": number[:60]} if number else {})
 
+    def clean(self):
+        cleaned = super().clean()
+        for place, line in cleaned.get("pasted", {}).items():
+            for kind, value in line.items():
+                box = f"{kind}_{place.pk}"
+                if box in self.changed_data and cleaned.get(box) not in (value, None, ""):
+                    self.add_error(box, f"The pasted list says {value} for {place.name_alone}. Correct one of the two")
+        return cleaned
+
     @property
     def entered(self):
         """{place: what is new of it}. What is pasted comes before what stands in the boxes."""

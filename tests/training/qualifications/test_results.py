@@ -83,6 +83,16 @@ def test_a_list_that_is_unclear_is_refused(attended, enter, line, sentence):
     assert not Qualification.objects.exists()
 
 
+def test_a_list_replaces_a_saved_result_but_not_one_that_was_just_typed(attended, enter):
+    box = f"result_{attended[1].pk}"
+
+    assert "The pasted list says 50 for Jo Hill" in text(enter(pasted="Jo Hill, 50", **{box: "80"}))
+    enter(pasted="Jo Hill, 80", **{box: "80"})
+    assert fresh(attended[1]).result == 80
+    enter(pasted="Jo Hill, 50")
+    assert fresh(attended[1]).result == 50
+
+
 def test_a_list_doesnt_choose_between_two_of_one_name(attended, enter):
     type(attended[0]).objects.filter(pk=attended[0].pk).update(person=None, typed_name="Jo Hill")
 
