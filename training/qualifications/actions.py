@@ -124,10 +124,7 @@ def enter(session, entered, *, by):
         if place.is_of(by):
             raise ValidationError(OWN_RESULT)
         if "result" in new:
-            place.result, place.version = new["result"], place.version + 1
-            place.save()
-            award_or_withdraw(place, by=by)
-            emails.failed(place, by=by)
+            _keep_result(place, new["result"], by=by)
         awarded[place] = Qualification.objects.select_for_update(no_key=True).filter(source=label_of(place)).first()
         if new.get("number") or new.get("file"):
             if awarded[place] is None:
@@ -142,6 +139,15 @@ def enter(session, entered, *, by):
     if entered:
         people = count(len(entered), "person", "people")
         history.record(f"entered what {people} achieved on “{course}”", by=by, group=course.group, about=course)
+
+
+def _keep_result(place, result, *, by):
+    has_changed = result != place.result  # a list is pasted again once it has the certificates' numbers
+    place.result, place.version = result, place.version + 1
+    place.save()
+    newly_awarded = award_or_withdraw(place, by=by)
+    if has_changed and result is not None and not newly_awarded:
+        emails.result(place, by=by)
 
 
 @transaction.atomic

@@ -29,12 +29,14 @@ def withdrawn(qualification, place, *, by):
     _tell(line, place.course, to=to, by=by)
 
 
-def failed(place, *, by):
-    """The same people, if the result is below the pass mark."""
-    if place.result is not None and not place.has_passed:
-        to = [*members.budget_holders([place.school]), *filter(None, [place.person])]
+def result(place, *, by):
+    """The same people, of a result that brings no new qualification: it's too low, or corrects an earlier pass."""
+    to = [*members.budget_holders([place.school]), *filter(None, [place.person])]
+    if place.has_passed:
+        line = f"The result was corrected: {place.who} has {place.result}%"
+    else:
         line = f"{place.who} has {place.result}%. The pass mark is {place.course.pass_mark}%"
-        _tell(line, place.course, to=to, by=by)
+    _tell(line, place.course, to=to, by=by)
 
 
 def name_corrected(place, before, *, by):

@@ -51,6 +51,9 @@ def test_whoever_reaches_the_pass_mark_gets_the_qualification(cast, attended, en
     assert Qualification.objects.get().user == cast.site_manager
     assert "Jo Hill, Caretaker has 59%. The pass mark is 60%" in told()[cast.sbm.email]
     assert "Managing safely: who passed?" not in [thing.text for thing in home.waiting_for(cast.organiser)]
+    enter(pasted="Jo Hill, 59", **{f"result_{first.pk}": "90"})
+    line = [f"The result was corrected: {cast.site_manager} has 90%"]
+    assert told() == {each.email: line for each in (cast.site_manager, cast.member, cast.sbm)}
     enter(**{f"result_{first.pk}": "6"})
     assert not Qualification.objects.exists()
 
