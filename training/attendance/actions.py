@@ -49,8 +49,9 @@ def record_stand_in(place, *, name, by):
     course = Course.objects.locked(place.course)
     place, name = course.places.for_listing().get(pk=place.pk), " ".join(name.split())
     before = place.name_alone
-    if before == name:
-        return  # a second press
+    if before == name:  # a second press, or they came after all
+        record_attendance(place.session, {place: (Place.Attendance.ATTENDED, "")}, by=by)
+        return
     record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
     with constraints.checked(Place):
         course.places.filter(pk=place.pk).update(person=_person_called(name, place), typed_name="", job="")

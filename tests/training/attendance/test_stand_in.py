@@ -33,6 +33,12 @@ def test_whoever_came_instead_gets_the_qualification(cast, course, session, now,
 
     assert Qualification.objects.get().user == cast.member
 
+    record_attendance(session, {place: (Place.Attendance.ABSENT, "")}, by=cast.organiser)
+    page = reverse("training:stand_in", args=[session.pk])
+    send(sign_in(cast.organiser), page, place=place.pk, name=cast.member.name)  # they came after all
+
+    assert course.places.attended().get().person == cast.member
+
 
 def test_two_colleagues_can_have_traded_days(cast, opened, on, now):
     course = opened(on(14), on(21))
