@@ -122,6 +122,8 @@ def programme(request, pk):
         "day": [[dates.clock(at), [[item.title, item.detail] for item in items]] for at, items in event.programme()],
         "speakers": event.speakers_in_parts,
     }
+    if event.course.cancelled_at:
+        words["facts"].insert(0, ["Cancelled", event.course.cancel_reason])
     # Anyone can ask for it, and drawing starts a process. Changed words have another key, so it's never out of date.
     key = f"programme:{event.pk}:{checksum(words)}"
     drawn = caches["template_fragments"].get_or_set(key, lambda: _programme_pdf(words))

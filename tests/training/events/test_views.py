@@ -1,5 +1,6 @@
 """An organiser plans an event on one page, publishes it, and changes or cancels it."""
 
+import io
 import subprocess
 from datetime import UTC, datetime
 from unittest import mock
@@ -8,6 +9,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
+from pypdf import PdfReader
 
 from tests import factories
 from tests.pages import confirm, press, queries, send, submit, text, words
@@ -155,6 +157,8 @@ def test_a_cancelled_event_says_why(cast, event, sign_in):
     page = send(sign_in(cast.organiser), reverse("training:cancel_event", args=[event.pk]), reason="Snow")
 
     assert "This event was cancelled on Monday 23 November 2026: Snow" in text(page)
+    programme = sign_in(cast.organiser).get(reverse("training:programme", args=[event.pk]))
+    assert "Cancelled Snow" in PdfReader(io.BytesIO(programme.content)).pages[0].extract_text()
 
 
 def test_the_address_of_its_course_leads_to_the_event(cast, event, sign_in):
