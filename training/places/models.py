@@ -143,8 +143,10 @@ class PlaceQuerySet(ScopedQuerySet):
         return self.select_related("course__group").filter(pk=pk).first() if pk else None
 
     def to_come(self):
-        """Places whose attendance isn't recorded, of courses that aren't cancelled; the next session first."""
+        """Places whose attendance isn't recorded, of courses that aren't cancelled; the next session first. Not those
+        at past events, where nobody records an absence."""
         ahead = self.held().unmarked().filter(course__cancelled_at__isnull=True)
+        ahead = ahead.filter(Q(course__event=None) | Q(session__ends_at__gt=timezone.now()))
         ahead = ahead.select_related("course", "session__host_school", "school").order_by("session__starts_at", "pk")
         of_session = [f"session__{name}" for name in ("starts_at", "ends_at", "days", "room", "join_link")]
         names = school_names("session__host_school", "school")

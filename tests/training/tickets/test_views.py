@@ -337,3 +337,11 @@ def test_nobody_who_cancels_is_led_to_an_event_that_is_no_longer_public(cast, ev
         assert page.request["PATH_INFO"] == reverse("training:events")
         assert "It’s cancelled" in text(page)
         assert "See the event" not in Email.objects.latest("pk").body
+
+
+def test_an_event_leaves_your_places_even_if_nobody_was_checked_in(cast, event, sign_in, now):
+    actions.book(event, [], by=cast.member)
+
+    for moment, is_listed in ((event.session.starts_at, True), (event.session.ends_at, False)):
+        now.move_to(moment)
+        assert ("Your places" in text(sign_in(cast.member).get(reverse("training:list")))) == is_listed
