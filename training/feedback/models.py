@@ -12,8 +12,8 @@ ENOUGH_TO_QUOTE = 3
 
 class FeedbackQuerySet(models.QuerySet):
     def of_course(self, course):
-        """The newest first."""
-        return self.filter(place__course=course).order_by("-pk")
+        """Those that say anything, the newest first."""
+        return self.filter(place__course=course).exclude(worth="", useful="", better="", changed="").order_by("-pk")
 
     def what_changed(self):
         """What people say three months later, the newest first, of courses with enough people that it can be quoted."""

@@ -46,6 +46,8 @@ def test_those_who_came_to_a_course_are_asked_once(cast, course, session, reserv
 
     emails = asked(session.ends_at + timedelta(hours=18))
     assert list(emails) == [cast.site_manager.email]
+    press(client, client.get(link_in(emails[cast.site_manager.email])))
+    assert not Feedback.objects.of_course(course)
     page = press(client, client.get(link_in(emails[cast.site_manager.email])), worth="yes", useful="The checklist")
 
     assert "Thank you" in text(page)
