@@ -138,7 +138,8 @@ def results(request, session):
     course, user = session.course, request.user
     all_places = session.places.attended().for_listing()
     attended = [place for place in all_places if not place.is_of(user)]
-    refusal = course.why_closed or ("" if attended else "Record who came first.")
+    why_nobody = actions.OWN_RESULT if all_places else "Record who came first."
+    refusal = course.why_closed or ("" if attended else why_nobody)
     if not course.award:
         refusal = "This course doesn’t lead to a qualification. Change the course if it does."
     happens = [
@@ -146,6 +147,7 @@ def results(request, session):
     ]
     if course.pass_mark:
         happens.insert(0, f"Anyone who scores at least {course.pass_mark}% gets a qualification: {course.award}")
+        happens.insert(1, "If you lower a result below that, the qualification and its certificate are deleted")
     if len(attended) < len(all_places):
         happens.append(actions.OWN_RESULT.rstrip("."))
     return form_page(

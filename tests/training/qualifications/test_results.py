@@ -71,6 +71,9 @@ def test_numbers_and_files_are_entered_for_a_whole_session(cast, attended, enter
     file = reverse("training:certificate", args=[Certificate.objects.get().qualification_id])
     people = cast.organiser, cast.sbm, cast.site_manager, cast.governor
     assert [sign_in(person).get(file).status_code for person in people] == [200, 200, 404, 404]
+    shown = text(sign_in(cast.organiser).get(reverse("training:results", args=[first.session_id])))
+    assert file in shown
+    assert "its certificate are deleted" in shown
 
 
 @pytest.mark.parametrize(
@@ -118,7 +121,8 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
 
     page = sign_in(cast.organiser).get(reverse("training:results", args=[session.pk]))
 
-    assert "Record who came first." in text(page)
+    assert actions.OWN_RESULT in text(page)
+    assert f"number_{own.pk}" not in text(page)
 
 
 def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, course, attended, enter, sign_in):
