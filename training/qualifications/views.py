@@ -143,7 +143,8 @@ def results(request, session):
     if not course.award:
         refusal = "This course doesn’t lead to a qualification. Change the course if it does."
     happens = [
-        "Only the person, their school’s leaders, the course’s organisers and governance officers can see a result"
+        "Only the person, those who lead their school or book its training, the course’s organisers and governance "
+        "officers can see a result"
     ]
     if course.pass_mark:
         happens.insert(0, f"Anyone who scores at least {course.pass_mark}% gets a qualification: {course.award}")
