@@ -161,3 +161,11 @@ def test_meetings_of_one_title_are_told_apart_by_their_days(money, cast, sign_in
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-01-18")
 
     assert f"Monday 18 January: {meeting}" in text(sign_in(cast.organiser).get(f"/funding/panels/{money.round.pk}/"))
+
+
+def test_a_panel_to_which_nobody_sent_anything_in_time_can_still_be_changed(money, cast, sign_in):
+    with time_machine.travel("2027-01-26T10:00Z"):
+        shown = text(sign_in(cast.organiser).get(money.budget.get_absolute_url()))
+
+    assert "The last day to ask has passed." in shown
+    assert f"/funding/panels/{money.round.pk}/" in shown
