@@ -37,7 +37,7 @@ def change(round, *, by):
     days = f"{dates.near_day(round.meets_on)}, with requests by {dates.near_day(round.closes_on)}"
     history.record(f"changed when a panel meets: {days}", by=by, group=round.budget.group, about=round.budget)
     if (round.panel_on, round.closes_on) != (before.panel_on, before.closes_on):
-        emails.changed(round.budget, days, closes_earlier=round.closes_on < before.closes_on, by=by)
+        emails.changed(round, days, closes_earlier=round.closes_on < before.closes_on, by=by)
 
 
 @transaction.atomic

@@ -4,7 +4,7 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common.wording import listed
-from funding.emails import nobody_decides, people_of, who_runs
+from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import why_no_part
 from outbox import actions as outbox
 
@@ -14,14 +14,17 @@ def planned(budget, days, *, by):
     outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 
-def changed(budget, days, *, closes_earlier, by):
-    """The same people. If it `closes_earlier`, schools have less time to ask."""
-    to = members.who_is_told(budget.group)
+def changed(round, days, *, closes_earlier, by):
+    """The same people, and those whose requests wait for it. If it `closes_earlier`, schools have less time to ask."""
+    budget = round.budget
+    waiting = {person for request in round.requests.undecided().for_guard() for person in who_asks(request)}
+    to = [person for person in waiting if person.has_perm(Permission.FUNDING_VIEW, budget)]
+    to += members.who_is_told(budget.group)
     outbox.tell(f"Changed: a panel meets on {days}", to=to, about=budget, must_act=closes_earlier, by=by)
 
 
 def removed(budget, day, *, by):
-    """The same people."""
+    """All the group's people."""
     outbox.tell(f"The panel no longer meets on {day}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 

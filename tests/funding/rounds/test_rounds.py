@@ -13,7 +13,7 @@ from funding.rounds.dates import suggested
 from funding.tasks import tell_panels
 from meetings.models import Term
 from tests import factories
-from tests.pages import confirm, day_in, send, text
+from tests.pages import confirm, day_in, send, submit, text
 
 TERMS = [
     ("2026-09-02", "2026-10-23"),
@@ -169,3 +169,12 @@ def test_a_panel_to_which_nobody_sent_anything_in_time_can_still_be_changed(mone
 
     assert "The last day to ask has passed." in shown
     assert f"/funding/panels/{money.round.pk}/" in shown
+
+
+def test_whoever_sent_a_request_hears_that_its_panel_has_moved(money, cast, sign_in, told):
+    money.request(by=cast.sbm)
+    told()
+
+    submit(sign_in(cast.organiser), "funding:change_round", money.round.pk, panel_on_day=3)
+
+    assert "Changed: a panel meets on Wednesday 3 February" in told()[cast.sbm.email][0]
