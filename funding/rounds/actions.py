@@ -37,7 +37,7 @@ def change(round, *, by):
     days = f"{dates.near_day(round.meets_on)}, with requests by {dates.near_day(round.closes_on)}"
     history.record(f"changed when a panel meets: {days}", by=by, group=round.budget.group, about=round.budget)
     if (round.panel_on, round.closes_on) != (before.panel_on, before.closes_on):
-        emails.changed(round, days, closes_earlier=round.closes_on < before.closes_on, by=by)
+        emails.changed(round, before, days, by=by)
 
 
 @transaction.atomic
@@ -50,7 +50,7 @@ def remove(round, *, by):
     day = dates.near_day(round.meets_on)
     history.record(f"removed the panel on {day}", by=by, group=round.budget.group, about=round.budget)
     if round.meets_on >= timezone.localdate():
-        emails.removed(round.budget, day, by=by)
+        emails.removed(round.budget, round.meets_on, by=by)
     round.delete()
 
 

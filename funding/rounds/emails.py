@@ -1,8 +1,11 @@
 """The emails about the days on which a panel meets."""
 
+from django.utils import timezone
+
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
+from common import dates
 from common.wording import listed
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import why_no_part
@@ -14,18 +17,23 @@ def planned(budget, days, *, by):
     outbox.tell(f"A panel meets on {days}", to=members.who_is_told(budget.group), about=budget, by=by)
 
 
-def changed(round, days, *, closes_earlier, by):
-    """The same people, and those whose requests wait for it. If it `closes_earlier`, schools have less time to ask."""
-    budget = round.budget
+def changed(round, before, days, *, by):
+    """The same people, and those whose requests wait for it. At once, if the summary could come too late."""
+    budget, closes_earlier = round.budget, round.closes_on < before.closes_on
+    affected = [round.closes_on] if closes_earlier else []
+    if round.meets_on != before.meets_on:
+        affected += [round.meets_on, before.meets_on]
+    day = min((each for each in affected if each >= timezone.localdate()), default=None)
     waiting = {person for request in round.requests.undecided().for_guard() for person in who_asks(request)}
     to = [person for person in waiting if person.has_perm(Permission.FUNDING_VIEW, budget)]
     to += members.who_is_told(budget.group)
-    outbox.tell(f"Changed: a panel meets on {days}", to=to, about=budget, must_act=closes_earlier, by=by)
+    outbox.tell(f"Changed: a panel meets on {days}", to=to, about=budget, must_act=closes_earlier, day=day, by=by)
 
 
 def removed(budget, day, *, by):
     """All the group's people."""
-    outbox.tell(f"The panel no longer meets on {day}", to=members.who_is_told(budget.group), about=budget, by=by)
+    line = f"The panel no longer meets on {dates.near_day(day)}"
+    outbox.tell(line, to=members.who_is_told(budget.group), about=budget, day=day, by=by)
 
 
 def to_read(round):

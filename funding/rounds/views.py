@@ -68,7 +68,7 @@ def change_round(request, round):
         RoundForm(request.POST or None, instance=round),
         lambda form: actions.change(form.instance, by=request.user),
         title="When does this panel meet?",
-        happens=["Everyone in the group will see new dates in their daily summary"],
+        happens=["Everyone in the group will see new dates in their daily summary, or get an email if it can’t wait"],
         check=_closed_schools,
         button="Save",
         instead=("Remove this panel", lambda _: actions.remove(round, by=request.user), "The panel has been removed."),

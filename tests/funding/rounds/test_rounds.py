@@ -178,3 +178,17 @@ def test_whoever_sent_a_request_hears_that_its_panel_has_moved(money, cast, sign
     submit(sign_in(cast.organiser), "funding:change_round", money.round.pk, panel_on_day=3)
 
     assert "Changed: a panel meets on Wednesday 3 February" in told()[cast.sbm.email][0]
+
+
+def test_a_last_day_to_ask_that_moves_to_today_does_not_wait_for_the_summary(money, cast, sign_in, emails_to):
+    submit(sign_in(cast.organiser), "funding:change_round", money.round.pk, closes_on_day=11)
+
+    assert "with requests by Monday 11 January" in emails_to(cast.member)[-1].text
+
+
+def test_removing_tomorrows_panel_does_not_wait_for_the_summary(money, cast, sign_in, emails_to):
+    Round.objects.update(closes_on="2027-01-08", panel_on="2027-01-12")
+
+    submit(sign_in(cast.organiser), "funding:change_round", money.round.pk, instead="yes")
+
+    assert "no longer meets on Tuesday 12 January" in emails_to(cast.member)[-1].text
