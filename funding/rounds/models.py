@@ -110,6 +110,16 @@ class Round(models.Model):
         return dates.in_london(self.meeting.starts_at).date() if self.meeting else self.panel_on
 
     @property
+    def needs_a_day(self):
+        """Whether its meeting was called off. Needs `meeting`."""
+        return bool(self.meeting and self.meeting.was_called_off)
+
+    @property
+    def day_in_words(self):
+        """What follows "The panel meets on". Needs `meeting`."""
+        return "a day to be confirmed" if self.needs_a_day else dates.near_day(self.meets_on)
+
+    @property
     def last_day_to_ask(self):
         """`closes_on`, unless its meeting has moved to before that. Needs `meeting`."""
         if self.meeting and not self.meeting.was_called_off:
@@ -123,4 +133,4 @@ class Round(models.Model):
     @property
     def is_to_meet(self):
         """Whether the panel is still to meet. Needs `meeting`."""
-        return self.meets_on >= timezone.localdate() and not (self.meeting and self.meeting.was_called_off)
+        return self.meets_on >= timezone.localdate() and not self.needs_a_day

@@ -11,6 +11,7 @@ from funding.models import Budget, Round
 from funding.rounds import actions
 from funding.rounds.dates import suggested
 from funding.tasks import tell_panels
+from meetings.actions import cancel
 from meetings.models import Term
 from tests import factories
 from tests.pages import confirm, day_in, send, submit, text
@@ -192,3 +193,19 @@ def test_removing_tomorrows_panel_does_not_wait_for_the_summary(money, cast, sig
     submit(sign_in(cast.organiser), "funding:change_round", money.round.pk, instead="yes")
 
     assert "no longer meets on Tuesday 12 January" in emails_to(cast.member)[-1].text
+
+
+def test_nobody_is_told_that_the_panel_meets_at_a_cancelled_meeting(money, cast, sign_in, emails_to):
+    money.sits(cast.lender, cast.brook_lane)
+    money.request()
+    Round.objects.update(meeting=factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-02-01"))
+    cancel(Round.objects.get().meeting, reason="No room", by=cast.organiser)
+
+    said = [text(sign_in(cast.member).get(f"/funding/{money.budget.pk}/{page}")) for page in ("", "ask/")]
+    with time_machine.travel("2027-01-26T10:00Z"):
+        tell_panels()
+    email = emails_to(cast.lender)[-1]
+
+    for each in (*said, email.subject + email.text):
+        assert "Monday 1 February" not in each
+        assert "The panel meets on a day to be confirmed" in each
