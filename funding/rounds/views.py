@@ -40,6 +40,7 @@ def plan_rounds(request, budget):
         title="When does the panel meet?",
         lead="You’ll see all the dates before anything is saved.",
         check=check,
+        refusal=budget.group.why_closed,
         done="The dates are saved. Invite people to each panel as you would to any meeting.",
         back=budget,
     )
@@ -55,6 +56,7 @@ def new_round(request, budget):
         title="Plan one more panel",
         check=_closed_schools,
         button="Plan it",
+        refusal=budget.group.why_closed,
         done="The panel is planned.",
         back=budget,
     )

@@ -16,7 +16,7 @@ from funding.models import Disagreement
 from funding.results import actions as results
 from funding.tasks import tell_panels
 from tests.leaving import person_leaves, school_leaves, takes_over
-from tests.pages import pages_in, send, text, words
+from tests.pages import confirm, pages_in, send, submit, text, words
 
 page = pages_in("funding")
 
@@ -97,4 +97,13 @@ def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, m
         money.award(asks, by=cast.organiser)
     client = sign_in(cast.organiser)
     assert "Pay it" not in words(client.get(reverse("funding:pay", args=[money.budget.pk])))
-    assert "Pay what is due" not in words(client.get(money.budget.get_absolute_url()))
+    shown = words(client.get(money.budget.get_absolute_url()))
+    for untrue in ("Pay what is due", "Plan panels", "Plan one more", "The panel meets", "nothing can be added"):
+        assert untrue not in shown
+    for name in ("plan_rounds", "new_round"):
+        assert "was closed on" in words(send(client, page(name, money.budget), often="term", step="save"))
+    assert money.budget.rounds.count() == 1
+
+    officer = sign_in(cast.officer)  # takes back what wasn't awarded
+    confirm(officer, submit(officer, "funding:change_budget", money.budget.pk, amount_pence="2000"))
+    assert money.budget.fund.balance() == 200_000
