@@ -122,6 +122,8 @@ def test_in_september_the_council_still_sees_what_is_running_or_due(cast, money,
 
     assert "Pay £1,000.00" in shown
     assert ("given to groups" in shown) == is_running
+    assert "left to award" not in shown  # that depends on the funds, which officers may not see
+    assert ("taken money out of its fund" in shown) == is_running
 
 
 def test_a_school_that_joins_does_not_change_last_years_figures(cast, money, sign_in):
