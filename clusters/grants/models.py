@@ -94,6 +94,12 @@ class Grant(Dated, models.Model):
         return "" if address.endswith(ERASED) else address
 
     @property
+    def why_paused(self):
+        """Why it allows nothing for now; empty while its groups are open."""
+        closed = [group for group in (self.group, self.to_group) if group and group.is_closed]
+        return f"They can’t read it while {closed[0]} is closed." if closed else ""
+
+    @property
     def page(self):
         """Where its reader finds what they can read."""
         if self.what == self.What.PAPERS:

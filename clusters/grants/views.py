@@ -62,12 +62,13 @@ def invite_reader_again(request, grant):
 def end_grant(request, grant):
     """Stop it, at once."""
     until = f"until {dates.day(grant.last_day)}" if grant.ends_on else "until their access is removed"
+    reads = f"They can read {grant.subject} {until}."
     return form_page(
         request,
         None,
         lambda _: actions.end(grant, by=request.user),
         title=f"Stop {grant.reader} reading",
-        lead=f"They can read {grant.subject} {until}.",
+        lead=f"They were given access to {grant.subject}. {grant.why_paused}" if grant.why_paused else reads,
         happens=[
             "It’s removed from their pages and their calendar straight away",
             "They keep the copies they have saved",

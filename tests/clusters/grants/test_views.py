@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
+from clusters.actions import close
 from clusters.grants import actions
 from clusters.models import Grant, HistoryLine
 from clusters.permissions.table import Permission
@@ -92,6 +93,16 @@ def test_a_closed_group_gives_nothing_new(cast, give):
 
     with pytest.raises(ValidationError, match="was closed"):
         give()
+
+
+@pytest.mark.parametrize("closes", ["cluster", "governors"])
+def test_the_pages_say_that_nobody_reads_while_either_group_is_closed(cast, sign_in, page, give, closes):
+    grant, browser = give(), sign_in(cast.organiser)
+    group = close(getattr(cast, closes), reason="It merges", by=cast.officer)
+
+    assert not may_view_meetings(cast.governor, cast.cluster)
+    for url in (page, reverse("clusters:end_grant", args=[grant.pk])):
+        assert f"They can’t read it while {group} is closed." in text(browser.get(url))
 
 
 def test_stopping_it_takes_effect_at_once_and_tells_them(cast, sign_in, give, news_to):
