@@ -209,3 +209,11 @@ def test_nobody_is_told_that_the_panel_meets_at_a_cancelled_meeting(money, cast,
     for each in (*said, email.subject + email.text):
         assert "Monday 1 February" not in each
         assert "The panel meets on a day to be confirmed" in each
+
+
+def test_no_new_panel_is_planned_for_last_year(money, cast, sign_in):
+    days = day_in("closes_on", date(2026, 3, 2)) | day_in("panel_on", date(2026, 3, 9))
+
+    refused = send(sign_in(cast.organiser), f"/funding/{money.budget.pk}/panels/new/", **days)
+
+    assert "The day of the panel must be today or later" in text(refused)
