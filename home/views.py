@@ -284,6 +284,7 @@ def close_group(request, group):
             "Nobody can book its meetings, add schools or invite people to run it",
             "It’s removed from the map and the lists of groups, and its stories are no longer public",
             "Only those who run it and the governance officers still see its meetings. Advisers still see its people",
+            "Auditors and other groups that were given access can’t read its papers or accounts while it’s closed",
             "Nothing is deleted and you can open it again, but what is cancelled stays cancelled",
             "Everyone affected by a cancellation gets an email. The other members see this in their daily summary",
         ],
