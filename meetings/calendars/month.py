@@ -57,8 +57,8 @@ class Month:
 
     @cached_property
     def named(self):
-        """The days beside which the month's name stands: wherever it changes."""
-        days, month = [], self.first.month
+        """The days beside which the month's name stands: wherever it changes, and after a band at the top."""
+        days, month = [], None if self.weeks[0].band else self.first.month
         for day in (day.on for week in self.weeks for day in week.days):
             if day.month != month:
                 days, month = [*days, day], day.month

@@ -85,6 +85,10 @@ def test_the_name_of_a_month_stands_where_it_begins(cast, terms, now):
 
     assert month.ahead([], schools=[cast.moss_bank]).named == [date(2027, 1, 4), date(2027, 2, 1)]
 
+    now.move_to(datetime(2027, 1, 2, 9, tzinfo=UTC))
+
+    assert month.ahead([], schools=[cast.moss_bank]).named == [date(2027, 1, 4), date(2027, 2, 1)]
+
 
 def test_a_closed_day_in_the_holidays_does_not_end_a_term(cast, terms, now):
     now.move_to(datetime(2026, 12, 31, 9, tzinfo=UTC))
