@@ -245,21 +245,32 @@ class Overview:
             agreed += f", by {dates.short_day(invoice.answer_by)}"
         if not self.asked and (invoice.is_asked or invoice.is_issued):
             agreed = "Nobody needs to"
-        left = len({recharge.debtor if invoice.is_payout else recharge.payer for recharge in self.unpaid})
         settled = "With later recharges" if self.is_carried_forward else "All paid"
         if invoice.is_issued and invoice.is_cancelled:
             settled = "Cancelled"
         if invoice.is_payout:
+            left = len({recharge.debtor for recharge in self.unpaid})
             paid = f"{left} still to be paid" if left else settled
             day = dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"
             return [("Added", dates.short_day(invoice.drafted_at)), ("Issued", day), ("The fund pays", paid)]
-        paid = f"{left} still to pay" if left else settled
+        paid = self._left_to_settle or settled
         return [
             ("Added", dates.short_day(invoice.drafted_at)),
             ("Shares agreed", agreed),
             ("Recharges issued", dates.short_day(invoice.posting_on) if invoice.is_issued else "Then it’s final"),
             ("Paid", paid if invoice.is_issued else "By journal transfer or invoice"),
         ]
+
+    @property
+    def _left_to_settle(self):
+        """ "2 still to pay, 1 to be refunded", counting schools; empty once all is paid."""
+        owed = [each for each in self.unpaid if each.unrecorded_pence]
+        schools = {
+            "still to pay": {each.debtor for each in owed if not each.is_credit},
+            "to be refunded": {each.debtor for each in owed if each.is_credit},
+            "to be confirmed": {each.debtor for each in self.unpaid if not each.unrecorded_pence},
+        }
+        return ", ".join(f"{len(those)} {state}" for state, those in schools.items() if those)
 
     @property
     def step(self):

@@ -169,10 +169,12 @@ def test_a_late_school_is_still_late_after_a_correction(seven, sign_in):
 
 def test_schools_that_paid_and_get_some_back_are_not_still_to_pay(seven, sign_in):
     invoice = seven.issued(vat_pence=0)
-    for school in seven.schools[1:]:
+    record(of(invoice, seven.schools[2]), reference="J2", by=seven.heads[2])
+    for school in seven.schools[3:]:
         seven.pay(of(invoice, school))
     seven.issued(correct(invoice, totals=(70_000, 0), parts=seven.parts, reason="Less", by=seven.organiser))
-    assert "1 still to pay" in words(sign_in(seven.organiser).get(invoice.get_absolute_url()))
+    shown = words(sign_in(seven.organiser).get(invoice.get_absolute_url()))
+    assert "Paid 1 still to pay, 5 to be refunded, 1 to be confirmed" in shown
 
 
 def test_an_invoice_that_waits_for_a_closed_school_says_how_to_go_on(seven, steward):
