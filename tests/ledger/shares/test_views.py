@@ -13,7 +13,7 @@ from ledger.models import Agreement
 from ledger.shares.actions import query, set_silence_limit
 from tests import factories
 from tests.ledger.pages import let_the_day_pass, page, share_of
-from tests.pages import hidden, queries, text, words
+from tests.pages import follow, hidden, press, queries, text, words
 
 
 def test_a_head_teacher_agrees_the_share_of_their_school(seven, sign_in):
@@ -49,6 +49,19 @@ def test_a_question_reaches_those_who_manage_the_shared_invoice_and_is_answered(
     assert "asked the school to agree again" in words(answered)
     assert emails_to(seven.heads[1])[-1].subject == "Your question about “IOSH Managing Safely” has been answered"
     assert "Two were booked" in words(client.get(share.invoice.get_absolute_url()))
+
+
+def test_an_organiser_is_not_asked_to_answer_their_own_question_but_still_can(seven, sign_in):
+    factories.post(seven.heads[1], seven.cluster)
+    invoice, client = seven.asked(), sign_in(seven.heads[1])
+    query(share_of(invoice, seven.schools[1]), reason="Why two?", by=seven.heads[1])
+
+    shown = client.get(invoice.get_absolute_url())
+
+    assert "Your answer to" not in words(shown)
+    assert "Your answer to" in words(sign_in(seven.organiser).get(invoice.get_absolute_url()))
+    press(client, follow(client, shown, "add it yourself"), reply="Two were booked")
+    assert share_of(invoice, seven.schools[1]).answer.reply == "Two were booked"
 
 
 def test_a_late_question_is_sent_straight_away(seven, sign_in):
