@@ -51,6 +51,11 @@ class Preview:
         return str(people[0]) if people else "Hasn’t signed up yet"
 
     @property
+    def sharing(self):
+        """The schools whose share isn't £0.00."""
+        return [share.school for share in self.shares if share.gross_pence]
+
+    @property
     def total(self):
         return sum(cost for _, _, cost in self.lines)
 

@@ -50,6 +50,9 @@ def test_each_share_is_shown_to_the_penny_before_anyone_is_told(seven, sign_in, 
     assert "School 104 Hasn’t signed up yet £178.57" in looked
     assert "Total £1,250.00" in looked
     assert "Ask 6 schools to agree" in looked
+    assert "£1,250.00 7 schools" in looked
+    without_places = typed | {"figure_school_106": "0", "figure_school_107": "0"}
+    assert "£1,250.00 5 schools" in look_of(client.post(page("draft", seven.cluster), without_places))
     assert not SharedInvoice.objects.exists()
 
 
