@@ -110,15 +110,21 @@ def issued(invoice, shares, recharges, *, by):
         for step in told.pop(school)["steps"]:
             outbox.tell(step, to=leaders, about=invoice, must_act=True)
     is_backdated = invoice.posting_on != timezone.localdate()
-    _send("issued", invoice, told, by=by, is_backdated=is_backdated)
+    _send("issued", invoice, told, by=by, is_backdated=is_backdated, hides_vat=_nobody_pays_vat(invoice, recharges))
 
 
 def cancelled(invoice, mirror, shares, recharges, *, by):
     """The same schools learn why it is cancelled. The `recharges` of its `mirror` say what is paid back."""
     said = {"mirror": mirror, "is_backdated": mirror.posting_on != timezone.localdate()}
+    said["hides_vat"] = _nobody_pays_vat(invoice, recharges)
     _send("cancelled", invoice, _by_school(shares, recharges), by=by, **said)
     if fund := invoice.into_fund if invoice.is_payout else invoice.from_fund:
         _fund_no_longer_pays(fund, invoice, recharges, by=by)
+
+
+def _nobody_pays_vat(invoice, recharges):
+    """Whether it's a monthly one, which has no supplier, and is paid by journal."""
+    return bool(invoice.items) and all(each.route == each.Route.JOURNAL for each in recharges)
 
 
 def _fund_no_longer_pays(fund, invoice, credits, *, by):

@@ -241,6 +241,21 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
     assert "School 102 pays you £89.29, £89.29 less than before." in emails_to(seven.heads[0])[-1].text
 
 
+@pytest.mark.parametrize(("kind", "amount"), [("Community school", "£10.00"), ("Academy", "£10.00 plus £2.00 VAT")])
+def test_a_monthly_recharge_shows_vat_only_to_a_school_that_pays_it(seven, emails_to, kind, amount):
+    (a, b), head = seven.schools[:2], seven.heads[1]
+    b.type = kind
+    b.save()
+    pence = {"net_pence": 1000, "vat_pence": 200}
+    invoice = seven.invoice(split="exact", items=[{"text": "Minibus", **pence}], **pence)
+    lines = {"parts": {b: (1000, 200)}, "payers": {a: (1000, 200)}}
+
+    actions.issue_agreed(invoice, **lines, agreed_by={b: head}, by=seven.organiser)
+    assert {f"{b}’s share: {amount}", f"Total: {amount}"} <= set(emails_to(head)[-1].text.splitlines())
+    actions.cancel(invoice, reason="Not used", by=seven.organiser)
+    assert {f"{b}’s share was: {amount}", f"Total: {amount}"} <= set(emails_to(head)[-1].text.splitlines())
+
+
 def test_answers_to_automatic_recharges_do_not_go_to_someone_who_may_have_left(seven, emails_to):
     a, b = seven.schools[:2]
     gone = factories.person("gone@101.example")
