@@ -71,12 +71,9 @@ def shared_person(request, shared):
     is_concerned = runs or is_theirs or any(each.counts_on(today) for each in own)
     sees_timetable = is_concerned or request.user.has_perm(Permission.GROUP_VIEW, shared.group)
     absences = shared.absences.select_related("school") if is_concerned else []
-    ahead = visits(shared, today, month + timedelta(days=31))
-    totals = {each: Total() for each in own if not each.is_employer}
-    for visit in ahead:
-        for each in visit.schools:
-            if each in totals and visit.day.month == month.month and visit.takes_place_for(each):
-                totals[each].add(visit, each)
+    months = {each: _month_shown(shared, each, month) for each in own if not each.is_employer}
+    found = visits(shared, min([today, *filter(None, months.values())]), month + timedelta(days=31))
+    ahead = [visit for visit in found if visit.day >= today]
     coming = []
     for visit in ahead:
         theirs = [each for each in visit.schools if (is_theirs or each in own) and each.counts_on(visit.day)]
@@ -84,8 +81,7 @@ def shared_person(request, shared):
             coming.append((visit, why_not))
     context = {
         "shared": shared,
-        "month": month,
-        "totals": totals,
+        "totals": {each: _cost_in(shown, each, found) if shown else "" for each, shown in months.items()},
         "to_answer": [each for each in own if each.waits and each.school_id in led],
         "to_ask": [each for each in own if runs and not (each.asked_at or each.agreed_at)],
         "times": [
@@ -104,6 +100,22 @@ def shared_person(request, shared):
         "may_change_price": runs and not shared.is_over and not shared.has_agreed_price(),
     }
     return render(request, "resources/staff/detail.html", context)
+
+
+def _month_shown(shared, sharing, next_month):
+    """The first day of `next_month`, or of the last month of `sharing` if that's earlier; None once all is charged."""
+    last_day = min(shared.last_day, sharing.last_day or shared.last_day)
+    return min(next_month, last_day.replace(day=1)) if shared.charged_until <= last_day else None
+
+
+def _cost_in(month, sharing, found):
+    """ "March: 3 times, £342.00", from the Visits `found`. Past ones count only if the school had agreed."""
+    total, today = Total(), timezone.localdate()
+    for visit in found:
+        counts = visit.day.replace(day=1) == month and (visit.day >= today or sharing.counts_on(visit.day))
+        if counts and sharing in visit.schools and visit.takes_place_for(sharing):
+            total.add(visit, sharing)
+    return f"{month:%B}: {total}"
 
 
 def _led_by(user):

@@ -89,6 +89,16 @@ def test_each_school_reads_its_own_cost_and_everyones_timetable(cast, add, agree
     assert "£152.00" in employers
     assert "£" not in own
 
+    therapist.schools.filter(school=cast.ferndale).update(ends_on=date(2027, 2, 10))
+    for day in "2027-03-05", "2027-03-30", "2027-04-05":
+        now.move_to(day)
+        shown = text(sign_in(cast.lender).get(page("shared_person", therapist)))
+        assert "March: 3 times, £342.00" in shown
+        assert "February: 2 times, £76.00" in shown
+        assert ("Coming up" in shown) == (day == "2027-03-05")
+    SharedPerson.objects.update(charged_until=date(2027, 4, 1))
+    assert " times" not in words(sign_in(cast.lender).get(page("shared_person", therapist)))
+
 
 def test_a_school_says_that_nobody_came_and_takes_it_back(cast, add, agree, therapist, sign_in, now, emails_to):
     add(cast.moss_bank)
