@@ -16,6 +16,7 @@ from ledger.models import FinanceSettings, Payment, Recharge, SharedInvoice, wit
 from ledger.payments.actions import confirm_several, record, undo
 from ledger.shares.actions import agree
 from tests import factories
+from tests.closing import converts
 from tests.ledger.pages import of, row_of
 from tests.ledger.recharges.test_recharges import let_it_be_late, on_paper
 from tests.ledger.recharges.test_sheets_and_reminders import small_amounts_wait
@@ -353,3 +354,13 @@ def test_a_lower_share_is_not_said_with_plus_and_minus(seven, emails_to):
     seven.issued(correct(invoice, totals=(50_00, 10_00), parts=parts, reason="Misprint", by=seven.organiser))
 
     assert f"changes by {pounds(-50_00)} and {pounds(-10_00)} VAT" in emails_to(seven.heads[1])[-1].text
+
+
+def test_an_old_schools_statement_is_told_from_that_of_its_academy_of_the_same_name(seven, sign_in, time_machine):
+    converts(seven.schools[1], by=seven.organiser)
+    time_machine.move_to(timezone.now() + timedelta(days=7))
+
+    shown = text(sign_in(seven.heads[1]).get(reverse("ledger:list")))
+
+    assert f'{reverse("ledger:statement", args=[seven.schools[1].pk])}">School 102 (closed)</a>' in shown
+    assert ">School 102</a>" in shown
