@@ -87,6 +87,7 @@ def test_a_later_cancellation_is_not_called_income(seven, sign_in):
         statement = reverse("ledger:statement", args=[seven.schools[0].pk], query={"year": "2026-04"})
 
         assert "recharged for it by £1,400.00" in words(sign_in(seven.heads[0]).get(statement))
+        assert "School 102’s share was £200.00" in words(sign_in(seven.heads[1]).get(invoice.get_absolute_url()))
 
 
 def test_what_a_school_lends_is_not_paid_to_suppliers_even_once_it_is_cancelled(seven, sign_in):
