@@ -21,7 +21,7 @@ class TermsForm(SharedForm, forms.ModelForm):
         label="The books are closed up to",
         called="the day",
         required=False,
-        help_text="Nothing is issued with an earlier posting date. Leave this empty while the year is open",
+        help_text="Nothing can be posted on or before this day. Leave this empty while the year is open",
     )
 
     class Meta:
