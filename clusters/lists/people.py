@@ -126,8 +126,10 @@ def _kinds_by_heading(columns, headings):
         elif kinds[number] != "name" and ROLE_HEADING.fullmatch(heading):
             kinds[number] = "name" if not has_names and any(map(TWO_WORDS.match, cells)) else ""
     if "email" in kinds and (owner := _column_of_owner(columns, columns[kinds.index("email")][0])) is not None:
-        kinds = ["" if kind in NAMES else kind for kind in kinds]
-        kinds[owner] = "name"
+        of_others = {number for number, cells in enumerate(columns) if _role_in(cells[0])} - {owner}
+        kinds = ["" if kind in NAMES and number in of_others else kind for number, kind in enumerate(kinds)]
+        if "last" not in kinds:
+            kinds[owner] = "name"
     if "email" not in kinds and kinds.count("name") == 1:
         number = kinds.index("name")
         if all(map(_name_beside_address, filter(None, columns[number][1:]))):
@@ -142,6 +144,12 @@ def _column_of_owner(columns, email_heading):
         if is_theirs and ROLE_HEADING.fullmatch(heading) and any(map(TWO_WORDS.match, cells)):
             return number
     return None
+
+
+def _role_in(heading):
+    """The Job that a heading such as "Head teacher’s email" names, or None."""
+    named = ROLE.search(heading.lower())
+    return named and JOBS[named[1]]
 
 
 def _by_heading(cell, headings):
@@ -219,5 +227,6 @@ JOBS |= {"ht": Job.HEAD, "co-headteacher": Job.HEAD, "sbm": Job.SBM, "bursar": J
 JOBS |= {"deputy head teacher": Job.DEPUTY, "assistant headteacher": Job.DEPUTY, "assistant head teacher": Job.DEPUTY}
 JOBS |= {"clerk to governors": Job.GOVERNORS_CLERK}
 ACTING = re.compile(r"^(acting|executive|interim) ")
+ROLE = re.compile(rf"\b({'|'.join(JOBS)})s?\b")
 ROLE_HEADING = re.compile(rf"(name of )?(school |academy )?({'|'.join(JOBS)}|contact)(['’]?s)?( name)?", re.I)
 """It stands above the people's names, unless another column has those."""

@@ -315,3 +315,14 @@ def test_the_name_is_found_wherever_the_list_has_it(cast, page, sign_in, pasted)
     checked = press(client, client.get(page), job=Job.SBM, text=pasted)
 
     assert "Ann Lee, school business manager<br>a@x.example" in text(checked)
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "said"),
+    [("Name", "Ann Lee", "several columns of one kind"), ("First name,Surname", "Ann,Lee", "Ann Lee, governor")],
+)
+def test_names_are_not_dropped_where_two_columns_may_have_them(cast, page, sign_in, headings, cells, said):
+    client = sign_in(cast.officer)
+    pasted = f"School,{headings},Governor,Governor email\nMoss Bank,{cells},Local authority,a@x.example"
+
+    assert said in text(press(client, client.get(page), job=Job.GOVERNOR, text=pasted))
