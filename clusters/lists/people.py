@@ -120,12 +120,14 @@ def _are_headings(row, headings):
 def _kinds_by_heading(columns, headings):
     kinds = [_by_heading(cells[0], headings) for cells in columns]
     has_names = NAMES & {*kinds}
+    email_heading = columns[kinds.index("email")][0] if "email" in kinds else ""
     for number, (heading, *cells) in enumerate(columns):
         if heading.lower() == "title" and "job" not in kinds:  # it may mean Mr or Mrs, or a job
             kinds[number] = _job_if_any(cells)
         elif kinds[number] != "name" and ROLE_HEADING.fullmatch(heading):
-            kinds[number] = "name" if not has_names and any(map(TWO_WORDS.match, cells)) else ""
-    if "email" in kinds and (owner := _column_of_owner(columns, columns[kinds.index("email")][0])) is not None:
+            is_theirs = _role_in(email_heading) in (None, _role_in(heading))
+            kinds[number] = "name" if is_theirs and not has_names and any(map(TWO_WORDS.match, cells)) else ""
+    if (owner := _column_of_owner(columns, email_heading)) is not None:
         of_others = {number for number, cells in enumerate(columns) if _role_in(cells[0])} - {owner}
         kinds = ["" if kind in NAMES and number in of_others else kind for number, kind in enumerate(kinds)]
         if "last" not in kinds:
