@@ -44,6 +44,8 @@ NUMBER_OR_TITLE = re.compile(r"[\W\d]+|(mr|mrs|ms|miss|mx|dr)\.?", re.I)
 """A cell such as a phone number or "Mrs"."""
 TWO_WORDS = re.compile(r"[^\W\d]\S*\s+[^\W\d]")
 """How a name begins, unlike "Yes" or a phone number."""
+MAILBOX = re.compile(r"^[^(]*\b(office|admin|enquiries|school|primary|academy|head ?teacher)\b", re.I)
+"""What Outlook calls a shared address, unlike "Ann Lee (Moss Bank Primary)"."""
 SCHOOLS = re.compile(
     r"school|primary|infant|junior|academy|high|college|nursery|c ?of ?e|catholic|\bst\b|saint|ysgol|s[cg]oil", re.I
 )
@@ -134,7 +136,7 @@ def _kinds_by_heading(columns, headings):
             kinds[owner] = "name"
     if "email" not in kinds and kinds.count("name") == 1:
         number = kinds.index("name")
-        if all(map(_name_beside_address, filter(None, columns[number][1:]))):
+        if all("@" in cell for cell in columns[number][1:] if cell):
             kinds[number] = "email"
     return kinds
 
@@ -216,6 +218,8 @@ def _name_beside_address(cell):
     """ "Ann Lee" for "Ann Lee <ann@…>" or "Lee, Ann <ann@…>", as Outlook copies them."""
     named = re.match(r"([^<@]+)<.+@", cell)
     name = named[1].strip(" '\"“”") if named else ""
+    if name.lower() in JOBS or MAILBOX.search(name):
+        return ""
     return re.sub(r"^(\S+), (\S+)$", r"\2 \1", name)
 
 

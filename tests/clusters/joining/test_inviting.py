@@ -328,7 +328,14 @@ def test_names_are_not_dropped_where_two_columns_may_have_them(cast, page, sign_
     assert said in text(press(client, client.get(page), job=Job.GOVERNOR, text=pasted))
 
 
-@pytest.mark.parametrize("pasted", ["School,Chair,Headteacher email\nMoss Bank,Ann Lee,a@x.example"])
+@pytest.mark.parametrize(
+    "pasted",
+    [
+        "School,Chair,Headteacher email\nMoss Bank,Ann Lee,a@x.example",
+        "Moss Bank Primary,Headteacher <a@x.example>",
+        "Moss Bank Primary,Moss Bank Office <a@x.example>",
+    ],
+)
 def test_nobody_is_invited_under_a_name_that_is_not_theirs(cast, page, sign_in, pasted):
     client = sign_in(cast.officer)
 
