@@ -97,7 +97,8 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
         kinds[kinds.index("ends")] = ""
     names = [number for number, kind in enumerate(kinds) if kind == "name"]
     pasted_name = _name_beside_address(columns[kinds.index("email")][0]) if "email" in kinds else ""
-    has_other_name = len(names) > 1 or (names and pasted_name not in ("", columns[names[0]][0]))
+    words = set(pasted_name.partition("(")[0].lower().split())
+    has_other_name = len(names) > 1 or (names and words and words.isdisjoint(columns[names[0]][0].lower().split()))
     if has_other_name and not {"school", "urn", "number"} & {*kinds}:
         kinds[names.pop(0)] = "school"
     if len(names) > 1 and sum(" " in cell for cell in columns[names[0]]) <= len(rows) / 2:

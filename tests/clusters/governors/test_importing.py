@@ -258,3 +258,9 @@ def test_a_type_that_is_not_known_is_pointed_out(cast, sign_in, page):
         shown = press(client, client.get(page), text=f"{HEADINGS}\n,,{cast.governor.email},Community,,{ends}")
         assert "“Community” isn’t a type of governor that we know" in text(shown)
     assert "Save 1 term?" in text(shown)
+
+
+def test_a_name_that_is_spelt_otherwise_beside_the_address_is_no_school(cast, sign_in, page, clerk):
+    client, pasted = sign_in(cast.officer), f"Mrs Wendy Marsh,W Marsh <{clerk.user.email}>,31/8/2030"
+
+    assert "Save 1 term?" in text(press(client, client.get(page), text=pasted))
