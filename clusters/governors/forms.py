@@ -97,7 +97,7 @@ class GovernorsForm(ListForm):
     def _ask_who(self, person, possible):
         name, choices = (
             f"person-{person.number}",
-            [(str(post.pk), Choice(post.holder, f"{post.job_name}, {post.school}")) for post in possible],
+            [(str(post.pk), Choice(post.holder, _hint(post))) for post in possible],
         )
         if person.said.get("certificate") and person.name and self.school_of(person):
             choices.append((BY_NAME, "Someone else: keep the certificate under this name"))
@@ -184,6 +184,11 @@ class GovernorsForm(ListForm):
             **holder,
         )
         self.certificates.append((certificate, post.school if post else certificate.school))
+
+
+def _hint(post):
+    later = f", from {dates.short_day(post.starts_on)}" if post.is_to_come else ""
+    return f"{post.job_name}, {post.school}{later}"
 
 
 def _new_in(post, category, days):

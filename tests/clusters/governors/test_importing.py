@@ -264,3 +264,13 @@ def test_a_name_that_is_spelt_otherwise_beside_the_address_is_no_school(cast, si
     client, pasted = sign_in(cast.officer), f"Mrs Wendy Marsh,W Marsh <{clerk.user.email}>,31/8/2030"
 
     assert "Save 1 term?" in text(press(client, client.get(page), text=pasted))
+
+
+def test_a_present_and_a_later_term_can_be_told_apart(cast, sign_in, page):
+    cast.governor.posts.update(ends_on=date(2027, 9, 1))
+    factories.post(cast.governor, cast.moss_bank, Job.GOVERNOR, starts_on=date(2027, 9, 1))
+    client = sign_in(cast.officer)
+
+    asked = press(client, client.get(page), text=f"Email,Term ends\n{cast.governor.email},31/8/2030")
+
+    assert f"Governor, {cast.moss_bank}, from 1 September 2027" in text(asked)
