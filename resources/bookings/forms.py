@@ -91,7 +91,9 @@ class BookingForm(SlotForm):
             starts, ends = map(dates.in_london, (whole.starts_at, whole.ends_at))
             for name in ("start", "end"):
                 if cleaned.get(name) and starts.hour >= 12:
-                    cleaned[name] = in_the_evening(cleaned[name], self[name].data)
+                    later = in_the_evening(cleaned[name], self[name].data)
+                    if name == "end" or later < ends.time():
+                        cleaned[name] = later
             cleaned |= {"date": starts.date(), "start": cleaned.get("start") or starts.time()}
             cleaned["end"] = cleaned.get("end") or ends.time()
             self.has_gap = any(one.ends_at != other.starts_at for one, other in pairwise(ticked))

@@ -69,6 +69,10 @@ def test_exact_times_of_an_evening_need_no_pm(cast, book):
     assert (Booking.objects.get().starts_at, Booking.objects.get().ends_at) == (at(14, 19), at(14, 19.5))
 
 
+def test_exact_times_that_begin_before_an_afternoon_are_not_at_night(cast, book):
+    assert "Enter times within that" in book(cast.sbm, **tick((14, 12, 14)), start="11:30", end="1")
+
+
 def test_exact_times_shorten_what_is_ticked(cast, book):
     ticked = tick((14, 8, 10), (14, 10, 12))
 
