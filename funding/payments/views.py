@@ -31,7 +31,7 @@ def pay(request, budget):
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead=f"{budget.held_by} holds the money.",
-        warnings=_before_paying(budget, actions.schools_of(due)),
+        warnings=_before_paying(request.user, budget, due),
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",
@@ -46,15 +46,20 @@ def pay(request, budget):
     )
 
 
-def _before_paying(budget, schools):
-    """Warnings about those of `schools` that have gone, or still have the money of a cancelled payment."""
-    inside = members.member_schools(budget.group)
+def _before_paying(user, budget, due):
+    """Warnings about schools with instalments `due` that have gone, or still have the money of a cancelled payment."""
+    inside, schools = members.member_schools(budget.group), actions.schools_of(due)
     gone = [
         f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
         "To pay another school instead, the chair or an organiser must first move its award."
         for school in schools
         if school.is_closed or school not in inside
     ]
+    if not user.has_perm(Permission.RECHARGE_VIEW, budget.group):  # officers pay, but can't read the accounts
+        return gone + [
+            f"An earlier payment to {school} was cancelled. Check with the group that the school hasn’t kept the money."
+            for school in actions.schools_of(each for each in due if each.invoice_id)
+        ]
     refunds = Recharge.objects.about(label_of(budget)).payable_by(schools).for_listing()
     return gone + [
         f"{each.payer} was paid before, and its refund of {pounds(each.left_pence)} hasn’t been confirmed yet."

@@ -97,6 +97,11 @@ def test_a_cancelled_payment_cannot_be_spent_until_it_is_refunded(money, fund, c
     assert "Promised £6,000.00 Still to be refunded £3,000.00 Left £1,000.00" in shown
     pay_again = reverse("funding:pay", args=[money.budget.pk])
     assert "its refund of £3,000.00 hasn’t been confirmed yet" in text(sign_in(cast.organiser).get(pay_again))
+    officer = sign_in(cast.officer)  # may pay, but not read the group's accounts
+    assert officer.get(refund.recharge.get_absolute_url()).status_code in (403, 404)
+    shown = text(officer.get(pay_again))
+    assert "its refund of" not in shown
+    assert "An earlier payment to Moss Bank Primary School was cancelled" in shown
     payments.confirm(refund, by=cast.organiser)
     assert fund.unpromised() == 400_000
     assert "refund" not in text(sign_in(cast.organiser).get(pay_again))
