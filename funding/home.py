@@ -45,7 +45,8 @@ def _panels(user):
     for (budget, panel), requests in waiting.items():
         detail, url = str(budgets[budget].budget), requests[0].get_absolute_url()
         text = f"Read {count(len(requests), 'request')} for money" if panel else "Decide an urgent request"
-        yield ToDo(text, detail, "Read", url, panel and panel.meets_on, budgets[budget].budget.group)
+        due = panel.meets_on if panel and not panel.needs_a_day else None
+        yield ToDo(text, detail, "Read", url, due, budgets[budget].budget.group)
 
 
 def _own(user):

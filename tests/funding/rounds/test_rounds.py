@@ -204,8 +204,11 @@ def test_nobody_is_told_that_the_panel_meets_at_a_cancelled_meeting(money, cast,
     said = [text(sign_in(cast.member).get(f"/funding/{money.budget.pk}/{page}")) for page in ("", "ask/")]
     with time_machine.travel("2027-01-26T10:00Z"):
         tell_panels()
+        home = text(sign_in(cast.lender).get("/", follow=True))
     email = emails_to(cast.lender)[-1]
 
+    assert "Read 1 request for money" in home
+    assert "1 Feb" not in home
     for each in (*said, email.subject + email.text):
         assert "Monday 1 February" not in each
         assert "The panel meets on a day to be confirmed" in each
