@@ -13,10 +13,12 @@ from funding.rounds import emails
 
 @transaction.atomic
 def plan(rounds, *, by):
-    """Save new `rounds` of one budget, and tell the group's people."""
+    """Save new `rounds` of one budget, and tell the group's people. Raises ValidationError if the group is closed."""
     if not rounds:
         raise ValidationError("We can’t suggest any more dates. Go back and choose “Plan one more panel”.")
     budget = Budget.objects.locked(rounds[0].budget)
+    if budget.group.why_closed:
+        raise ValidationError(budget.group.why_closed)
     for each in rounds:
         each.panel_on = each.meets_on
         constraints.save(each)

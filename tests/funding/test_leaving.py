@@ -1,6 +1,6 @@
 """What becomes of requests, awards and panels when a person or a school leaves, or the group closes."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 import time_machine
@@ -12,8 +12,9 @@ from accounts.models import User
 from clusters.actions import close
 from clusters.permissions.table import Profile
 from funding.home import waiting_for
-from funding.models import Disagreement
+from funding.models import Disagreement, Round
 from funding.results import actions as results
+from funding.rounds.actions import plan
 from funding.tasks import tell_panels
 from tests.leaving import person_leaves, school_leaves, takes_over
 from tests.pages import confirm, pages_in, send, submit, text, words
@@ -102,6 +103,8 @@ def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, m
         assert untrue not in shown
     for name in ("plan_rounds", "new_round"):
         assert "was closed on" in words(send(client, page(name, money.budget), often="term", step="save"))
+    with pytest.raises(ValidationError, match="was closed on"):  # it closed just after the page had checked
+        plan([Round(budget=money.budget, closes_on=date(2027, 3, 1), panel_on=date(2027, 3, 8))], by=cast.organiser)
     assert money.budget.rounds.count() == 1
 
     officer = sign_in(cast.officer)  # takes back what wasn't awarded
