@@ -123,32 +123,21 @@ def _are_headings(row, headings):
 def _kinds_by_heading(columns, headings):
     kinds = [_by_heading(cells[0], headings) for cells in columns]
     has_names = NAMES & {*kinds}
-    email_heading = columns[kinds.index("email")][0] if "email" in kinds else ""
+    owner = _role_in(columns[kinds.index("email")][0]) if "email" in kinds else None
     for number, (heading, *cells) in enumerate(columns):
         if heading.lower() == "title" and "job" not in kinds:  # it may mean Mr or Mrs, or a job
             kinds[number] = _job_if_any(cells)
-        elif kinds[number] != "name" and ROLE_HEADING.fullmatch(heading):
-            is_theirs = _role_in(email_heading) in (None, _role_in(heading))
-            kinds[number] = "name" if is_theirs and not has_names and any(map(TWO_WORDS.match, cells)) else ""
-    if (owner := _column_of_owner(columns, email_heading)) is not None:
-        of_others = {number for number, cells in enumerate(columns) if _role_in(cells[0])} - {owner}
-        kinds = ["" if kind in NAMES and number in of_others else kind for number, kind in enumerate(kinds)]
-        if "last" not in kinds:
-            kinds[owner] = "name"
+        elif kinds[number] in NAMES:
+            if owner and _role_in(heading) not in (None, owner):  # "Head" beside "SBM email"
+                kinds[number] = ""
+        elif ROLE_HEADING.fullmatch(heading):
+            is_theirs = _role_in(heading) == owner and "last" not in kinds if owner else not has_names
+            kinds[number] = "name" if is_theirs and any(map(TWO_WORDS.match, cells)) else ""
     if "email" not in kinds and kinds.count("name") == 1:
         number = kinds.index("name")
         if all("@" in cell for cell in columns[number][1:] if cell):
             kinds[number] = "email"
     return kinds
-
-
-def _column_of_owner(columns, email_heading):
-    """The number of the column "SBM" for the heading "SBM email", if it has names; otherwise None."""
-    for number, (heading, *cells) in enumerate(columns):
-        is_theirs = re.match(rf"{re.escape(heading)}(['’]s)? e-?mail", email_heading, re.I)
-        if is_theirs and ROLE_HEADING.fullmatch(heading) and any(map(TWO_WORDS.match, cells)):
-            return number
-    return None
 
 
 def _role_in(heading):
