@@ -49,14 +49,13 @@ def left(member, owed_pence, *, by):
     if member.is_payer:
         line += ". It goes on paying the supplier for the others, unless an organiser changes who pays"
     must_act = bool(owed_pence) or member.is_payer
-    to = [*who_is_told(member), *_payers(member.contract)]
-    outbox.tell(line, to=to, about=member.contract, must_act=must_act, by=by)
+    outbox.tell(line, to=_told_of_leaving(member), about=member.contract, must_act=must_act, by=by)
 
 
 def stays(member, *, by):
     """The same people."""
     line = f"{member.school} is staying after all. If it was invoiced for leaving early, cancel that invoice"
-    outbox.tell(line, to=[*who_is_told(member), *_payers(member.contract)], about=member.contract, must_act=True, by=by)
+    outbox.tell(line, to=_told_of_leaving(member), about=member.contract, must_act=True, by=by)
 
 
 def ends_earlier(contract, before, *, by):
@@ -70,7 +69,7 @@ def ends_earlier(contract, before, *, by):
 def owes_less(member, *, by):
     """Those who were told what the school of `member` owed for leaving."""
     line = f"The contract ends earlier, so {OWES_LESS.format(member.school)}"
-    outbox.tell(line, to=[*who_is_told(member), *_payers(member.contract)], about=member.contract, must_act=True, by=by)
+    outbox.tell(line, to=_told_of_leaving(member), about=member.contract, must_act=True, by=by)
 
 
 def terms_changed(contract, before, news, *, by):
@@ -112,6 +111,10 @@ def _everyone_in(contract):
     joined = contract.members.not_ended().for_listing()
     schools = [member.school for member in joined if member.starts_on < contract.ends_on]
     return [*people_with(MONEY_MANAGERS, on=contract), *members.budget_holders(schools), *_payers(contract)]
+
+
+def _told_of_leaving(member):
+    return [*who_is_told(member), *_payers(member.contract)]
 
 
 def _payers(contract):
