@@ -87,7 +87,7 @@ def school_followed(membership, *, successors, by):
 def only_invited(school, successors):
     """A sentence about each of `successors` that isn't simply put into the groups of `school`."""
     others = [each for each in successors if each.authority_id != school.authority_id]
-    return [f"{each} belongs to another council, so it joins by invitation" for each in others]
+    return [f"{each} belongs to another council, so it may first have to accept an invitation" for each in others]
 
 
 def school_left(membership, *, successors=(), by):

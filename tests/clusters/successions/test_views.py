@@ -102,7 +102,7 @@ def test_a_school_of_another_council_is_said_to_be_only_invited(old, cast, sign_
 
     assert "move to the new school" not in page
     for said in (page, news_to(cast.organiser)[0]):
-        assert f"{cast.far_away} belongs to another council, so it joins by invitation" in said
+        assert f"{cast.far_away} belongs to another council, so it may first have to accept an invitation" in said
 
 
 def test_the_page_says_that_a_role_which_ends_before_the_move_is_left_out(cast, sign_in):
