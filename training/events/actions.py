@@ -73,7 +73,8 @@ def invite(event, groups, *, by):
 @transaction.atomic
 def change(event, items, *, seen, by):
     """Save what `event`, its course and its session carry, with the `items` of its programme. Whoever has a ticket is
-    told of another time, place or price, and if what they chose has moved or gone. Return whether anyone was.
+    told of another time, place or price, of anything new to choose, and if what they chose has moved or gone. Return
+    whether anyone was.
 
     Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError once it has begun or for
     fewer places than people have.
@@ -105,14 +106,16 @@ def change(event, items, *, seen, by):
         session.save()
     event.save()
     programme = {item.pk: (item.at, item.detail) for item in event.items.all()}
+    offered = _options(event)
     lost = _set_programme(event, items)
+    new_options = [item for item in _options(event) if item not in offered]
     moved = [item for item in items if programme.get(item.pk) != (item.at, item.detail)]
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
     for_all = ticket_emails.without_link(changed)
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
     if (stored.is_public, stored.jobs) != (event.is_public, event.jobs):
         tickets.turn_away(event)
-    told = ticket_emails.changed(event, changed, lost, chose_moved)
+    told = ticket_emails.changed(event, changed, lost, chose_moved, new_options)
     tickets.fill(event)
     return bool(told)
 
@@ -142,6 +145,11 @@ def _fit(course, session):
     course.decide_on = course.free_until = day
     course.net_pence = course.net_pence or 0
     session.capacity = course.maximum
+
+
+def _options(event):
+    """The parts of the day that people choose between."""
+    return [item for _, items in event.programme() if len(items) > 1 for item in items]
 
 
 def _set_programme(event, items):

@@ -184,7 +184,7 @@ def plan_event(request, group):
 def change_event(request, event):
     """Change what is said of an event."""
     told = (
-        "We’ll tell everyone with a ticket if the time, the place or the price changes."
+        "We’ll tell everyone with a ticket if the time, the place or the price changes, or you add a choice."
         if event.taken
         else "Nobody is told."
     )

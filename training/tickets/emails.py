@@ -20,14 +20,15 @@ def place_passed_on(ticket):
     _send("passed_on", ticket.event, [ticket])
 
 
-def changed(event, changes, lost, chose_moved):
+def changed(event, changes, lost, chose_moved, new_options):
     """Another time, place or price; parts of the day that are `lost`, by ticket; the ids of the tickets that chose a
-    part that has moved. Return the tickets that any of it concerns."""
+    part that has moved; the parts that couldn't be chosen before. Return the tickets that any of it concerns."""
     tickets, told = event.tickets.confirmed().for_page(), []
     placed, waiting = [each for each in tickets if each.place_id], [each for each in tickets if not each.place_id]
+    programme = {"lost": lost, "chose_moved": chose_moved, "new_options": new_options}
     for those, said in [(placed, changes), (waiting, without_link(changes))]:
-        those = [ticket for ticket in those if said or ticket in lost or ticket.pk in chose_moved]
-        _send("changed", event, those, changes=said.values(), lost=lost, chose_moved=chose_moved, in_calendar=True)
+        those = [ticket for ticket in those if said or new_options or ticket in lost or ticket.pk in chose_moved]
+        _send("changed", event, those, changes=said.values(), in_calendar=True, **programme)
         told += those
     return told
 

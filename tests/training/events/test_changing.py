@@ -4,7 +4,7 @@ from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
 from tests.pages import press, submit, words
-from tests.training.events.typed import publish
+from tests.training.events.typed import PROGRAMME, publish
 from training.costs import actions as costs
 from training.models import Event, Ticket
 from training.tickets import actions as tickets
@@ -69,3 +69,17 @@ def test_a_place_is_for_the_school_where_one_works(cast, sign_in):
     opened = client.get(event.get_absolute_url())
     press(client, opened, at_1100=event.items.get(title="Twenty words a week").pk)
     assert dict(costs.places_by_school(event.course, costs.BOOKED)) == {cast.moss_bank: 1}
+
+
+def test_people_with_a_ticket_are_told_of_a_new_workshop(cast, sign_in, emails_to):
+    event, client = publish(cast.cluster, by=cast.organiser), sign_in(cast.organiser)
+    tickets.book(event, [event.items.get(title="Twenty words a week")], by=cast.member)
+
+    programme = f"{PROGRAMME}\n12pm Lunch"
+    assert "We’re telling" not in words(submit(client, "training:change_event", event.pk, programme=programme))
+    submit(client, "training:change_event", event.pk, programme=f"{programme}\n11am Rhymes\n1pm Art\n1pm Music")
+
+    told = emails_to(cast.member)[-1].text
+    assert "You can now choose “Rhymes” at 11am." in told
+    assert "You can now choose “Art” at 1pm." in told
+    assert told.count("You can now choose") == 3
