@@ -27,7 +27,7 @@ def pay(request, recharge):
         title="Record a payment",
         adds="a payment",
         lead=f"{recharge.payer} pays {recharge.payee} for {recharge.invoice}.",
-        happens=["The other side is asked to confirm it. Until then it doesn’t count as paid"],
+        happens=["Someone else must confirm it. Until then it doesn’t count as paid"],
         refusal=actions.why_not_payable(recharge),
         button="Record the payment",
         done=marked_as_paid,

@@ -9,6 +9,7 @@ from clusters.permissions.table import Job
 from ledger import actions
 from ledger.payments.actions import record, why_not_confirmed_by
 from tests import factories
+from tests.closing import LATER, converts
 from tests.ledger.pages import page
 from tests.pages import day_in, press, queries, text, words
 from tests.present import NOW
@@ -178,3 +179,16 @@ def test_an_invoice_leads_a_school_to_what_it_has_still_to_pay(seven, sign_in):
     assert "See how to pay" not in words(sign_in(seven.heads[0]).get(page("detail", invoice)))
     record(recharge, pence=78_58, reference="JNL 2", by=seven.heads[1])
     assert "See how to pay" not in words(payer.get(page("detail", invoice)))
+
+
+def test_a_closed_school_is_not_said_to_confirm_a_payment(seven, sign_in, steward, time_machine):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    converts(seven.schools[0], by=seven.organiser)
+    time_machine.move_to(LATER)
+    client = sign_in(seven.heads[1])
+
+    opened = client.get(page("pay", recharge))
+    press(client, opened, reference="JNL 12")
+
+    assert "JNL 12" in words(sign_in(steward).get(reverse("ledger:to_confirm")))
+    assert "Someone else must confirm it" in words(opened)
