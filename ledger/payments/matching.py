@@ -73,7 +73,8 @@ def match(lines, recharges, *, own=(), payments=(), neighbours=()):
             others[abs(payment.amount_pence)].append(payment)
             together[(*_parties(payment.recharge), payment.paid_on, payment.reference)].append(payment)
     for parts in together.values():  # one transfer for several recharges
-        others[abs(sum(part.amount_pence for part in parts))] += parts[:1]
+        total = sum(part.amount_pence for part in parts)
+        others[abs(total)] += [part for part in parts if (part.amount_pence < 0) == (total < 0)][:1]
     went = {}
     for line in lines:
         went[line.pence] = max(line.day, went.get(line.pence, line.day))
@@ -104,7 +105,10 @@ def _why_again(line, recharge, payments, *, is_named, own):
     """Why `line` may be one of the `payments` of its amount over again; empty otherwise. Unless it `is_named` by the
     reference of `recharge`, that may have been for another one between the same two, or of another `own` school: a
     file doesn't say whose account it is."""
+    is_way_known = (recharge.payer in own) != (recharge.payee in own)
     for payment in payments:
+        if is_way_known and (payment.amount_pence < 0) != recharge.is_credit:
+            continue  # a refund isn't the payment that it gives back
         is_between_same = _parties(payment.recharge, own) == _parties(recharge, own)
         is_alike = payment.recharge == recharge or (not is_named and is_between_same)
         if is_alike and abs(payment.paid_on - line.day) <= NEAR:

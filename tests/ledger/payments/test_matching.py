@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School
+from ledger.actions import cancel
 from ledger.models import Payment, Recharge
 from ledger.payments.actions import confirm, record, undo
 from ledger.payments.bank_file import BankLine
@@ -298,3 +299,16 @@ def test_lines_without_a_date_are_named_but_totals_are_not(seven, recharges, sig
 
     assert len(boxes) == 1
     assert "We left out 2 lines with an amount but no date, starting at line 3." in words(shown)
+
+
+def test_a_refund_is_not_taken_for_the_payment_that_it_gives_back(seven, sign_in):
+    invoice = seven.issued()
+    seven.pay(of(invoice, seven.schools[1]))
+    cancel(invoice, reason="Twice", by=seven.organiser)
+
+    def shown(amount):
+        file = SimpleUploadedFile("bank.csv", f"Date,Details,Amount\n23/11/2026,SCHOOL 102,{amount}".encode())
+        return words(sign_in(seven.heads[0]).post(reverse("ledger:match"), {"file": file}))
+
+    assert "School 101 pays School 102 Mark as paid" in shown("-178.58")
+    assert "Money came in, but you owe this" in shown("178.58")
