@@ -196,6 +196,8 @@ class _Open:
             return "Money went out, but this is owed to the fund"
         if pays and not gets and line.pence > 0:
             return "Money came in, but you owe this"
+        if not is_member(recharge.payer) and not gets and line.pence > 0:
+            return "Money came in, but the fund owes this"
         return "It was paid before this was issued" if line.day < recharge.invoice.posting_on else ""
 
     def why_another(self, line):

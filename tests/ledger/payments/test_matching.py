@@ -312,3 +312,14 @@ def test_a_refund_is_not_taken_for_the_payment_that_it_gives_back(seven, sign_in
 
     assert "School 101 pays School 102 Mark as paid" in shown("-178.58")
     assert "Money came in, but you owe this" in shown("178.58")
+
+
+def test_money_that_came_in_is_not_taken_for_a_refund_by_the_fund(seven, sign_in, steward):
+    fee = seven.issued(into_fund=seven.fund(), net_pence=700_00, vat_pence=0)
+    seven.pay(of(fee, seven.schools[1]), confirmed_by=steward)
+    refund = of(cancel(fee, reason="Twice", by=seven.organiser), seven.schools[1])
+    file = SimpleUploadedFile("bank.csv", f"Date,Details,Amount\n23/11/2026,{refund.reference},100".encode())
+
+    shown = words(sign_in(steward).post(reverse("ledger:match"), {"file": file}))
+
+    assert "Money came in, but the fund owes this" in shown
