@@ -49,6 +49,7 @@ def test_what_was_cancelled_has_nothing_to_pay(seven, sign_in):
 
     assert "was cancelled, so there is nothing to pay." in text
     assert "Record the payment" not in text
+    assert "To be paid by" not in words(sign_in(seven.organiser).get(invoice.recharges.first().get_absolute_url()))
 
 
 def test_a_school_that_has_left_the_group_still_sees_and_pays_what_it_shares(seven, sign_in):
