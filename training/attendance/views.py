@@ -46,7 +46,9 @@ def attendance(request, session):
         done=lambda awarded: f"Attendance is recorded. New qualifications: {len(awarded)}.",
         back=course,
         session=session,
-        unmarked=[place for place in booked if not place.attendance],
+        unmarked=[
+            place for place in booked if place.is_named and not place.attendance and not place.is_of(request.user)
+        ],
         has_names=any(place.is_named for place in booked),
     )
 

@@ -119,6 +119,7 @@ def test_everyone_attended_at_one_press_but_oneself_and_whoever_is_not_named(
     after = send(client, reverse("training:everyone", args=[session.pk]))
 
     assert "1 person attended. If someone didn’t, correct it here. You can’t record yourself." in text(after)
+    assert "Everyone attended" not in text(after)
     assert [fresh(place).attendance for place in (*held, own)] == [ATTENDED, "", ""]
     assert Qualification.objects.get().user == cast.site_manager
 
