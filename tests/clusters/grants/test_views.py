@@ -105,6 +105,17 @@ def test_the_pages_say_that_nobody_reads_while_either_group_is_closed(cast, sign
         assert f"They can’t read it while {group} is closed." in text(browser.get(url))
 
 
+def test_closing_a_group_shuts_out_its_auditors_and_says_so_first(cast, sign_in, page):
+    cast.cluster.grants.create(what="accounts", to_person=cast.outsider, granted_by=cast.organiser)
+    assert "Invite again" in text(sign_in(cast.organiser).get(page))
+    closing = sign_in(cast.officer).get(reverse("close_group", args=[cast.cluster.slug]))
+    assert "given access can’t read its papers or accounts" in text(closing)
+
+    close(cast.cluster, reason="It merges", by=cast.officer)
+
+    assert "Invite again" not in text(sign_in(cast.organiser).get(page))
+
+
 def test_stopping_it_takes_effect_at_once_and_tells_them(cast, sign_in, give, news_to):
     browser, page = sign_in(cast.organiser), reverse("clusters:end_grant", kwargs={"pk": give().pk})
 
