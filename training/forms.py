@@ -17,7 +17,6 @@ from common.facts import simple_fields
 from common.forms import (
     DateField,
     FormLayout,
-    HoursMixin,
     IfAsked,
     LinesField,
     LinkField,
@@ -25,8 +24,8 @@ from common.forms import (
     ReasonField,
     TimeField,
     VatField,
-    read_hours,
 )
+from common.hours import HoursMixin, read_hours
 from common.school_days import year_of
 from common.validators import refuse_unlikely
 from meetings.decisions.forms import DecisionField, ask_which_decision

@@ -9,7 +9,8 @@ from clusters.models import School
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
-from common.forms import DateField, HoursMixin, LinesField, LinkField, TimeField
+from common.forms import DateField, LinesField, LinkField, TimeField
+from common.hours import HoursMixin
 from common.school_days import ONE_DAY, weekdays
 from meetings.models import AgendaItem, Meeting
 

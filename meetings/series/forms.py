@@ -8,7 +8,8 @@ from django import forms
 from django.utils import timezone
 
 from common.facts import simple_fields
-from common.forms import DateField, FormLayout, HoursMixin, LinesField, LinkField, TimeField
+from common.forms import DateField, FormLayout, LinesField, LinkField, TimeField
+from common.hours import HoursMixin
 from meetings.models import AgendaItem, Meeting
 from meetings.series.pattern import HALF_TERM, MONTH, WHICH, Pattern
 

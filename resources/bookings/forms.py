@@ -8,7 +8,8 @@ from django.core.exceptions import NON_FIELD_ERRORS
 
 from common import dates
 from common.editing import SharedForm
-from common.forms import DateField, ReasonField, TimeField, in_the_evening
+from common.forms import DateField, ReasonField, TimeField
+from common.hours import in_the_evening
 from common.validators import refuse_unlikely
 from common.wording import lower_first
 from meetings.decisions.forms import DecisionField, ask_which_decision

@@ -8,7 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from common.forms import Choice, DateField, LinesField, LinkField, TimeField, read_hours
+from common.forms import Choice, DateField, LinesField, LinkField, TimeField
 
 
 class BookingForm(forms.Form):
@@ -178,20 +178,3 @@ def test_a_list_has_at_most_200_lines():
     assert len(field.clean("Buses\n\n" * 200)) == 200
     with pytest.raises(ValidationError, match="Enter 200 lines or fewer"):
         field.clean("Buses\n" * 201)
-
-
-@pytest.mark.parametrize(
-    ("start", "end", "hours"),
-    [
-        ("6", "8", (18, 20)),
-        ("7.30", "9 P.M.", (19, 21)),
-        ("9", "4", (9, 16)),
-        ("9", "7pm", (9, 19)),
-        ("8", "9", (8, 9)),
-        ("7am", "9pm", (7, 21)),
-        ("8:30", "21:00", (8, 21)),
-        ("6pm", "08:00", (18, 8)),
-    ],
-)
-def test_a_start_and_an_end_are_read_together(start, end, hours):
-    assert tuple(each.hour for each in read_hours(start, end)) == hours

@@ -11,7 +11,8 @@ from django.utils import timezone
 from clusters.permissions.table import job_name
 from common import dates
 from common.editing import SharedForm
-from common.forms import DateField, FormLayout, HoursMixin, IfAsked, LinesField, LinkField, TimeField, in_the_evening
+from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, TimeField
+from common.hours import HoursMixin, in_the_evening
 from common.validators import refuse_unlikely
 from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
