@@ -11,7 +11,7 @@ from common.validators import refuse_invisible, refuse_links
 from outbox.models import label_of
 
 ERASED = "@erased.invalid"
-"""How the addresses of people end who were erased."""
+"""The end of an erased person's address."""
 
 
 class UserQuerySet(models.QuerySet):

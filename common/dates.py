@@ -2,7 +2,7 @@
 
 import re
 from contextlib import suppress
-from datetime import UTC, date, datetime, time
+from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from django.utils import timezone
@@ -44,6 +44,11 @@ def day_typed(text):
 def midnight(day):
     """The moment at which `day` begins."""
     return datetime.combine(day, time(), LONDON)
+
+
+def first_of_next_month(day):
+    """1 February for any day in January."""
+    return (day.replace(day=1) + timedelta(days=32)).replace(day=1)
 
 
 def day(value):

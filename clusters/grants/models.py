@@ -89,7 +89,7 @@ class Grant(Dated, models.Model):
 
     @property
     def address(self):
-        """Where the person gets email; empty for a group, once they are erased, and if `reader` says it."""
+        """The person's email address. Empty for a group or an erased person, and if `reader` already shows it."""
         address = self.to_person.email if self.to_person_id and self.name else ""
         return "" if address.endswith(ERASED) else address
 

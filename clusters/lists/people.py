@@ -225,4 +225,4 @@ JOBS |= {"clerk to governors": Job.GOVERNORS_CLERK}
 ACTING = re.compile(r"^(acting|executive|interim) ")
 ROLE = re.compile(rf"\b({'|'.join(JOBS)})s?\b")
 ROLE_HEADING = re.compile(rf"(name of )?(school |academy )?({'|'.join(JOBS)}|contact)(['’]?s)?( name)?", re.I)
-"""It stands above the people's names, unless another column has those."""
+"""A heading such as "Business manager", whose column may hold names."""

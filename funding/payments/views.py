@@ -31,7 +31,7 @@ def pay(request, budget):
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
         lead=f"{budget.held_by} holds the money.",
-        warnings=_before_paying(request.user, budget, due),
+        warnings=[*_schools_gone(budget, due), *_paid_before(request.user, budget, due)],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",
@@ -46,22 +46,26 @@ def pay(request, budget):
     )
 
 
-def _before_paying(user, budget, due):
-    """Warnings about schools with instalments `due` that have gone, or still have the money of a cancelled payment."""
-    inside, schools = members.member_schools(budget.group), actions.schools_of(due)
-    gone = [
+def _schools_gone(budget, due):
+    """A warning for each school that is to be paid but has closed or left the group."""
+    inside = members.member_schools(budget.group)
+    return [
         f"{school} has {'closed' if school.is_closed else f'left {budget.group}'}. "
         "To pay another school instead, the chair or an organiser must first move its award."
-        for school in schools
+        for school in actions.schools_of(due)
         if school.is_closed or school not in inside
     ]
+
+
+def _paid_before(user, budget, due):
+    """Warnings about schools that may still have the money of a cancelled payment."""
     if not user.has_perm(Permission.RECHARGE_VIEW, budget.group):  # officers pay, but can't read the accounts
-        return gone + [
+        return [
             f"An earlier payment to {school} was cancelled. Check with the group that the school hasn’t kept the money."
             for school in actions.schools_of(each for each in due if each.invoice_id)
         ]
-    refunds = Recharge.objects.about(label_of(budget)).payable_by(schools).for_listing()
-    return gone + [
+    refunds = Recharge.objects.about(label_of(budget)).payable_by(actions.schools_of(due)).for_listing()
+    return [
         f"{each.payer} was paid before, and its refund of {pounds(each.left_pence)} hasn’t been confirmed yet."
         for each in refunds
     ]

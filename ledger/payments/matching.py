@@ -105,9 +105,9 @@ def _why_again(line, recharge, payments, *, is_named, own):
     """Why `line` may be one of the `payments` of its amount over again; empty otherwise. Unless it `is_named` by the
     reference of `recharge`, that may have been for another one between the same two, or of another `own` school: a
     file doesn't say whose account it is."""
-    is_way_known = (recharge.payer in own) != (recharge.payee in own)
+    is_direction_known = (recharge.payer in own) != (recharge.payee in own)
     for payment in payments:
-        if is_way_known and (payment.amount_pence < 0) != recharge.is_credit:
+        if is_direction_known and (payment.amount_pence < 0) != recharge.is_credit:
             continue  # a refund isn't the payment that it gives back
         is_between_same = _parties(payment.recharge, own) == _parties(recharge, own)
         is_alike = payment.recharge == recharge or (not is_named and is_between_same)

@@ -90,11 +90,8 @@ class BookingForm(SlotForm):
         if ticked:
             whole = times.Slot(ticked[0].starts_at, ticked[-1].ends_at)
             starts, ends = map(dates.in_london, (whole.starts_at, whole.ends_at))
-            for name in ("start", "end"):
-                if cleaned.get(name) and starts.hour >= 12:
-                    later = in_the_evening(cleaned[name], self[name].data)
-                    if name == "end" or later < ends.time():
-                        cleaned[name] = later
+            if starts.hour >= 12:
+                self._add_missing_pm(until=ends.time())
             cleaned |= {"date": starts.date(), "start": cleaned.get("start") or starts.time()}
             cleaned["end"] = cleaned.get("end") or ends.time()
             self.has_gap = any(one.ends_at != other.starts_at for one, other in pairwise(ticked))
@@ -112,6 +109,14 @@ class BookingForm(SlotForm):
         elif first and last and last >= first + (weekly.MOST + 1) * weekly.WEEK:
             self.add_error("until", "The last day must be within a year of the first")
         return cleaned
+
+    def _add_missing_pm(self, *, until):
+        """Read "7" as 7pm. The start must stay before `until`, when the ticked times end."""
+        cleaned = self.cleaned_data
+        if cleaned.get("start") and (later := in_the_evening(cleaned["start"], self["start"].data)) < until:
+            cleaned["start"] = later
+        if cleaned.get("end"):
+            cleaned["end"] = in_the_evening(cleaned["end"], self["end"].data)
 
 
 class MoveForm(SharedForm, SlotForm):

@@ -204,7 +204,7 @@ def month_to_charge(shared):
     """{SharingSchool: {weekly time: Total}} of what took place since the last recharges until the end of that month,
     and the day after it."""
     first = shared.charged_until
-    after = (first.replace(day=1) + timedelta(days=32)).replace(day=1)
+    after = dates.first_of_next_month(first)
     found = {}
     for visit in visits(shared, first, after - timedelta(days=1)):
         for each in visit.schools:

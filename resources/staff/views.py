@@ -64,7 +64,7 @@ def share_person(request, group):
 def shared_person(request, shared):
     """The whole timetable, what comes next for the reader's school, and what that school pays."""
     today = timezone.localdate()
-    month = max((today.replace(day=1) + timedelta(days=32)).replace(day=1), shared.starts_on.replace(day=1))
+    month = max(dates.first_of_next_month(today), shared.starts_on.replace(day=1))
     led, is_theirs = _led_by(request.user), request.user == shared.person
     runs = request.user.has_perm(Permission.STAFF_RUN, shared)
     own = [each for each in shared.schools.all() if runs or each.school_id in led]

@@ -12,7 +12,7 @@ def stated(row, school, *, by):
 
 
 def stop_asking(row):
-    """No summary asks to confirm what `row` says, which is about to be confirmed or corrected."""
+    """Take the request to confirm `row` out of unsent summaries. Call it before the figure changes."""
     if row.stated_for_id:
         outbox.take_back(_question(row), about=row)
 

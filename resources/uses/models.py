@@ -1,7 +1,5 @@
 """How much of a booking or of cover was used, as both schools agree. Once a month it becomes a recharge."""
 
-from datetime import timedelta
-
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
@@ -119,7 +117,7 @@ class Used(Priced):
         """The first day of the month after it was agreed. None if it costs nothing or is already charged."""
         if self.recharge_id or not self.agreed_at or not any(self.cost_of(self.used_quantity)):
             return None
-        return (timezone.localdate(self.agreed_at).replace(day=1) + timedelta(days=32)).replace(day=1)
+        return dates.first_of_next_month(timezone.localdate(self.agreed_at))
 
     def sides_of(self, user):
         """Those of the two schools of which `user` is head teacher or business manager."""
