@@ -52,6 +52,7 @@ urlpatterns = [
     path("groups/<slug:slug>/organisations/add/", partners.add_partner, name="add_partner"),
     path("groups/<slug:slug>/invited/", views.invited_schools, name="invited_schools"),
     path("groups/<slug:slug>/contact/", contact.contact, name="contact"),
+    path("groups/<slug:slug>/write/", contact.write_to_all, name="write_to_all"),
     path("groups/<slug:slug>/grants/", grants.grants, name="grants"),
     path("groups/<slug:slug>/people/new/", people.invite_to_group, name="invite_to_group"),
     path("groups/<slug:slug>/networks/new/", networks.start, name="start_network"),

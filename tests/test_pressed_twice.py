@@ -19,6 +19,7 @@ WRITER = {"name": "Ada Lowe", "email": "ada@schools.example"}
     [
         ("resources:record_contract", "cluster", CONTRACT, Contract),
         ("clusters:contact", "cluster", WRITER | {"message": "When do you meet?"}, Email),
+        ("clusters:write_to_all", "cluster", {"subject": "Snow", "message": "Who is open?"}, Email),
         (
             "clusters:request_group",
             "foreign_cluster",

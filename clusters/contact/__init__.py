@@ -1,1 +1,1 @@
-"""Messages to those who organise a group."""
+"""Messages to those who organise a group, or to everyone in it."""

@@ -1,9 +1,10 @@
-"""Write to those who organise a group, from outside and without learning their addresses."""
+"""Write to those who organise a group, or to everyone in it, without learning their addresses."""
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
 from clusters import history, members
+from clusters.models import Group
 from common.wording import count
 from outbox import actions as outbox
 
@@ -27,3 +28,12 @@ def send_message(group, *, name, email, message):
     outbox.send(template, to=readers, about=group, reply_to=email, group=group, is_officer=are_officers, **said)
     text = f"passed a message from the contact form on to {count(len(readers), 'person', 'people')}"
     history.record(text, by=None, group=group, about=group)
+
+
+@transaction.atomic
+def write_to_all(group, *, subject, message, by):
+    """Email `message` to the people of `group`; their replies go to `by`. Raises ValidationError if it is closed."""
+    group = Group.objects.lock_open(group)
+    said = {"group": group, "subject": subject, "message": message}
+    outbox.send("clusters/contact/emails/write_to_all", to=members.who_is_told(group), about=group, by=by, **said)
+    history.record("wrote to everyone in the group", by=by, group=group, about=group)

@@ -1,4 +1,4 @@
-"""Writing to the organisers of a group, for anyone."""
+"""Writing to the organisers of a group, which anyone can, and to everyone in it."""
 
 from django.shortcuts import get_object_or_404
 from django.views.decorators.cache import never_cache
@@ -6,10 +6,14 @@ from django.views.decorators.cache import never_cache
 from accounts import attempts
 from clusters import members
 from clusters.contact import actions
-from clusters.contact.forms import ContactForm
+from clusters.contact.forms import ContactForm, WriteToAllForm
 from clusters.models import Group
+from clusters.permissions.guard import requires
+from clusters.permissions.table import Permission
+from clusters.schools.models import in_number
 from common.guards import public
 from common.pages import form_page
+from common.templatetags.kit import MOST_MARKS
 from common.wording import listed
 
 
@@ -46,3 +50,39 @@ def contact(request, slug):
         done="Your message is on its way. If you hear nothing within two weeks, look in your junk mail.",
         back=group,
     )
+
+
+@requires(Permission.GROUP_WRITE_TO_ALL, on=Group)
+def write_to_all(request, group):
+    """Email everyone in the group."""
+    told = list(members.who_is_told(group))
+    is_alone = all(person == request.user for person in told)
+
+    def send(form):
+        attempts.refuse_too_many(request, "write_to_all", f"{group.pk}:{request.user.pk}")
+        actions.write_to_all(group, **form.cleaned_data, by=request.user)
+
+    return form_page(
+        request,
+        WriteToAllForm(request.POST or None),
+        send,
+        title=f"Write to everyone in {group}",
+        warnings=_who_is_missed(group, told),
+        happens=["It’s sent straight away, and you can’t take it back", f"Replies go to {request.user.email}"],
+        told=told,
+        button="Send the message",
+        refusal=group.why_closed or ("Nobody else in this group has signed up yet." if is_alone else ""),
+        done="Your message is on its way.",
+        back=group,
+        back_label="Back without sending",
+    )
+
+
+def _who_is_missed(group, told):
+    """A warning about the schools that have nobody among those `told`, in a list; empty if there are none."""
+    seated = members.seated_posts(group)
+    missed = [school for school, posts in seated.items() if not any(post.user in told for post in posts)]
+    if not missed:
+        return []
+    which = in_number(missed) if len(missed) > MOST_MARKS else listed([school.short_name for school in missed])
+    return [f"This won’t reach {which}, where nobody in this group has signed up yet. Please contact them."]

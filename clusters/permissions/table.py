@@ -120,6 +120,7 @@ class Permission(TextChoices):
     GROUP_VIEW = "clusters.view_group", "See that the group exists"
     GROUP_SEE_PEOPLE = "clusters.see_people", "See who is in a group"
     GROUP_SEE_HISTORY = "clusters.see_group_history", "Read the group's history"
+    GROUP_WRITE_TO_ALL = "clusters.write_to_all", "Email everyone in a group"
     GROUP_EDIT = "clusters.edit_group", "Change a group's description"
     GROUP_SET_SCHOOLS = "clusters.set_schools", "Add schools to a group and remove them"
     GROUP_INVITE_SCHOOLS = "clusters.invite_schools", "Invite schools and organisations to a group"
@@ -258,6 +259,7 @@ WHO_MAY = {
     | GROUP_ROLES,
     Permission.GROUP_SEE_PEOPLE: {Role.MEMBER, Role.DELEGATE, Role.MANAGER, Role.OFFICER, Role.ADVISER} | GROUP_ROLES,
     Permission.GROUP_SEE_HISTORY: {Role.MEMBER, Role.OFFICER} | GROUP_ROLES,
+    Permission.GROUP_WRITE_TO_ALL: {Role.PEER} | MEETING_ORGANISERS,
     Permission.GROUP_EDIT: {Role.CHAIR, Role.ORGANISER, Role.OFFICER},
     Permission.GROUP_SET_SCHOOLS: {Role.OFFICER},
     Permission.GROUP_INVITE_SCHOOLS: {Role.CHAIR, Role.ORGANISER, Role.OFFICER},

@@ -37,6 +37,7 @@ clusters:rename_school            in   no  no   no  no  no  yes  no   no  no    
 clusters:people                   in   no  yes  yes yes yes yes  yes  yes yes   yes  yes  yes   no   no    yes yes
 clusters:school_history           in   no  yes  yes yes yes yes  no   no  no    no   no   no    no   no    no  yes
 clusters:school_invitation        in   -   -    -   -   -   yes  -    -   -     -    -    -     -    -     -   yes
+clusters:write_to_all             in   -   -    -   no  no  yes  no   yes yes   yes  no   yes   no   no    no  yes
 clusters:start_network            in   -   -    -   no  no  no   no   yes yes   no   no   no    no   no    no  yes
 clusters:succession               in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
 clusters:successions              in   -   -    -   -   -   -    -    -   -     -    -    -     -    -     -   yes
