@@ -27,6 +27,8 @@ BUTTON = (
     "display:inline-block;margin:0 10px 10px 0;padding:10px 16px;border:2px solid {};border-radius:6px;background:{};"
     "color:{};font-weight:bold;text-align:center;text-decoration:none"
 )
+ONE_OF_THREE = ";min-width:148px;padding:10px 6px"
+"""Three answers are equally wide, and fill the line."""
 STYLES = {
     "h1": "margin:0 0 6px;font-size:26px;line-height:31px",
     "h2": "clear:both;margin:26px 0 10px;font-size:20px;line-height:26px",
@@ -96,6 +98,8 @@ def html_of(body):
         for number, link in enumerate(links):
             is_other = number or (has_button and len(links) == 1)
             _set_style(link, ("other button" if is_other else "first button") if is_row else "a")
+            if is_row and len(links) == 3:
+                link.attrs["style"] += ONE_OF_THREE
         has_button |= is_row
     html = MARKDOWN.renderer.render(tokens, MARKDOWN.options, {})
     return SafeString(html.replace("</a><a ", "</a> <a "))  # Outlook leaves out the margins of buttons
