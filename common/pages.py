@@ -232,7 +232,7 @@ def _once(request, answer):
 
 
 def _key_of(request):
-    files = [(name, file.name, file.size) for name, file in request.FILES.items()]
+    files = [(name, file.name, file.size) for name, chosen in request.FILES.lists() for file in chosen]
     sent = f"{request.user.pk} {request.path} {request.POST.urlencode()} {files}"
     return hashlib.sha256(sent.encode()).hexdigest()
 
@@ -249,7 +249,16 @@ def _ask_again_for_files(form):
     """Say beside each file that was fine that it has to be chosen once more: no page can carry it."""
     for field in form:
         if field.html_name in form.files and not field.errors:
-            form.add_error(field.name, "Choose the file again: browsers don’t keep it")
+            files, them = ("files", "them") if len(form.files.getlist(field.html_name)) > 1 else ("file", "it")
+            form.add_error(field.name, f"Choose the {files} again: browsers don’t keep {them}")
+
+
+def lost_files(request, field):
+    """For "kit/form_lost_files.html": the names of the good files that `field` had before the page was drawn again."""
+    if field.errors:
+        return []
+    chosen = request.FILES.getlist(field.name) or request.POST.getlist(field.name)  # without multipart, only names
+    return [str(file) for file in chosen if file] or request.POST.getlist(f"had_{field.name}")
 
 
 def typed(form):

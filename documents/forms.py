@@ -1,6 +1,7 @@
 """Forms about documents, and the field for uploads that forms of other apps use too."""
 
 from django import forms
+from django.core.exceptions import ValidationError
 
 from common.editing import SharedForm
 from common.forms import Choice
@@ -29,6 +30,31 @@ class UploadField(forms.FileField):
     def clean(self, data, initial=None):
         file = super().clean(data, initial)
         return file and uploads.check(file)
+
+
+class SeveralFilesInput(forms.FileInput):
+    allow_multiple_selected = True
+
+
+class UploadsField(UploadField):
+    """Several such files. Its value is a list."""
+
+    MOST = 5
+    """So many of the largest files get past nginx together."""
+
+    widget = SeveralFilesInput
+
+    def clean(self, data, initial=None):
+        if len(data or []) > self.MOST:
+            raise ValidationError(f"Choose up to {self.MOST} files. You can add more later")
+        self.validate(data)
+        return [self._checked(file) for file in data or []]
+
+    def _checked(self, file):
+        try:
+            return super().clean(file)
+        except ValidationError as refusal:
+            raise ValidationError(f"{file.name}: {refusal.messages[0]}") from refusal
 
 
 class PictureField(UploadField):

@@ -13,7 +13,7 @@ from clusters.permissions.table import Permission
 from common import dates, exports
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import checksum, form_page
+from common.pages import checksum, form_page, lost_files
 from common.pagination import newest_first
 from common.wording import listed
 from documents.views import download
@@ -217,8 +217,7 @@ def _invoice_page(request, form, act, **page):
     preview = Preview(form, by=request.user)
     if request.POST.get("step") != "save":
         form.errors.clear()
-    chosen = request.FILES["file"].name if "file" in request.FILES else request.POST.get("had_file")
-    page |= {"preview": preview, "had_file": None if form.has_error("file") else chosen, "template": "ledger/form.html"}
+    page |= {"preview": preview, "lost_files": lost_files(request, form["file"]), "template": "ledger/form.html"}
     return form_page(request, form, act, check=lambda form: {"preview": preview}, **page)
 
 

@@ -12,6 +12,8 @@ from common.facts import simple_fields
 from common.forms import DateField, LinesField, LinkField, TimeField
 from common.hours import HoursMixin
 from common.school_days import ONE_DAY, weekdays
+from documents.forms import SeveralFilesInput, UploadsField
+from meetings.agenda.actions import PAPERS
 from meetings.models import AgendaItem, Meeting
 
 USUAL_TIMES = [(time(13, 30), time(15, 30)), (time(9), time(11)), (time(16), time(17))]
@@ -113,6 +115,12 @@ class MeetingForm(HoursMixin, forms.ModelForm):
         widget=forms.Textarea({"rows": 4}),
         help_text="One item on each line, with its minutes if you like: Training 10 min",
     )
+    papers = UploadsField(
+        label="Papers",
+        required=False,
+        widget=SeveralFilesInput({"hx-preserve": True}),
+        help_text=f"Up to {UploadsField.MOST} files of 20 MB each. They go on the agenda under “{PAPERS}”",
+    )
 
     field_order = ["day", "date", "time", "start", "end", "where", "host_school", "place", "join_link", "title"]
     """As on the page, so that errors are listed in that order."""
@@ -208,6 +216,7 @@ class SeveralDaysForm(MeetingForm):
 
     days = DaysField(required=False)
     answer_by = forms.DateField(required=False)
+    papers = None
 
     def __init__(self, *args, in_a_week, **kwargs):
         super().__init__(*args, **kwargs)
@@ -246,4 +255,4 @@ class MoveForm(SharedForm, MeetingForm):
     """The same for a meeting that is in the diary, with what someone else changed meanwhile. Papers and views may hang
     on its agenda by now, so each item is changed by itself (meetings/agenda)."""
 
-    agenda = None
+    agenda = papers = None

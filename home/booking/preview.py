@@ -23,6 +23,7 @@ from meetings.models import Meeting
 
 MORE_DAYS = timedelta(days=14)
 """So much longer than usual schools may take to answer."""
+ENDS_TOO_EARLY = "Check the times: the meeting must end after it starts."
 NO_TERM_DATES = "We don’t have the term dates for then. Check that the schools are open."
 NO_DAY_TO_ANSWER = (
     "The schools are closed on every day on which they can answer. Give them longer, or offer later dates."
@@ -182,8 +183,14 @@ class Preview:
     def is_timed(self):
         return bool(self.day and self.form.times)
 
+    @property
+    def _ends_too_early(self):
+        return self.is_timed and self.meeting.ends_at <= self.meeting.starts_at
+
     @cached_property
     def warnings(self):
+        if self._ends_too_early:
+            return [ENDS_TOO_EARLY]
         if not self.is_timed:
             return self._about_term_dates
         said = clashes.warnings(self.meeting, self.invited, by=self.by, closed=self._availability.closed)
@@ -213,6 +220,8 @@ class Preview:
     @property
     def caution(self):
         """What to think of most, in a few words for beside the button: the warnings may be out of sight."""
+        if self._ends_too_early:
+            return "Check the times"
         if self.who_is_closed:
             return self.who_is_closed
         if self.is_timed and not self.is_several and self.schools and not self.free:
@@ -314,6 +323,8 @@ class PreviewOfSeveral(Preview):
     @property
     def warnings(self):
         """None about clashes: beside each day stands how many schools are free."""
+        if self._ends_too_early:
+            return [ENDS_TOO_EARLY]
         days = weekdays(timezone.localdate(), self.answer_by) if self.day else ()
         if not self._availability.schools:
             return ["This group has no schools yet, so nobody can answer. Add schools first."]

@@ -51,8 +51,8 @@ class Usual:
         return f"We suggest {self.next_host.short_name}, which last hosted in {before.month}" if is_long_ago else ""
 
     def form(self, sent=None, *, title="", by, kind=MeetingForm, **more):
-        """The form for the next meeting, filled in as far as it can be guessed; its day isn't. `more` is what another
-        `kind` of form takes."""
+        """The form for the next meeting, filled in as far as it can be guessed; its day isn't. `more` is whatever else
+        that `kind` of form takes."""
         there = self.hosted.get(self.next_host and self.next_host.pk)
         meeting = Meeting(
             group=self.group,

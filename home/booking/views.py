@@ -2,6 +2,7 @@
 
 import copy
 
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import redirect
 from django.utils import timezone
@@ -12,7 +13,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common.guards import signed_in
-from common.pages import form_page
+from common.pages import form_page, lost_files
 from common.wording import listed
 from home.booking.actions import go_ahead
 from home.booking.forms import GroupForm, MoveForm, SeveralDaysForm, moments
@@ -20,6 +21,7 @@ from home.booking.preview import Preview, PreviewOfSeveral
 from home.booking.usual import Usual
 from home.rooms import actions as rooms
 from meetings import actions
+from meetings.agenda.actions import PAPERS, add_paper
 from meetings.calendars.month import first_of
 from meetings.models import Meeting
 from meetings.polls import actions as polls
@@ -76,17 +78,38 @@ def book(request, group):
             preview=PreviewOfSeveral(form, schools, booked=usual.meetings, by=request.user),
             **page,
         )
-    form = usual.form(sent, **guessed)
+    form = usual.form(sent, **guessed, files=request.FILES or None)
     return _page(
         request,
         form,
-        lambda form: actions.schedule(form.instance, agenda=form.cleaned_data["agenda"], by=request.user),
+        lambda form: _schedule(form, by=request.user),
+        lost_files=lost_files(request, form["papers"]),
         title="Book a meeting",
         adds="a meeting",
         done="The meeting is booked, and the invitations are on their way.",
         preview=Preview(form, schools, booked=usual.meetings, by=request.user),
         **page,
     )
+
+
+def _schedule(form, *, by):
+    """Book the meeting. Its papers follow, but the invitation lists their item already."""
+    agenda = list(form.cleaned_data["agenda"])
+    if form.cleaned_data["papers"] and not any(PAPERS in line for line in agenda):
+        agenda.append(PAPERS)
+    return actions.schedule(form.instance, agenda=agenda, by=by)
+
+
+def _add_papers(request, form):
+    """Store them after the booking, so that a slow file store doesn't hold up everyone else in the council."""
+    papers = form.cleaned_data.get("papers", [])
+    for number, paper in enumerate(papers):
+        try:
+            add_paper(form.instance, paper, by=request.user)
+        except ValidationError:
+            names = listed([each.name for each in papers[number:]])
+            messages.warning(request, f"We couldn’t store {names}. Try again later, under “{PAPERS}” on the agenda.")
+            return
 
 
 def _ask(form, *, by):
@@ -166,10 +189,10 @@ def _page(request, form, act, *, preview, **page):
     elif request.POST.get("shown_for") not in (None, form.instance.group.slug):  # without JavaScript
         form.add_error(None, ANOTHER_GROUP)
     page |= {"preview": preview, "template": "home/booking/book.html"}
-    return form_page(
-        request,
-        form,
-        lambda _: go_ahead(act, preview, read=request.POST.getlist("warned")),
-        check=lambda _: {"preview": preview},
-        **page,
-    )
+
+    def save(form):
+        result = go_ahead(act, preview, read=request.POST.getlist("warned"))
+        _add_papers(request, form)
+        return result
+
+    return form_page(request, form, save, check=lambda _: {"preview": preview}, **page)

@@ -26,6 +26,8 @@ WITH_MINUTES = re.compile(
     re.IGNORECASE | re.VERBOSE,
 )
 """A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
+PAPERS = "Papers to read"
+"""The item for papers that come with the booking."""
 
 
 def write(meeting, lines):
@@ -73,6 +75,16 @@ def add(item, *, paper=None, by):
     if paper:
         _store(item, paper, by=by)
     return item
+
+
+@transaction.atomic
+def add_paper(meeting, upload, *, by):
+    """Put a checked `upload` under the item PAPERS of `meeting`, which is added if the agenda lacks it. Raises
+    ValidationError if the file can't be stored."""
+    meeting = _locked(meeting)
+    item = meeting.agenda.accepted().filter(text=PAPERS).first()
+    item = item or meeting.agenda.create(text=PAPERS, position=meeting.agenda.next_position())
+    _store(item, upload, by=by)
 
 
 @transaction.atomic

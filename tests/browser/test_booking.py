@@ -235,3 +235,20 @@ def test_the_focus_stays_with_the_months_at_the_earliest_one(page, sign_in_page,
         turn("#month-before")
 
     expect(page.locator("#month-after")).to_be_focused()
+
+
+def test_papers_outlast_another_group_and_are_uploaded_only_by_the_green_button(open_page, sign_in_page, cast):
+    other = factories.cluster("South cluster", cast.brook_lane, cast.moss_bank)
+    page, sent = sign_in_page(open_page(PHONE), cast.organiser), []
+    page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    page.on("request", lambda request: sent.append(request))
+
+    files = [{"name": name, "mimeType": "text/plain", "buffer": b"Line 7"} for name in ("Routes.txt", "Fares.txt")]
+    page.get_by_label("Papers").set_input_files(files)
+    stay_and_click(page.locator(f"#group-{other.pk}"))
+    expect(page.get_by_label("Title")).to_have_value("South cluster meeting")
+    expect(page.get_by_text("browsers don’t keep")).to_have_count(0)
+    press(page, "Send 2 invitations")
+
+    expect(page.get_by_role("link", name="Fares", exact=True)).to_be_visible()
+    assert sum("multipart" in each.headers["content-type"] for each in sent if each.method == "POST") == 1

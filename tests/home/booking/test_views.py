@@ -466,3 +466,13 @@ def test_nobody_is_called_free_on_a_date_that_is_refused(cast, sign_in, booking)
 
     assert "Check the date<br>" in shown
     assert "2 schools invited</h3>" in shown
+
+
+@pytest.mark.parametrize("mode", ["one", "several"])
+def test_an_end_before_the_start_is_pointed_out_before_the_button_is_pressed(cast, sign_in, booking, mode):
+    client = sign_in(cast.organiser)
+
+    page = press(client, client.get(booking, {"mode": mode}), "look", time="other", start="4pm", end="3pm")
+
+    assert "the meeting must end after it starts" in text(page)
+    assert "Check the times" in text(page).partition('id="sum-more"')[2]
