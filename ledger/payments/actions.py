@@ -9,7 +9,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates
 from common.money import pounds
-from ledger.models import Payment, Recharge, SharedInvoice
+from ledger.models import Payment, Recharge
 from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for, works_at
 from ledger.payments import emails
 
@@ -142,6 +142,8 @@ def why_not_undone_by(user, payment):
     """Why `user` can't undo `payment`; empty if they can."""
     if payment.undone_at:
         return f"This payment was undone: {payment.undo_reason}"
+    if payment.is_credited:
+        return "This was cancelled, so anything already paid must be refunded. Record that payment."
     payer, payee = payment.payer, payment.payee
     has_leaders = is_member(payer) and not is_deserted(payer)
     if payment.confirmed_at and has_leaders and not speaks_for(payer, user):
@@ -150,8 +152,6 @@ def why_not_undone_by(user, payment):
     if payment.confirmed_at and not has_leaders and (not manages or works_at(payee, user)):
         other = f", and doesn’t work at {payee}," if is_member(payee) else ""
         return f"This payment is confirmed. Someone who manages the group’s money{other} must undo it."
-    if SharedInvoice.objects.filter(cancels=payment.recharge.invoice, issued_at__gte=payment.recorded_at).exists():
-        return "This was cancelled, so anything already paid must be refunded. Record that payment."
     return ""
 
 

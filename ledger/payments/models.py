@@ -125,3 +125,10 @@ class Payment(models.Model):
     @property
     def payee(self):
         return self.recharge.debtor if self.amount_pence < 0 else self.recharge.creditor
+
+    @property
+    def is_credited(self):
+        """Whether its invoice was cancelled since, so that it is refunded and can't be undone. A later payment is of
+        small amounts that the recharge still carries. Needs the invoice's `credit_note`."""
+        invoice = self.recharge.invoice
+        return invoice.is_cancelled and invoice.credit_note.issued_at >= self.recorded_at

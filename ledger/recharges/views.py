@@ -165,7 +165,8 @@ def _who_is_reminded(recharges):
 
 
 @requires(
-    Permission.RECHARGE_VIEW, on=Recharge.objects.for_guard().select_related("included_in__invoice", "invoice__cancels")
+    Permission.RECHARGE_VIEW,
+    on=Recharge.objects.for_guard().select_related("included_in__invoice", "invoice__cancels", "invoice__credit_note"),
 )
 def recharge(request, recharge):
     """What is owed, how it is paid, and the payments so far."""

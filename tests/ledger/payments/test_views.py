@@ -52,6 +52,17 @@ def test_what_was_cancelled_has_nothing_to_pay(seven, sign_in):
     assert "To be paid by" not in words(sign_in(seven.organiser).get(invoice.recharges.first().get_absolute_url()))
 
 
+def test_a_payment_from_before_a_cancellation_is_not_offered_to_be_undone_but_its_refund_is(seven, sign_in):
+    invoice, client = seven.issued(parts={seven.schools[1]: 1}), sign_in(seven.heads[0])
+    payment = seven.pay(invoice.recharges.get())
+    credit = actions.cancel(invoice, reason="Twice", by=seven.organiser)
+    refund = record(credit.recharges.get(), reference="J2", by=seven.organiser)
+
+    assert page("undo_payment", payment) not in text(client.get(payment.get_absolute_url()))
+    assert "must be refunded" in words(client.get(page("undo_payment", payment)))
+    assert page("undo_payment", refund) in text(client.get(refund.get_absolute_url()))
+
+
 def test_a_school_that_has_left_the_group_still_sees_and_pays_what_it_shares(seven, sign_in):
     invoice, client = seven.issued(), sign_in(seven.heads[3])
     seven.schools[3].memberships.update(ends_on="2026-01-01")
