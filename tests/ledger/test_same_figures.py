@@ -88,6 +88,8 @@ def test_a_later_cancellation_is_not_called_income(seven, sign_in):
 
         assert "recharged for it by £1,400.00" in words(sign_in(seven.heads[0]).get(statement))
         assert "School 102’s share was £200.00" in words(sign_in(seven.heads[1]).get(invoice.get_absolute_url()))
+        new_year = words(sign_in(seven.heads[0]).get(reverse("ledger:statement", args=[seven.schools[0].pk])))
+        assert "paid suppliers went down by £1,400.00 and the VAT went down by £280.00" in new_year
 
 
 def test_what_a_school_lends_is_not_paid_to_suppliers_even_once_it_is_cancelled(seven, sign_in):
