@@ -311,9 +311,12 @@ class Recharge(models.Model):
     @property
     def how_it_is_paid(self):
         """Such as "Journal transfer (no VAT)" or "Invoice". Nobody sends an invoice for what a fund pays out."""
-        if self.route == self.Route.JOURNAL or self.vat_pence:
+        if self.route == self.Route.JOURNAL:
             return self.get_route_display()
-        return "Bank transfer" if self.invoice.is_payout else "Invoice"
+        if self.invoice.is_payout:
+            return "Bank transfer"
+        document = "Credit note" if self.payable_pence < 0 else "Invoice"
+        return f"{document} with VAT" if self.vat_pence else document
 
     @property
     def payable_pence(self):

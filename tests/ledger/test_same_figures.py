@@ -134,3 +134,13 @@ def test_what_is_issued_and_corrected_after_the_year_is_income_as_corrected(seve
 
     assert "paid or provided £700.00" in said
     assert "lower what" not in said
+
+
+def test_a_refund_to_an_academy_is_called_a_credit_note(seven, read):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    invoice = seven.issued(**COST, parts={seven.schools[1]: 1})
+    seven.pay(invoice.recharges.get())
+    refund = actions.cancel(invoice, reason="Twice", by=seven.organiser).recharges.get()
+
+    assert "How it is paid Credit note with VAT" in read(refund.get_absolute_url())
+    assert "How it is paid Invoice with VAT" in read(invoice.recharges.get().get_absolute_url())
