@@ -124,7 +124,8 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def for_listing(self):
         """The oldest first."""
-        return self.select_related("invoice__group", *PARTIES).order_by("invoice__posting_on", "invoice_id", "pk")
+        rows = self.select_related("invoice__group", "invoice__cancels", *PARTIES)
+        return rows.order_by("invoice__posting_on", "invoice_id", "pk")
 
     def issued_in(self, year):
         """Those with a posting date in `year`."""
@@ -162,7 +163,7 @@ class RechargeQuerySet(ScopedQuerySet):
         those are read once."""
         schools = School.objects.select_related("authority")
         shared = ["invoice__group", *(models.Prefetch(side, schools) for side in ("debtor_school", "creditor_school"))]
-        joined = ("invoice__decision", "included_in", "debtor_fund", "creditor_fund")
+        joined = ("invoice__decision", "invoice__cancels", "included_in", "debtor_fund", "creditor_fund")
         return self.select_related(*joined).prefetch_related(*shared).order_by("-invoice__posting_on", "-pk")
 
     def for_paying(self):
@@ -313,7 +314,7 @@ class Recharge(models.Model):
         """Such as "Journal transfer (no VAT)" or "Invoice". Nobody sends an invoice for what a fund pays out."""
         if self.route == self.Route.JOURNAL:
             return self.get_route_display()
-        if self.invoice.is_payout:
+        if (self.invoice.cancels or self.invoice).is_payout:
             return "Bank transfer"
         document = "Credit note" if self.payable_pence < 0 else "Invoice"
         return f"{document} with VAT" if self.vat_pence else document

@@ -167,6 +167,7 @@ def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast, si
     assert "Cancelled remittance advice" in paper
     shown = sign_in(cast.member).get(credit.recharges.get().get_absolute_url())
     assert "Cancelled remittance advice (PDF)" in words(shown)
+    assert "How it is paid Bank transfer" in words(shown)
     assert "how to pay" not in paper
 
 
