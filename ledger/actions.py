@@ -223,7 +223,7 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url())
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
     by = None if is_automatic else by
-    _record(f"issued the recharges for “{invoice}”", invoice, by=by)
+    _record(f"issued the recharges for “{invoice}”{_if_backdated(invoice)}", invoice, by=by)
     emails.issued(invoice, shares, recharges, by=by)
     return invoice
 
@@ -303,8 +303,7 @@ def cancel(invoice, *, reason, posting_on=None, by):
     PaidLine.objects.bulk_create(_mirrored(line, mirror, "school") for line in paid)
     credits = [_mirrored(recharge, mirror, "route", *PARTIES) for recharge in recharges]
     _make_final(mirror, credits, by=by, posting_on=posting_on)
-    posted = f", posted on {dates.day(mirror.posting_on)}" if mirror.posting_on != timezone.localdate() else ""
-    _record(f"cancelled “{invoice}”{posted}: {mirror.reason}", invoice, by=by)
+    _record(f"cancelled “{invoice}”{_if_backdated(mirror)}: {mirror.reason}", invoice, by=by)
     outbox.take_back_all(about=invoice)
     emails.cancelled(invoice, mirror, shares, credits, by=by)
     return mirror
@@ -385,6 +384,11 @@ def _make_final(invoice, recharges, *, by, posting_on=None):
     move(invoice, by=by)
     invoice.issued_at, invoice.issued_by, invoice.posting_on = timezone.now(), by, posting_on
     invoice.save(update_fields=["issued_at", "issued_by", "posting_on"])
+
+
+def _if_backdated(invoice):
+    """What the history adds if the posting date isn't today."""
+    return f", posted on {dates.day(invoice.posting_on)}" if invoice.posting_on != timezone.localdate() else ""
 
 
 def _refuse(reason):

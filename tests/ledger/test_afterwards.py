@@ -364,3 +364,12 @@ def test_an_old_schools_statement_is_told_from_that_of_its_academy_of_the_same_n
 
     assert f'{reverse("ledger:statement", args=[seven.schools[1].pk])}">School 102 (closed)</a>' in shown
     assert ">School 102</a>" in shown
+
+
+def test_the_trail_says_what_was_backdated(seven, sign_in):
+    invoice = seven.agreed(parts={seven.schools[1]: 1})
+    actions.issue(invoice, posting_on=timezone.localdate() - timedelta(days=3), by=seven.organiser)
+
+    shown = words(sign_in(seven.organiser).get(reverse("ledger:trail", args=[invoice.pk])))
+
+    assert f"issued the recharges for “{invoice}”, posted on Friday 20 November 2026" in shown
