@@ -303,7 +303,8 @@ def cancel(invoice, *, reason, posting_on=None, by):
     PaidLine.objects.bulk_create(_mirrored(line, mirror, "school") for line in paid)
     credits = [_mirrored(recharge, mirror, "route", *PARTIES) for recharge in recharges]
     _make_final(mirror, credits, by=by, posting_on=posting_on)
-    _record(f"cancelled “{invoice}”{_if_backdated(mirror)}: {mirror.reason}", invoice, by=by)
+    what = f"a correction of “{invoice}”" if invoice.corrects_id else f"“{invoice}”"
+    _record(f"cancelled {what}{_if_backdated(mirror)}: {mirror.reason}", invoice, by=by)
     outbox.take_back_all(about=invoice)
     emails.cancelled(invoice, mirror, shares, credits, by=by)
     return mirror

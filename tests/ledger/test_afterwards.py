@@ -366,10 +366,12 @@ def test_an_old_schools_statement_is_told_from_that_of_its_academy_of_the_same_n
     assert ">School 102</a>" in shown
 
 
-def test_the_trail_says_what_was_backdated(seven, sign_in):
+def test_the_trail_says_what_was_backdated_and_that_only_a_correction_was_cancelled(seven, sign_in):
     invoice = seven.agreed(parts={seven.schools[1]: 1})
-    actions.issue(invoice, posting_on=timezone.localdate() - timedelta(days=3), by=seven.organiser)
+    invoice = actions.issue(invoice, posting_on=timezone.localdate() - timedelta(days=3), by=seven.organiser)
+    actions.cancel(corrected(seven, invoice, 2000_00), reason="Wrong", by=seven.organiser)
 
     shown = words(sign_in(seven.organiser).get(reverse("ledger:trail", args=[invoice.pk])))
 
     assert f"issued the recharges for “{invoice}”, posted on Friday 20 November 2026" in shown
+    assert f"cancelled a correction of “{invoice}”: Wrong" in shown
