@@ -159,7 +159,8 @@ def withdraw(invoice, *, by):
     invoice.withdrawn_at, invoice.withdrawn_by = timezone.now(), by
     invoice.save(update_fields=["withdrawn_at", "withdrawn_by"])
     outbox.withdraw(about=invoice)
-    _record(f"withdrew the shared invoice “{invoice}”", invoice, by=by)
+    what = "a correction of" if invoice.corrects_id else "the shared invoice"
+    _record(f"withdrew {what} “{invoice}”", invoice, by=by)
     if invoice.is_asked:
         emails.withdrawn(invoice, by=by)
     return invoice

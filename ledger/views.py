@@ -285,7 +285,7 @@ def withdraw(request, invoice):
         refusal=invoice.why_closed,
         button="Withdraw it",
         stops=True,
-        done="The shared invoice has been withdrawn.",
+        done=f"The {'correction' if invoice.corrects_id else 'shared invoice'} has been withdrawn.",
         back=invoice,
     )
 

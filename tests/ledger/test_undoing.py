@@ -34,7 +34,8 @@ def test_withdrawing_a_correction_does_not_say_that_the_invoice_need_not_be_paid
         invoice, parts=seven.parts, totals=(140_000, 28_000), reason="Typo", by=seven.organiser
     )
     client = sign_in(seven.organiser)
-    submit(client, "ledger:withdraw", correction.pk)
+    assert "The correction has been withdrawn." in words(submit(client, "ledger:withdraw", correction.pk))
+    assert f"withdrew a correction of “{invoice}”" in words(client.get(page("trail", invoice)))
     assert of(invoice, seven.schools[2]).left_pence
     assert news_to(seven.heads[2])[-1].endswith("The shared invoice stays as it was issued")
 
