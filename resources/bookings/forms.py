@@ -9,7 +9,7 @@ from django.core.exceptions import NON_FIELD_ERRORS
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, ReasonField, TimeField
-from common.hours import in_the_evening
+from common.hours import HoursMixin, in_the_evening
 from common.validators import refuse_unlikely
 from common.wording import lower_first
 from meetings.decisions.forms import DecisionField, ask_which_decision
@@ -119,7 +119,7 @@ class BookingForm(SlotForm):
             cleaned["end"] = in_the_evening(cleaned["end"], self["end"].data)
 
 
-class MoveForm(SharedForm, SlotForm):
+class MoveForm(SharedForm, HoursMixin, SlotForm):
     """Another time for a booking, with what someone else changed meanwhile."""
 
     def __init__(self, *args, instance, initial, **kwargs):

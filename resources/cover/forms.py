@@ -6,6 +6,7 @@ from crispy_forms.layout import Row
 from django import forms
 
 from common.forms import Choice, DateField, Details, FormLayout, IfAsked
+from common.hours import read_hours
 from meetings.terms import closures
 from resources.forms import RateField, TimeForm, ask_which_school
 from resources.models import CoverRequest, Work
@@ -62,6 +63,10 @@ class AskForm(TimeForm):
         ask_which_school(self, schools)
 
     def clean(self):
+        cleaned = self.cleaned_data
+        is_one_day = cleaned.get("last_day") in (None, cleaned.get("date"))  # otherwise "6pm" to "8" may be overnight
+        if is_one_day and cleaned.get("start") and cleaned.get("end"):
+            cleaned["start"], cleaned["end"] = read_hours(self["start"].data, self["end"].data)
         cleaned = super().clean()
         if cleaned.get("date") and cleaned.get("last_day") and cleaned["last_day"] - cleaned["date"] > LONGEST:
             self.add_error("last_day", "You can ask for up to 6 months of cover. Check the year")

@@ -61,12 +61,15 @@ def test_weekly_bookings_say_what_they_cost_together(cast, minibus, book):
     assert re.search(r"All 3 bookings.{0,80}About £150.00", checked)
 
 
-def test_exact_times_of_an_evening_need_no_pm(cast, book):
+def test_exact_times_of_an_evening_need_no_pm(cast, book, sign_in):
     Resource.objects.update(closes_at="22:00")
 
     book(cast.sbm, **tick((14, 18, 20)), start="7", end="7:30")
 
     assert (Booking.objects.get().starts_at, Booking.objects.get().ends_at) == (at(14, 19), at(14, 19.5))
+
+    send(sign_in(cast.sbm), page("move", Booking.objects.get()), **TIME | {"start": "7", "end": "9pm"})
+    assert Booking.objects.get().when == "Thursday 14 January 2027, 7pm to 9pm"
 
 
 def test_exact_times_that_begin_before_an_afternoon_are_not_at_night(cast, book):

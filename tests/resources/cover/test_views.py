@@ -42,6 +42,16 @@ def test_cover_for_tomorrow_takes_one_page(cast, sign_in, third, emails_to):
     assert emails_to(third)[-1].subject.startswith("Can your school cover at Moss Bank")
 
 
+def test_an_evening_needs_one_pm_and_a_night_ends_in_the_morning(cast, sign_in, third, ask):
+    client, typed = sign_in(cast.member), boxes("date", "14 1 2027") | {"work": "caretaker"}
+
+    press(client, client.get(ask), **typed, start="7", end="9pm")
+    press(client, client.get(ask), **typed, start="10pm", end="8", **boxes("last_day", "15 1 2027"))
+
+    asked = CoverRequest.objects.order_by("pk").values_list("starts_at", "ends_at")
+    assert list(asked) == [(at(14, 19), at(14, 21)), (at(14, 22), at(15, 8))]
+
+
 def test_the_address_fills_in_when_someone_is_needed(cast, sign_in, third, ask):
     client = sign_in(cast.member)
 

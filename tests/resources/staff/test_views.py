@@ -59,7 +59,7 @@ def test_from_the_first_form_to_the_first_week(cast, sign_in, third):
 
 
 def test_the_same_hours_on_several_days_take_one_form(cast, sign_in, therapist):
-    typed = {"starts": "9am", "ends": "midday", "schools": [cast.moss_bank.pk], "weeks": "every"}
+    typed = {"starts": "7", "ends": "9pm", "schools": [cast.moss_bank.pk], "weeks": "every"}
 
     send(
         sign_in(cast.lender),
@@ -70,6 +70,7 @@ def test_the_same_hours_on_several_days_take_one_form(cast, sign_in, therapist):
     )
 
     assert list(WeeklyTime.objects.order_by("weekday").values_list("weekday", flat=True)) == [0, 2]
+    assert {(each.starts.hour, each.ends.hour) for each in WeeklyTime.objects.all()} == {(19, 21)}
 
 
 def test_each_school_reads_its_own_cost_and_everyones_timetable(cast, add, agree, therapist, sign_in, now):
