@@ -152,7 +152,7 @@ def bookings(request):
     return render(request, "resources/bookings/bookings.html", context)
 
 
-@requires(Permission.BOOKING_VIEW, on=Booking)
+@requires(Permission.BOOKING_VIEW, on=Booking.objects.for_guard().with_recharge())
 def booking(request, booking):
     """One booking: when, for whom, what it costs, whether it's approved."""
     context = {

@@ -112,7 +112,7 @@ def _asked(schools, *, by):
     }
 
 
-@requires(Permission.COVER_VIEW, on=CoverRequest)
+@requires(Permission.COVER_VIEW, on=CoverRequest.objects.for_guard().with_recharge())
 def cover_request(request, cover):
     """One request: when, where, who comes, what it cost."""
     schools = [] if cover.why_closed else could_help(cover)

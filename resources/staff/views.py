@@ -93,7 +93,7 @@ def shared_person(request, shared):
         "visits": coming[:COMING_UP],
         "absences": [each for each in absences if each.ends_on > shared.charged_until],
         "too_late": [each for each in absences if each.is_over and actions.is_from_today(each, by=request.user)],
-        "recharges": Recharge.objects.about(label_of(shared)).of_schools(led).for_listing() if led else [],
+        "recharges": _recharges(shared, led) if led else [],
         "led": led,
         "runs": runs,
         "takes_part": runs or any(each.agreed_at for each in own),
@@ -334,3 +334,8 @@ def remove_absence(request, absence):
         done="Saved.",
         back=absence.shared,
     )
+
+
+def _recharges(shared, schools):
+    recharges = Recharge.objects.about(label_of(shared)).of_schools(schools)
+    return recharges.for_listing().select_related("invoice__credit_note")

@@ -22,6 +22,10 @@ def first_of_month():
 
 
 class UsedQuerySet(ScopedQuerySet):
+    def with_recharge(self):
+        """With what says whether its recharge was cancelled."""
+        return self.select_related("recharge__invoice__credit_note")
+
     def to_agree(self, user):
         """Those that wait for a school of `user`: to say how much was used, or to confirm what someone else said for
         the other school."""

@@ -14,6 +14,7 @@ from common.school_days import weekdays
 from home.actions import set_closed_days
 from home.leaving import actions as leaving
 from home.personal_data.export import data_of
+from ledger.actions import cancel
 from ledger.models import Recharge, SharedInvoice
 from meetings.terms.actions import set_terms
 from meetings.terms.models import ClosedDay, Term
@@ -175,7 +176,7 @@ def test_holidays_closed_days_and_days_away_cost_nothing(cast, therapist, add, a
     assert charged_in(now, 2) == {"Moss Bank Primary School": 3 * 3800, "Ferndale Primary School": 2 * 3800}
 
 
-def test_a_month_is_charged_once_a_week_later(cast, add, agree, now):
+def test_a_month_is_charged_once_a_week_later(cast, therapist, add, agree, now, sign_in):
     add(cast.moss_bank)
     agree()
 
@@ -184,6 +185,9 @@ def test_a_month_is_charged_once_a_week_later(cast, add, agree, now):
     invoice = SharedInvoice.objects.get()
     assert (str(invoice), invoice.state) == ("Speech therapist, January 2027, for Moss Bank", "Issued")
     assert invoice.items[0]["text"] == "Thursdays, 9am to midday, Moss Bank Primary School: 4 times, 12 hours"
+
+    cancel(invoice, reason="It was free", by=cast.lender)
+    assert "£456.00 (cancelled)" in text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
 
 
 def test_a_month_that_costs_one_school_nothing_is_still_charged_to_the_other(cast, therapist, add, agree, now):

@@ -7,7 +7,9 @@ from django.urls import reverse
 
 from accounts.models import User
 from clusters.models import School
+from ledger.actions import cancel
 from ledger.models import Recharge
+from ledger.payments import actions as payments
 from resources.bookings.actions import approve, book
 from resources.cover import actions as cover
 from resources.models import Booking, CoverRequest
@@ -69,13 +71,24 @@ def test_everything_leads_to_the_monthly_recharge_which_says_what_it_is_for(cast
             assert "Minibus, Thursday 14 January 2027, 10am to midday: 2 hours" in shown
 
 
+@pytest.mark.parametrize("is_paid", [False, True])
+def test_a_cancelled_recharge_is_called_so(cast, used, covered, charged, sign_in, is_paid):
+    if is_paid:
+        paid = payments.record(charged, reference="J1", by=cast.sbm)
+        payments.confirm_several([paid], by=cast.lender)
+    cancel(charged.invoice, reason="It was free", by=cast.lender)
+
+    for url in page("booking", used), page("cover_request", covered):
+        assert "The recharge for January was cancelled" in text(sign_in(cast.sbm).get(url))
+
+
 def test_others_in_the_group_do_not_see_it_from_the_request(cast, covered, charged, sign_in):
     assert "On the recharge for" not in text(sign_in(cast.officer).get(page("cover_request", covered)))
 
 
 def test_the_pages_take_few_queries(cast, used, covered, charged, sign_in):
     client = sign_in(cast.sbm)
-    assert [queries(client, page("booking", used)), queries(client, charged.get_absolute_url())] == [10, 5]
+    assert [queries(client, page("booking", used)), queries(client, charged.get_absolute_url())] == [8, 5]
 
 
 def test_far_more_than_was_planned_is_asked_about_and_the_other_school_sees_the_cost(cast, used, sign_in):
