@@ -5,8 +5,10 @@ from io import StringIO
 import time_machine
 from django.core.management import call_command
 
+from tests.pages import words
 
-def test_what_it_was_for_stays_and_what_pupils_need_goes(money, cast):
+
+def test_what_it_was_for_stays_and_what_pupils_need_goes(money, cast, sign_in):
     request = money.award(money.request(), by=cast.organiser)
 
     with time_machine.travel("2030-09-01T03:00Z"):
@@ -15,6 +17,11 @@ def test_what_it_was_for_stays_and_what_pupils_need_goes(money, cast):
     request.refresh_from_db()
     assert (request.difficulty, request.tried) == ("", "")
     assert (request.title, request.awarded_pence) == ("Talking groups for reception", 100_000)
+    client = sign_in(cast.organiser)
+    shown = words(client.get(request.get_absolute_url()))
+    assert request.title in shown
+    assert "Tried" not in shown
+    assert "The panel’s reason, questions and advice, and any disagreement" in words(client.get("/privacy/"))
 
 
 def test_retention_forgets_the_plan_for_one_pupil(money, cast):
