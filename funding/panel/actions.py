@@ -48,7 +48,7 @@ def choose(budget, posts, *, reserve=(), seen, by):
         member.school, member.awards_reserve = post.school, person in reserve
         if person == by.pk and not member.accepted_at:
             member.accepted_at = timezone.now()
-        is_new = member.pk is None or bool(why_not_joined(member))
+        is_new = member.pk is None or (bool(why_not_joined(member)) and not budget.group.is_closed)
         if is_new:
             member.invited_by = by
         constraints.save(member)

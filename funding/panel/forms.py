@@ -37,6 +37,9 @@ class PanelForm(SharedForm, forms.Form):
         # Whoever has moved to another school decides nothing until they are ticked again.
         there = {(member.person_id, member.school_id): member for member in budget.panel.all()}
         sitting = {pk: there[key] for pk, post in posts.items() if (key := (post.user_id, post.school_id)) in there}
+        if budget.group.is_closed:  # people can only be taken off
+            posts = sitting
+            self.fields["posts"].label, self.fields["posts"].required = "Who stays on the panel?", False
         for name in ("posts", "reserve"):
             self.fields[name].queryset = Post.objects.filter(pk__in=posts).select_related("user", "school")
             self.fields[name].label_from_instance = lambda post: f"{post.user}, {post.school.short_name}"

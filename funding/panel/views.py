@@ -189,16 +189,19 @@ def move_request(request, asks):
 @requires(Permission.FUNDING_RUN, on=Budget)
 def choose_panel(request, budget):
     """Choose who decides about a budget."""
+    form, is_closed = PanelForm(request.POST or None, budget=budget), budget.group.is_closed
+    happens = [
+        "Everyone who is new is asked by email first",
+        "Anyone whose school is asking takes no part in that decision",
+    ]
     return form_page(
         request,
-        PanelForm(request.POST or None, budget=budget),
+        form,
         lambda form: actions.choose(budget, **form.cleaned_data, seen=budget.version, by=request.user),
         title=f"Who decides about {budget}?",
-        happens=[
-            "Everyone who is new is asked by email first",
-            "Anyone whose school is asking takes no part in that decision",
-        ],
-        done="Saved. We’re inviting anyone new.",
+        happens=["Nobody can be added while the group is closed"] if is_closed else happens,
+        refusal=budget.group.why_closed if is_closed and not form.initial["posts"] else "",
+        done="Saved." if is_closed else "Saved. We’re inviting anyone new.",
         back=budget,
     )
 

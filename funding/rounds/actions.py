@@ -31,7 +31,9 @@ def plan(rounds, *, by):
 @transaction.atomic
 def change(round, *, by):
     """Save what was changed on `round`, and tell the group's people of new days. If schools can send requests again,
-    or it meets on another day, the panel is asked again to read them."""
+    or it meets on another day, the panel is asked again to read them. Raises ValidationError if the group is closed."""
+    if refusal := round.budget.group.why_closed:
+        raise ValidationError(refusal)
     before = Round.objects.select_for_update(no_key=True).get(pk=round.pk)
     round.panel_on = round.meets_on
     round.told_at = None if round.is_open or round.panel_on != before.panel_on else before.told_at

@@ -65,6 +65,19 @@ def new_round(request, budget):
 @requires(Permission.FUNDING_RUN, on=Round)
 def change_round(request, round):
     """Change the days of one panel, or remove it."""
+    if round.budget.group.is_closed:
+        return form_page(
+            request,
+            None,
+            lambda _: actions.remove(round, by=request.user),
+            title=f"Remove the panel on {dates.near_day(round.meets_on)}?",
+            lead=f"{round.budget.group} is closed, so its panels can’t be moved.",
+            refusal=round.budget.group.why_closed if round.requests.exists() else "",
+            button="Remove this panel",
+            stops=True,
+            done="The panel has been removed.",
+            back=round.budget,
+        )
     return form_page(
         request,
         RoundForm(request.POST or None, instance=round),

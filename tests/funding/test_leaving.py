@@ -17,7 +17,7 @@ from funding.results import actions as results
 from funding.rounds.actions import plan
 from funding.tasks import tell_panels
 from tests.leaving import person_leaves, school_leaves, takes_over
-from tests.pages import confirm, pages_in, send, submit, text, words
+from tests.pages import confirm, pages_in, press, send, submit, text, words
 
 page = pages_in("funding")
 
@@ -110,3 +110,20 @@ def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, m
     officer = sign_in(cast.officer)  # takes back what wasn't awarded
     confirm(officer, submit(officer, "funding:change_budget", money.budget.pk, amount_pence="2000"))
     assert money.budget.fund.balance() == 200_000
+
+
+def test_panels_of_a_closed_group_and_their_members_can_only_be_removed(cast, money, sign_in):
+    money.sits(cast.third, cast.ferndale)
+    client, round = sign_in(cast.organiser), money.budget.rounds.get()
+    left_open = client.get(page("change_round", round))
+    close(cast.cluster, reason="It merges", by=cast.officer)
+
+    assert "can’t be moved" in words(press(client, left_open, panel_on_day=round.panel_on.day + 1))
+    assert money.budget.rounds.get().panel_on == round.panel_on
+    assert "Choose who decides" not in words(client.get(money.budget.get_absolute_url()))
+    submit(client, "funding:choose_panel", money.budget.pk, posts=[cast.member.posts.get(school=cast.moss_bank).pk])
+    assert money.budget.panel.get().person == cast.third
+
+    submit(client, "funding:choose_panel", money.budget.pk, posts=[])
+    submit(client, "funding:change_round", round.pk)
+    assert (money.budget.panel.count(), money.budget.rounds.count()) == (0, 0)
