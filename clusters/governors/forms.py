@@ -36,6 +36,8 @@ TYPES = [
 ]
 """What a cell says about each type, in small letters: also as the Department for Education's register does, such as
 “Nominated by LA and appointed by governing body”. The first that fits counts."""
+TIME_OF_DAY = re.compile(r" \d\d?:\d\d(:\d\d(\.\d+)?)?$")
+"""A cell may hold one even where Excel shows only the date."""
 BY_NAME = "by-name"
 MOST_PROBLEMS = 5
 
@@ -146,7 +148,7 @@ class GovernorsForm(ListForm):
         for kind, label in DAYS.items():
             if text := person.said.get(kind):
                 try:
-                    days[kind] = dates.day_typed(text)
+                    days[kind] = dates.day_typed(TIME_OF_DAY.sub("", text))
                 except ValueError:
                     self.problems.append(f"{label} of {person.called}: “{text}” isn’t a date like 31/8/2030")
         self._check_days(person, days)

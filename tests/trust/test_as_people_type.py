@@ -1,6 +1,6 @@
 """What people type, or paste from Word, Excel and Outlook, is read as they mean it, or else they are asked."""
 
-from datetime import date, time
+from datetime import date, datetime, time
 from io import BytesIO
 
 import pytest
@@ -12,6 +12,7 @@ from openpyxl import Workbook
 
 from accounts.models import User
 from clusters.forms import read_lines
+from clusters.governors.forms import GovernorsForm
 from clusters.joining.forms import InvitationsForm
 from common import dates
 from common.forms import EmailField, PoundsField, TimeField
@@ -160,6 +161,16 @@ def test_what_may_mean_two_things_is_refused(field, text):
 @pytest.mark.parametrize("text", ["31-Aug-30", "31st August 2030"])
 def test_a_day_from_a_spreadsheet(text):
     assert dates.day_typed(text) == date(2030, 8, 31)
+
+
+def test_the_date_of_a_certificate_may_hold_a_time_of_day(cast):
+    completed = datetime.combine(date(2026, 8, 31), time(14, 3, 2, 5000))
+    file = spreadsheet([["Email", "Course", "Completed"], [cast.governor.email, "Prevent", completed]])
+
+    form = GovernorsForm(QueryDict(), {"file": file}, authority=cast.ashworth)
+
+    assert form.errors == {}
+    assert [each.awarded_on for each, _ in form.certificates] == [completed.date()]
 
 
 def test_a_number_behind_a_month_is_not_always_a_year_or_a_day():
