@@ -96,12 +96,17 @@ def _tables_in(sheets):
     for sheet in sheets:
         rows = []
         for row in islice(sheet.values, 2 * MOST_ROWS):
-            rows.append(_without_empty_end(row))
+            rows.append(tuple(map(_with_line_breaks, _without_empty_end(row))))
             length += 1 + sum(1 + len(str(cell or "")) for cell in rows[-1])
             if length > MOST_BYTES:
                 yield None
                 return
         yield rows
+
+
+def _with_line_breaks(cell):
+    """Excel saves a carriage return as "_x000D_", and openpyxl leaves it so."""
+    return cell.replace("_x000D_", "\r") if isinstance(cell, str) else cell
 
 
 def _checked(packed):

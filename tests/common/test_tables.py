@@ -108,3 +108,7 @@ def test_only_empty_lines_may_go_beyond_the_most_rows():
     assert len(tables.rows_of("a,b\n\n" * 5_000)) == 10_000
     with pytest.raises(ValidationError, match="more than 5,000 rows"):
         tables.rows_of("a,b\n" * 10_000)
+
+
+def test_a_windows_line_break_in_a_cell_is_not_read_as_letters():
+    assert list(tables_of(spreadsheet([["Ann Lee_x000D_\n"]]))) == [[("Ann Lee\r\n",)]]
