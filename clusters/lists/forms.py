@@ -148,7 +148,9 @@ def _rows(data, files):
     if file := (files or {}).get("file"):
         if data.get("text", "").strip() and "recognised" not in data:  # once it was read, a corrected file replaces it
             raise ValidationError("Use the box or a file, not both. Clear the box to use the file")
-        table = next((rows for rows in tables_of(file) if rows), [])
+        table = next((rows for rows in tables_of(file) if any(map(any, rows))), None)
+        if not table:
+            raise ValidationError("The file is empty. Choose another one")
         lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)
     rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(cell.strip() for cell in row)]

@@ -183,6 +183,7 @@ def test_a_number_behind_a_month_is_not_always_a_year_or_a_day():
 def test_a_hidden_sheet_and_a_ditto_mark_do_not_change_who_is_invited(cast):
     book, file = Workbook(), BytesIO()
     book.active.append([MOSS_BANK, "Former Head", "old@b.uk"])
+    book.create_sheet()["A3"].number_format = "0.00"  # emptied, but still formatted
     now = book.create_sheet()
     now.append(["School", "Name", "Email", "Notes"])
     now.append([MOSS_BANK, "Ann Lee", "a@b.uk", '"'])
@@ -241,6 +242,12 @@ def test_people_in_hidden_rows_are_not_invited_without_a_warning(cast, is_hidden
     assert ("hidden or filtered rows" in str(form.errors)) is is_hidden
     assert "Tom Hill" in form.data["text"]
     assert InvitationsForm(form.data, authority=cast.ashworth).errors == {}
+
+
+def test_an_empty_spreadsheet_is_called_empty(cast):
+    form = InvitationsForm(QueryDict("job=head"), {"file": spreadsheet([])}, authority=cast.ashworth)
+
+    assert form.errors == {"file": ["The file is empty. Choose another one"]}
 
 
 def test_a_link_in_a_pasted_name_is_not_sent_in_an_invitation(cast):
