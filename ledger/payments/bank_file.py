@@ -174,7 +174,7 @@ def _amount(cells, columns, number):
 
 def _pence(written):
     """125000 for 1250.0, "£1,250.00 CR" and "GBP 1250"; −125000 for "(1,250.00)", "1,250.00-" and "1,250.00 DR"."""
-    if isinstance(written, int | float):
+    if isinstance(written, int | float) and not isinstance(written, bool):  # a ticked box isn't £1
         return round(written * 100)
     text = re.sub(r"[\s£]|GBP|CR$|^\+", "", str(written or "").upper().strip())
     if not re.search(r"\d", text):

@@ -228,3 +228,9 @@ def test_a_workbook_is_not_cut_short_without_a_word():
 def test_an_enormous_amount_is_refused(amount):
     with pytest.raises(ValidationError, match="isn’t an amount"):
         read(workbook(["Date", "Amount"], ["14/01/2026", amount]))
+
+
+def test_a_ticked_box_is_no_amount():
+    content = workbook(["Date", "Reference", "Amount", "Received?"], [DAY, "Whinfield", 186, True])
+
+    assert read(content) == [(DAY, 18_600, "Whinfield")]
