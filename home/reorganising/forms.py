@@ -79,7 +79,7 @@ class CouncilForm(forms.Form):
     file = forms.FileField(
         label="Or upload a list",
         required=False,
-        help_text="CSV or XLSX, up to 5 MB. It isn’t kept",
+        help_text="CSV or XLSX, up to 5 MB. We read every visible sheet, and don’t keep the file",
         widget=forms.FileInput({"accept": ".csv,.txt,.tsv,.xlsx"}),
     )
 

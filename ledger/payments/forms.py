@@ -31,7 +31,7 @@ class BankFileForm(forms.Form):
 
     file = forms.FileField(
         label="Export from your bank or finance system",
-        help_text="CSV or XLSX, up to 5 MB. It isn’t kept",
+        help_text="CSV or XLSX, up to 5 MB. We read only the first sheet that has payments, and don’t keep the file",
         widget=forms.FileInput({"accept": ".csv,.txt,.tsv,.xlsx"}),
         error_messages={"required": "Choose the file", "empty": "The file is empty. Choose another one"},
     )

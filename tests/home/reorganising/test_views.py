@@ -224,6 +224,7 @@ def test_a_filtered_list_of_schools_gets_a_warning(county, officer, plan):
     warned = add(officer, **new_council("East Wood", "991", file=file))
 
     assert "hidden or filtered rows" in text(warned)
+    assert "We read every visible sheet" in text(warned)
     assert "3 schools" in text(press(officer, warned))
 
 
