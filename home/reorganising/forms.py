@@ -19,7 +19,10 @@ from common.wording import count
 
 MOST = 1_000
 MOST_AREAS = 40
-HEADING = re.compile(r"urn|(school|establishment)? ?names?|schools?|(dfe|laestab) ?(number|no\.?)?", re.IGNORECASE)
+SCHOOL_WORDS = re.compile(r"\b(school|primary|academy|college|infants?|junior|nursery)\b")
+HEADING = re.compile(
+    r"urn|(school|establishment)? ?names?|schools?|district|town|(dfe|laestab) ?(number|no\.?)?", re.IGNORECASE
+)
 
 
 class DayForm(forms.Form):
@@ -150,9 +153,16 @@ class CouncilForm(forms.Form):
         for school in self.schools:
             for name in {school.district, school.town, school.postcode.partition(" ")[0]} - {""}:
                 by_area[name.casefold()].append(school)
+        names = {name.casefold() for school in self.schools for name in (school.name, school.short_name)}
+
+        def is_a_school(cell):
+            return cell not in by_area and (cell in names or SCHOOL_WORDS.search(cell))
+
         lines, found = [], []
         for number, row in enumerate(self.data.get("text", "").replace("\0", "").splitlines()):
             text = row if urns_alone_in(row) else _telling_cell(row.split("\t"))
+            if text.casefold() in by_area:  # "Cedar, Wood Lane Primary" is one school, not the whole district
+                text = next((cell for cell in row.split("\t") if is_a_school(cell.strip().casefold())), text)
             if text.casefold() in by_area:
                 found += by_area[text.casefold()]
             elif number or not HEADING.fullmatch(text):

@@ -78,6 +78,12 @@ def test_a_pasted_list_names_schools_and_areas_and_asks_about_the_rest(county, o
     assert "163 schools" in text(checked)
 
 
+def test_a_school_listed_after_its_district_doesnt_bring_the_whole_district(officer, plan):
+    listed = "District\tSchool\nCedar\tWood 0 Primary School\nCedar\tWood 1"
+
+    assert re.search(r"\b2 schools", text(add(officer, **new_council("East Wood", "991", text=listed))))
+
+
 def test_what_is_wrong_with_a_council_is_said_beside_its_field(officer, plan):
     page = text(add(officer, name="", code="990", which="named", officer_name="", officer_email=""))
 
