@@ -68,3 +68,15 @@ def test_the_sixth_message_in_an_hour_is_refused(cast, sign_in, page):
 
     assert "Too many messages" in text(last)
     assert Email.objects.count() == 5
+
+
+def test_someone_who_has_lost_the_role_can_copy_what_they_typed(cast, sign_in, page):
+    post = factories.post(cast.sbm, cast.cluster)
+    client = sign_in(cast.sbm)
+    opened = client.get(page)
+    post.delete()
+
+    refused = press(client, opened, **TYPED)
+
+    assert refused.status_code == 403
+    assert TYPED["message"] in text(refused)
