@@ -68,39 +68,42 @@ class BankLine:
 
 
 def read(file):
-    """The BankLines of an uploaded `file`, and the numbers of the lines that have an amount but no date. Raises
+    """The BankLines of an uploaded `file`, and the numbers of the lines that lack a date or an amount. Raises
     ValidationError, and names the line that can't be read."""
     problem = NO_COLUMNS
     for rows in tables_of(file):
         numbered = enumerate(rows, start=1)
         headings = (_columns(row) for _, row in islice(numbered, LATEST_HEADER))
         if columns := next(filter(None, headings), None):
-            lines, undated = _lines(numbered, columns)
+            lines, left_out = _lines(numbered, columns)
             if lines:
-                return lines, undated
-            problem = "The file has no payments with a date" if undated else "The file has no payments"
+                return lines, left_out
+            problem = "The file has no payments with a date and an amount" if left_out else "The file has no payments"
     raise ValidationError(problem)
 
 
 def _lines(numbered, columns):
-    """(BankLines, numbers of the undated lines) of the `numbered` rows below the heading of a table."""
-    lines, undated = [], []
+    """(BankLines, numbers of the lines left out) of the `numbered` rows below the heading of a table."""
+    lines, left_out = [], []
     for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
         if line := _line(row, columns, number):
             lines.append(line)
         elif _may_be_a_payment(row, columns, number):
-            undated.append(number)
-    return lines, undated
+            left_out.append(number)
+    return lines, left_out
 
 
 def _may_be_a_payment(row, columns, number):
-    """Whether `row` has an amount, and isn't called a total."""
+    """Whether `row` has an amount or a broken formula in its place, and isn't called a total."""
     if any(TOTAL.fullmatch(str(cell).lower().strip(" :")) for cell in row):
         return False
+    cells = dict(enumerate(row))
+    if any(str(cells.get(column)).startswith("#") for kind in AMOUNTS for column in columns[kind]):  # such as "#REF!"
+        return True
     try:
-        return bool(_amount(dict(enumerate(row)), columns, number))
+        return bool(_amount(cells, columns, number))
     except ValidationError:  # such as "Page 1 of 2"
         return False
 

@@ -36,9 +36,9 @@ class BankFileForm(forms.Form):
         error_messages={"required": "Choose the file", "empty": "The file is empty. Choose another one"},
     )
 
-    undated = ()
-    """The numbers of the lines that were left out because they have no date."""
+    left_out = ()
+    """The numbers of the lines that were left out because they have no date, or an error in place of the amount."""
 
     def clean_file(self):
-        lines, self.undated = bank_file.read(self.cleaned_data["file"])
+        lines, self.left_out = bank_file.read(self.cleaned_data["file"])
         return lines

@@ -290,15 +290,15 @@ def test_a_line_that_names_a_neighbour_better_is_not_ticked(seven, sign_in):
     assert "It may be from another school of that name" in words(page)
 
 
-def test_lines_without_a_date_are_named_but_totals_are_not(seven, recharges, sign_in):
+def test_lines_without_a_date_or_an_amount_are_named_but_totals_are_not(seven, recharges, sign_in):
     dated = f"{timezone.localdate():%d/%m/%Y},{recharges[0].reference},178.58"
     undated = [f",Balance of {recharges[1].reference},178.58", "Pending,Total Sports,5.00"]
-    lines = [dated, *undated, ",,", ",Carried forward,9.00", "Total,,362.16", ",,Page 1 of 1"]
+    lines = [dated, *undated, ",,", ",Carried forward,9.00", "Total,,362.16", ",,Page 1 of 1", "1/11/2026,Hall,#REF!"]
 
     shown, boxes = upload(sign_in(seven.organiser), lines)
 
     assert len(boxes) == 1
-    assert "We left out 2 lines with an amount but no date, starting at line 3." in words(shown)
+    assert "We left out 3 lines that lack a date or an amount, starting at line 3." in words(shown)
 
 
 def test_a_refund_is_not_taken_for_the_payment_that_it_gives_back(seven, sign_in):
