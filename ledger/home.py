@@ -42,7 +42,7 @@ def _to_agree(user):
     shares = Share.objects.where(user, may=Permission.SHARE_AGREE).asked().to_answer().for_listing()
     for share in shares.only("net_pence", "vat_pence", "school__type", *OF_INVOICE, *school_names("school"))[:AT_MOST]:
         invoice = share.invoice
-        text, detail = f"{invoice}: {pounds(cost_of(share))}", f"Share for {share.school.short_name}"
+        text, detail = f"{invoice}: {pounds(cost_of(share))}", f"Agree the cost to {share.school.short_name}"
         yield ToDo(text, detail, "Check", invoice.get_absolute_url(), invoice.answer_by, invoice.group)
 
 

@@ -92,7 +92,7 @@ def test_what_waits_in_all_apps_stands_together_what_is_due_first_on_top(cast):
         ("Can you cover at Moss Bank?", "Teacher"),
         ("IOSH Managing Safely: is it going ahead?", "North cluster"),
     ]
-    assert words(cast.member) == words(cast.sbm) == [(agree, "Share for Moss Bank")]
+    assert words(cast.member) == words(cast.sbm) == [(agree, "Agree the cost to Moss Bank")]
     assert [detail for _, detail in words(cast.lead)] == ["Learning partnership"]
     assert words(cast.officer)[0] == ("A governor group for North cluster?", "Asked for by A parent")
     assert [detail for _, detail in words(cast.governor)] == [

@@ -29,7 +29,7 @@ def test_a_school_has_to_agree_its_share_by_a_day(seven):
 
     share = share_of(invoice, seven.schools[1])
     assert thing.text == f"IOSH Managing Safely: {pounds(share.net_pence)}"
-    assert thing.detail == "Share for The Heights"
+    assert thing.detail == "Agree the cost to The Heights"
     assert (thing.due, thing.url) == (date(2099, 7, 1), invoice.get_absolute_url())
     agree(share, by=seven.heads[1])
     assert waiting(seven.heads[1]) == []
