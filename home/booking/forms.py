@@ -216,7 +216,6 @@ class SeveralDaysForm(MeetingForm):
 
     days = DaysField(required=False)
     answer_by = forms.DateField(required=False)
-    papers = None
 
     def __init__(self, *args, in_a_week, **kwargs):
         super().__init__(*args, **kwargs)

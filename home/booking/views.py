@@ -72,6 +72,7 @@ def book(request, group):
             request,
             form,
             lambda form: _ask(form, by=request.user),
+            lost_files=lost_files(request, form["papers"]),
             title="Find a date",
             adds="a poll",
             done="We’re asking the schools. You’ll get an email when they’ve all answered.",

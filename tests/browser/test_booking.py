@@ -237,7 +237,7 @@ def test_the_focus_stays_with_the_months_at_the_earliest_one(page, sign_in_page,
     expect(page.locator("#month-after")).to_be_focused()
 
 
-def test_papers_outlast_another_group_and_are_uploaded_only_by_the_green_button(open_page, sign_in_page, cast):
+def test_papers_outlast_other_choices_and_are_uploaded_only_by_the_green_button(open_page, sign_in_page, cast):
     other = factories.cluster("South cluster", cast.brook_lane, cast.moss_bank)
     page, sent = sign_in_page(open_page(PHONE), cast.organiser), []
     page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
@@ -247,6 +247,9 @@ def test_papers_outlast_another_group_and_are_uploaded_only_by_the_green_button(
     page.get_by_label("Papers").set_input_files(files)
     stay_and_click(page.locator(f"#group-{other.pk}"))
     expect(page.get_by_label("Title")).to_have_value("South cluster meeting")
+    stay_and_click(page.get_by_role("button", name="Offer several dates"))
+    expect(page.get_by_label("Papers")).to_be_hidden()
+    stay_and_click(page.get_by_role("button", name="Choose one day instead"))
     expect(page.get_by_text("browsers don’t keep")).to_have_count(0)
     press(page, "Send 2 invitations")
 

@@ -44,9 +44,10 @@ def test_nothing_is_booked_if_a_paper_is_refused(client, page, names, said):
 def test_papers_that_the_browser_has_lost_are_asked_for_again(client, page):
     refused = press(client, page, "save", title="", papers=papers("Routes.txt", "Fares.txt"))
     next_month = press(client, page, "2027-01", papers=["Routes.txt", "Fares.txt"])
+    several = press(client, page, "several", papers=["Routes.txt", "Fares.txt"])
 
     assert "Choose the files again" in text(refused)
-    for shown in (next_month, press(client, refused, "look")):
+    for shown in (next_month, press(client, refused, "look"), press(client, several, "one")):
         assert "Choose Routes.txt, Fares.txt again" in text(shown)
 
 
