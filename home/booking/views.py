@@ -21,7 +21,7 @@ from home.booking.preview import Preview, PreviewOfSeveral
 from home.booking.usual import Usual
 from home.rooms import actions as rooms
 from meetings import actions
-from meetings.agenda.actions import PAPERS, add_paper
+from meetings.agenda.actions import PAPERS, add_paper, with_papers_item
 from meetings.calendars.month import first_of
 from meetings.models import Meeting
 from meetings.polls import actions as polls
@@ -95,9 +95,9 @@ def book(request, group):
 
 def _schedule(form, *, by):
     """Book the meeting. Its papers follow, but the invitation lists their item already."""
-    agenda = list(form.cleaned_data["agenda"])
-    if form.cleaned_data["papers"] and not any(PAPERS in line for line in agenda):
-        agenda.append(PAPERS)
+    agenda = form.cleaned_data["agenda"]
+    if form.cleaned_data["papers"]:
+        agenda = with_papers_item(agenda)
     return actions.schedule(form.instance, agenda=agenda, by=by)
 
 

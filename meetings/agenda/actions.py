@@ -33,9 +33,7 @@ PAPERS = "Papers to read"
 def write(meeting, lines):
     """Begin the agenda of the new `meeting`: an item for each of `lines`, and after them what waited for it."""
     items = []
-    for position, line in enumerate(map(without_bullet, lines), start=1):
-        found = WITH_MINUTES.fullmatch(line)
-        text, minutes = found.groups() if found else (line, None)
+    for position, (text, minutes) in enumerate(map(_text_and_minutes, lines), start=1):
         items.append(AgendaItem(meeting=meeting, text=text, minutes=minutes, position=position))
     AgendaItem.objects.bulk_create(items)
     waiting = AgendaItem.objects.filter(meeting__group=meeting.group).put_off().select_related("meeting")
@@ -47,6 +45,18 @@ def write(meeting, lines):
                 item.delete()
             else:
                 _put_last(item, meeting)
+
+
+def with_papers_item(lines):
+    """The `lines` of a new agenda, followed by PAPERS unless that is one of them."""
+    has_it = any(text.lower() == PAPERS.lower() for text, _ in map(_text_and_minutes, lines))
+    return lines if has_it else [*lines, PAPERS]
+
+
+def _text_and_minutes(line):
+    line = without_bullet(line)
+    found = WITH_MINUTES.fullmatch(line)
+    return found.groups() if found else (line, None)
 
 
 def _is_next_after(meeting, former):
@@ -82,7 +92,7 @@ def add_paper(meeting, upload, *, by):
     """Put a checked `upload` under the item PAPERS of `meeting`, which is added if the agenda lacks it. Raises
     ValidationError if the file can't be stored."""
     meeting = _locked(meeting)
-    item = meeting.agenda.accepted().filter(text=PAPERS).first()
+    item = meeting.agenda.accepted().filter(text__iexact=PAPERS).first()
     item = item or meeting.agenda.create(text=PAPERS, position=meeting.agenda.next_position())
     _store(item, upload, by=by)
 

@@ -33,6 +33,15 @@ def test_papers_are_on_the_agenda_once_after_two_presses(cast, sign_in, client, 
     assert sign_in(cast.member).get(reverse("meetings:paper", args=[Paper.objects.first().pk])).getvalue() == b"Line 7"
 
 
+@pytest.mark.parametrize(("typed", "added"), [("Papers to Read", []), ("Papers to read by May", ["Papers to read"])])
+def test_a_similar_line_gives_the_same_agenda_in_the_invitation(cast, client, page, emails_to, typed, added):
+    press(client, page, "save", agenda=typed, papers=papers("Routes.txt"))
+
+    item = Paper.objects.get().item
+    assert [each.text for each in item.meeting.agenda.all()] == [typed, *added]
+    assert f"{item.position}. {item}" in emails_to(cast.member)[0].body
+
+
 @pytest.mark.parametrize(
     ("names", "said"), [(["Routes.txt", "Fares.exe"], "Fares.exe: "), (["Routes.txt"] * 6, "Choose up to 5 files")]
 )
