@@ -315,6 +315,7 @@ ACCOUNT_RATE_LIMITS = {
     "login_failed": "5/5m/key",
     # Messages to the organisers of a group; the key is the group, the address that was typed and where from.
     "contact": "30/h/ip,3/h/key",
+    # Messages to everyone in a group; the key is the group and the writer.
     "write_to_all": "5/h/key",
     # Requests for a governor group; the key is the cluster, the address that was typed and where from.
     "ask_group": "30/h/ip,3/h/key",

@@ -5,7 +5,7 @@ from django.core.cache import cache
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from clusters.models import GroupRequest
+from clusters.models import GroupRequest, HistoryLine
 from outbox.models import Email
 from resources.models import Contract
 from tests.pages import confirm, hidden, press, text
@@ -19,7 +19,7 @@ WRITER = {"name": "Ada Lowe", "email": "ada@schools.example"}
     [
         ("resources:record_contract", "cluster", CONTRACT, Contract),
         ("clusters:contact", "cluster", WRITER | {"message": "When do you meet?"}, Email),
-        ("clusters:write_to_all", "cluster", {"subject": "Snow", "message": "Who is open?"}, Email),
+        ("clusters:write_to_all", "cluster", {"subject": "Snow", "message": "Who is open?"}, HistoryLine),
         (
             "clusters:request_group",
             "foreign_cluster",

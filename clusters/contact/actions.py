@@ -32,8 +32,10 @@ def send_message(group, *, name, email, message):
 
 @transaction.atomic
 def write_to_all(group, *, subject, message, by):
-    """Email `message` to the people of `group`; their replies go to `by`. Raises ValidationError if it is closed."""
+    """Email `message` to the people of `group`. A copy and their replies go to `by`. Raises ValidationError if the
+    group is closed."""
     group = Group.objects.lock_open(group)
     said = {"group": group, "subject": subject, "message": message}
-    outbox.send("clusters/contact/emails/write_to_all", to=members.who_is_told(group), about=group, by=by, **said)
+    readers = [*members.who_is_told(group), by]
+    outbox.send("clusters/contact/emails/write_to_all", to=readers, about=group, by=by, include_by=True, **said)
     history.record("wrote to everyone in the group", by=by, group=group, about=group)

@@ -1,5 +1,7 @@
 """Writing to the organisers of a group, which anyone can, and to everyone in it."""
 
+from allauth.core import ratelimit
+from django.core.exceptions import ValidationError
 from django.shortcuts import get_object_or_404
 from django.views.decorators.cache import never_cache
 
@@ -59,7 +61,8 @@ def write_to_all(request, group):
     is_alone = all(person == request.user for person in told)
 
     def send(form):
-        attempts.refuse_too_many(request, "write_to_all", f"{group.pk}:{request.user.pk}")
+        if not ratelimit.consume(request, action="write_to_all", key=f"{group.pk}:{request.user.pk}"):
+            raise ValidationError("You’ve sent this group too many messages. Wait an hour, then send it")
         actions.write_to_all(group, **form.cleaned_data, by=request.user)
 
     return form_page(
@@ -68,7 +71,10 @@ def write_to_all(request, group):
         send,
         title=f"Write to everyone in {group}",
         warnings=_who_is_missed(group, told),
-        happens=["It’s sent straight away, and you can’t take it back", f"Replies go to {request.user.email}"],
+        happens=[
+            "It’s sent straight away, and you can’t take it back",
+            f"A copy and any replies go to {request.user.email}",
+        ],
         told=told,
         button="Send the message",
         refusal=group.why_closed or ("Nobody else in this group has signed up yet." if is_alone else ""),

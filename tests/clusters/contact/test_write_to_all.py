@@ -28,7 +28,8 @@ def test_the_others_get_the_message_and_reply_to_its_writer(cast, sign_in):
     assert "1 other person gets an email" in text(asked)
     assert cast.organiser.email not in text(asked)
     assert "Your message is on its way" in text(sent)
-    email = Email.objects.get()
+    email = Email.objects.exclude(recipient=cast.member).get()
+    assert Email.objects.get(recipient=cast.member).body == email.body
     assert (email.recipient, email.reply_to) == (cast.organiser, cast.member.email)
     assert email.subject == f"{cast.cluster}: Snow"
     assert TYPED["message"] in html_of(email.body)
@@ -61,13 +62,15 @@ def test_nobody_writes_to_a_closed_group(cast, sign_in, page):
     assert not Email.objects.exists()
 
 
-def test_the_sixth_message_in_an_hour_is_refused(cast, sign_in, page):
+def test_the_sixth_message_in_an_hour_is_refused_wherever_it_comes_from(cast, sign_in, page):
     client = sign_in(cast.member)
 
-    *_, last = (send(client, page, subject="Snow", message=f"{number} inches") for number in range(6))
+    for number in range(6):
+        client.defaults["REMOTE_ADDR"] = f"192.0.2.{number}"
+        last = send(client, page, subject="Snow", message=f"{number} inches")
 
-    assert "Too many messages" in text(last)
-    assert Email.objects.count() == 5
+    assert Email.objects.filter(recipient=cast.organiser).count() == 5
+    assert "You’ve sent this group too many messages" in text(last)
 
 
 def test_someone_who_has_lost_the_role_can_copy_what_they_typed(cast, sign_in, page):
