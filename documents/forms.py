@@ -5,6 +5,7 @@ from django.core.exceptions import ValidationError
 
 from common.editing import SharedForm
 from common.forms import Choice
+from common.wording import listed
 from documents import pictures, uploads
 from documents.models import Document
 
@@ -48,13 +49,17 @@ class UploadsField(UploadField):
         if len(data or []) > self.MOST:
             raise ValidationError(f"Choose up to {self.MOST} files. You can add more later")
         self.validate(data)
-        return [self._checked(file) for file in data or []]
-
-    def _checked(self, file):
-        try:
-            return super().clean(file)
-        except ValidationError as refusal:
-            raise ValidationError(f"{file.name}: {refusal.messages[0]}") from refusal
+        checked, refused = [], []
+        for file in data or []:
+            try:
+                checked.append(super().clean(file))
+            except ValidationError as refusal:
+                refused.append(f"{file.name}: {refusal.messages[0]}")
+        if refused and checked:
+            refused.append(f"Choose {listed([each.name for each in checked])} again too")
+        if refused:
+            raise ValidationError(refused)
+        return checked
 
 
 class PictureField(UploadField):

@@ -43,7 +43,12 @@ def test_a_similar_line_gives_the_same_agenda_in_the_invitation(cast, client, pa
 
 
 @pytest.mark.parametrize(
-    ("names", "said"), [(["Routes.txt", "Fares.exe"], "Fares.exe: "), (["Routes.txt"] * 6, "Choose up to 5 files")]
+    ("names", "said"),
+    [
+        (["Routes.exe", "Fares.exe"], "Fares.exe: "),
+        (["Routes.txt", "Fares.exe"], "Choose Routes.txt again too"),
+        (["Routes.txt"] * 6, "Choose up to 5 files"),
+    ],
 )
 def test_nothing_is_booked_if_a_paper_is_refused(client, page, names, said):
     assert said in text(press(client, page, "save", papers=papers(*names)))
