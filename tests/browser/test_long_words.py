@@ -9,8 +9,10 @@ from playwright.sync_api import expect
 
 from meetings import actions
 from meetings.models import Meeting
+from outbox.delivery import message_of
+from outbox.models import Email
 from tests import factories
-from tests.browser.axe import assert_fits, each_width
+from tests.browser.axe import PHONE, assert_fits, each_width
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -65,3 +67,12 @@ def test_two_meetings_on_one_day_fit_into_the_month(page, sign_in_page, cast):
         for link in page.locator(".cal td a").all():
             assert link.evaluate("link => link.scrollWidth <= link.clientWidth")
     assert_fits(page)
+
+
+def test_a_pasted_link_doesnt_make_an_email_wider_than_a_phone(open_page):
+    email = Email(address="head@schools.example", body=f"Please fill in https://forms.example/{'a' * 120}")
+    page = open_page(PHONE)
+
+    page.set_content(message_of(email).alternatives[0].content)
+
+    assert page.evaluate("document.documentElement.scrollWidth") == PHONE
