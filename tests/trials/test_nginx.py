@@ -63,3 +63,11 @@ def test_too_large_an_upload_gets_the_same_page_over_http2(nginx, tmp_path):
 
     assert b"too much to upload" in title
     assert not any("s3cret" in log.read_text() for log in tmp_path.glob("*.log"))
+
+
+def test_the_log_names_the_page_that_got_no_answer(nginx, tmp_path):
+    for address in "/search/?q=Ann", "/":  # by the time the second is answered, the first is logged
+        nginx.request("POST", address)
+        nginx.getresponse().read()
+
+    assert "POST /search/ 502" in (tmp_path / "portal.log").read_text()
