@@ -19,7 +19,7 @@ from common.wording import count
 
 MOST = 1_000
 MOST_AREAS = 40
-SCHOOL_WORDS = re.compile(r"\b(school|primary|academy|college|infants?|junior|nursery)\b")
+SCHOOL_WORDS = re.compile(r"\b(school|primary|academy|college|infants?|junior|nursery)\b", re.IGNORECASE)
 HEADING = re.compile(
     r"urn|(school|establishment)? ?names?|schools?|district|town|(dfe|laestab) ?(number|no\.?)?", re.IGNORECASE
 )
@@ -155,14 +155,17 @@ class CouncilForm(forms.Form):
                 by_area[name.casefold()].append(school)
         names = {name.casefold() for school in self.schools for name in (school.name, school.short_name)}
 
-        def is_a_school(cell):
-            return cell not in by_area and (cell in names or SCHOOL_WORDS.search(cell))
+        def school_in(row):
+            """A known name comes first: another cell may only say "Primary"."""
+            cells = [" ".join(cell.split()) for cell in row.split("\t") if cell.strip().casefold() not in by_area]
+            known = [cell for cell in cells if cell.casefold() in names]
+            return max(known or filter(SCHOOL_WORDS.search, cells), key=len, default="")
 
         lines, found = [], []
         for number, row in enumerate(self.data.get("text", "").replace("\0", "").splitlines()):
             text = row if urns_alone_in(row) else _telling_cell(row.split("\t"))
             if text.casefold() in by_area:  # "Cedar, Wood Lane Primary" is one school, not the whole district
-                text = next((cell for cell in row.split("\t") if is_a_school(cell.strip().casefold())), text)
+                text = school_in(row) or text
             if text.casefold() in by_area:
                 found += by_area[text.casefold()]
             elif number or not HEADING.fullmatch(text):

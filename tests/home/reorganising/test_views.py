@@ -79,9 +79,9 @@ def test_a_pasted_list_names_schools_and_areas_and_asks_about_the_rest(county, o
 
 
 def test_a_school_listed_after_its_district_doesnt_bring_the_whole_district(officer, plan):
-    listed = "District\tSchool\nCedar\tWood 0 Primary School\nCedar\tWood 1"
+    listed = "District\tSchool\nCedar\tWood 0 Primary School\nCedar\tWood  1\nCedar\tPrimary\tWood 2 Primary School"
 
-    assert re.search(r"\b2 schools", text(add(officer, **new_council("East Wood", "991", text=listed))))
+    assert re.search(r"\b3 schools", text(add(officer, **new_council("East Wood", "991", text=listed))))
 
 
 def test_what_is_wrong_with_a_council_is_said_beside_its_field(officer, plan):
