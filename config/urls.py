@@ -14,6 +14,7 @@ from accounts.views import (
 from common import components
 from config import monitoring, views
 
+handler403 = "config.views.forbidden"
 handler500 = "config.faults.server_error"
 
 urlpatterns = [

@@ -27,6 +27,11 @@ SITEMAPS = {
 FOR_ONE_PERSON = ("/account/", "/admin/", "/answer/", "/calendar/", "/emails/")
 
 
+def forbidden(request, exception):
+    """The page for PermissionDenied. Whoever loses a role while a form is open can copy what they typed."""
+    return render(request, "403.html", {"exception": str(exception), "typed": what_was_typed(request)}, status=403)
+
+
 def csrf_failure(request, reason=""):
     """The page for a form that cannot be shown to come from the person's own browser: Django calls it by its name.
 

@@ -39,10 +39,10 @@ def requires(permission, *, on, may_see=None):
             needed = may_see or row.MAY_SEE
             if not request.user.has_perm(needed or permission, row):
                 if needed is None:
-                    return _forbidden(request)
+                    raise PermissionDenied
                 return gone_or_hidden(request)
             if not request.user.has_perm(permission, row):
-                return _forbidden(request)
+                raise PermissionDenied
             try:
                 return view(request, row)
             except (ObjectDoesNotExist, IntegrityError) as error:
@@ -64,10 +64,3 @@ def gone_or_hidden(request):
     if typed := what_was_typed(request):
         return render(request, "404.html", {"typed": typed}, status=404)
     raise Http404
-
-
-def _forbidden(request):
-    """Whoever loses a role while a form is open can copy what they typed."""
-    if typed := what_was_typed(request):
-        return render(request, "403.html", {"typed": typed}, status=403)
-    raise PermissionDenied

@@ -12,7 +12,7 @@ from django.urls import path, reverse
 from django.views import defaults
 
 from common.guards import public
-from config.urls import handler500  # noqa: F401 - Django looks for it here
+from config.urls import handler403, handler500  # noqa: F401 - Django looks for them here
 from config.urls import urlpatterns as portal
 from tests import factories
 

@@ -264,7 +264,10 @@ def test_who_has_no_school_chooses_the_group_first(cast, sign_in, booking):
 
 
 def test_nobody_books_for_a_group_that_is_not_offered(cast, sign_in, booking):
-    assert sign_in(cast.member).post(booking, {"group": cast.governors.slug}).status_code == 403
+    refused = sign_in(cast.member).post(booking, {"group": cast.governors.slug, "agenda": "School buses"})
+
+    assert refused.status_code == 403
+    assert "School buses" in text(refused)
 
 
 def test_neither_a_college_nor_a_school_at_which_nobody_would_know_is_proposed_as_host(cast, sign_in, booking):
