@@ -65,8 +65,10 @@ class AskForm(TimeForm):
     def clean(self):
         cleaned = self.cleaned_data
         is_one_day = cleaned.get("last_day") in (None, cleaned.get("date"))  # otherwise "6pm" to "8" may be overnight
-        if is_one_day and cleaned.get("start") and cleaned.get("end"):
-            cleaned["start"], cleaned["end"] = read_hours(self["start"].data, self["end"].data)
+        typed = self["start"].data, self["end"].data
+        says_pm = any("p" in str(each).lower() for each in typed)  # "6:30" to "8:30" may be to open the school
+        if is_one_day and says_pm and cleaned.get("start") and cleaned.get("end"):
+            cleaned["start"], cleaned["end"] = read_hours(*typed)
         cleaned = super().clean()
         if cleaned.get("date") and cleaned.get("last_day") and cleaned["last_day"] - cleaned["date"] > LONGEST:
             self.add_error("last_day", "You can ask for up to 6 months of cover. Check the year")

@@ -45,6 +45,7 @@ def test_cover_for_tomorrow_takes_one_page(cast, sign_in, third, emails_to):
 def test_an_evening_needs_one_pm_and_a_night_ends_in_the_morning(cast, sign_in, third, ask):
     client, typed = sign_in(cast.member), boxes("date", "14 1 2027") | {"work": "caretaker"}
 
+    assert "must be after the start" in text(press(client, client.get(ask), **typed, start="6:30", end="8:30"))
     press(client, client.get(ask), **typed, start="7", end="9pm")
     press(client, client.get(ask), **typed, start="10pm", end="8", **boxes("last_day", "15 1 2027"))
 
