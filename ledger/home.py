@@ -77,7 +77,7 @@ def _to_pay(user):
     recharges = Recharge.objects.unrecorded().due().payable_by(schools).order_by("due_on", "pk")
     for recharge in recharges.select_related("invoice", *PARTIES).only(*OF_RECHARGE)[:AT_MOST]:
         text = f"Pay {recharge.left} to {name_of(recharge.payee)}"
-        detail = f"{recharge.invoice}, from {name_of(recharge.payer)}"
+        detail = f"{name_of(recharge.payer)} owes it for {recharge.invoice}"
         yield ToDo(text, detail, "See how", recharge.get_absolute_url(), recharge.due_on, recharge.payee)
 
 

@@ -58,7 +58,7 @@ def test_nobody_answers_the_question_of_their_own_school(seven):
 def test_a_school_pays_and_the_other_side_confirms(seven):
     recharge = seven.issued(parts=dict.fromkeys(seven.schools[:2], 1)).recharges.get()
     paid = pounds(recharge.payable_pence)
-    assert waiting(seven.heads[1]) == [(f"Pay {paid} to School 101", "IOSH Managing Safely, from School 102")]
+    assert waiting(seven.heads[1]) == [(f"Pay {paid} to School 101", "School 102 owes it for IOSH Managing Safely")]
     assert waiting(seven.organiser) == []
 
     payment = payments.record(recharge, reference="JNL 1", by=seven.heads[1])
@@ -68,7 +68,7 @@ def test_a_school_pays_and_the_other_side_confirms(seven):
     payments.confirm(payment, by=seven.heads[0])
     assert waiting(seven.heads[0]) == []
     actions.cancel(recharge.invoice, reason="Wrong supplier", by=seven.organiser)
-    assert waiting(seven.heads[0]) == [(f"Pay {paid} to School 102", "IOSH Managing Safely, from School 101")]
+    assert waiting(seven.heads[0]) == [(f"Pay {paid} to School 102", "School 101 owes it for IOSH Managing Safely")]
     assert waiting(seven.heads[1]) == []
 
 

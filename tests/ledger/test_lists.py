@@ -19,7 +19,7 @@ def test_the_list_shows_what_there_is_to_do_and_leads_there(seven, sign_in, cast
     head = sign_in(seven.heads[1]).get(reverse("ledger:list"))
     outsider = words(sign_in(cast.outsider).get(reverse("ledger:list")))
 
-    assert "Costs For School 102" in words(head)
+    assert "School 102 Costs" in words(head)
     assert "Agree the cost to School 102" in words(head)
     assert invoice.get_absolute_url() in text(head)
     assert "IOSH" not in outsider
