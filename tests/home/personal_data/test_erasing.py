@@ -178,7 +178,7 @@ def test_the_privacy_page_says_what_is_kept_about_pupils_and_health(client):
     page = text(client.get("/privacy/"))
 
     assert "the council’s case reference" in page
-    assert "Its title, the kind of need, the number of pupils, the amounts and what came of it are kept" in page
+    assert "request’s title, the kind of need, the number of pupils, the amounts and what came of it are kept" in page
     assert "dietary or access needs" in page
 
 
