@@ -16,7 +16,7 @@ WIDTH = 1280
 PICTURES = {
     "area": ("", "/", [], 1080),
     "home": ("head", "/", [], 1785),
-    "booking": ("head", "/", ["Book a meeting"], 1372),
+    "booking": ("head", "/", ["Book a meeting"], 1400),
     "meeting": ("head", "/", ["Head teachers’ meeting"], 1500),
     "afterwards": ("head", "/meetings/?when=past", ["Head teachers’ meeting"], 1590),
     "cost": ("head", "/costs/", ["First aid at work"], 1650),
