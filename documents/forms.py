@@ -38,10 +38,10 @@ class SeveralFilesInput(forms.FileInput):
 
 
 class UploadsField(UploadField):
-    """Several such files. Its value is a list."""
+    """An UploadField for several files. Its value is a list of checked Uploads."""
 
     MOST = 5
-    """So many of the largest files get past nginx together."""
+    """Five files of 20 MB fit within the upload limit in deploy/nginx.conf."""
 
     widget = SeveralFilesInput
 

@@ -1,4 +1,4 @@
-"""Writing to the organisers of a group, which anyone can, and to everyone in it."""
+"""Writing to the organisers of a group, which anyone can do, and to everyone in it."""
 
 from allauth.core import ratelimit
 from django.core.exceptions import ValidationError
@@ -70,7 +70,7 @@ def write_to_all(request, group):
         WriteToAllForm(request.POST or None),
         send,
         title=f"Write to everyone in {group}",
-        warnings=_who_is_missed(group, told),
+        warnings=_unreached_schools(group, told),
         happens=[
             "It’s sent straight away, and you can’t take it back",
             f"A copy and any replies go to {request.user.email}",
@@ -84,9 +84,9 @@ def write_to_all(request, group):
     )
 
 
-def _who_is_missed(group, told):
-    """A warning about the schools that have nobody among those `told`, in a list; empty if there are none."""
-    seated = members.seated_posts(group)
+def _unreached_schools(group, told):
+    """The page's warnings: one if any school has nobody who is `told`."""
+    seated, told = members.seated_posts(group), set(told)
     missed = [school for school, posts in seated.items() if not any(post.user in told for post in posts)]
     if not missed:
         return []

@@ -72,7 +72,6 @@ def book(request, group):
             request,
             form,
             lambda form: _ask(form, by=request.user),
-            lost_files=lost_files(request, form["papers"]),
             title="Find a date",
             adds="a poll",
             done="We’re asking the schools. You’ll get an email when they’ve all answered.",
@@ -84,7 +83,6 @@ def book(request, group):
         request,
         form,
         lambda form: _schedule(form, by=request.user),
-        lost_files=lost_files(request, form["papers"]),
         title="Book a meeting",
         adds="a meeting",
         done="The meeting is booked, and the invitations are on their way.",
@@ -94,7 +92,7 @@ def book(request, group):
 
 
 def _schedule(form, *, by):
-    """Book the meeting. Its papers follow, but the invitation lists their item already."""
+    """Book the meeting. The agenda item for its papers is added now, so that the invitation lists it."""
     agenda = form.cleaned_data["agenda"]
     if form.cleaned_data["papers"]:
         agenda = with_papers_item(agenda)
@@ -185,6 +183,8 @@ def _follow(sent, former, usual, *, by):
 def _page(request, form, act, *, preview, **page):
     """Only the green button, which sends "save", acts. Whatever else is sent shows the page again, and whoever only
     looks has made no mistake yet."""
+    if "papers" in form.fields:
+        page["lost_files"] = lost_files(request, form["papers"])
     if request.POST.get("step") != "save":
         form.errors.clear()
     elif request.POST.get("shown_for") not in (None, form.instance.group.slug):  # without JavaScript

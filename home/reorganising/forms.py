@@ -156,7 +156,7 @@ class CouncilForm(forms.Form):
         names = {name.casefold() for school in self.schools for name in (school.name, school.short_name)}
 
         def school_in(row):
-            """A known name comes first: another cell may only say "Primary"."""
+            """The cell that names a school, if any. Known names come first: another cell may only say "Primary"."""
             cells = [" ".join(cell.split()) for cell in row.split("\t") if cell.strip().casefold() not in by_area]
             known = [cell for cell in cells if cell.casefold() in names]
             return max(known or filter(SCHOOL_WORDS.search, cells), key=len, default="")

@@ -128,7 +128,8 @@ class Payment(models.Model):
 
     @property
     def is_credited(self):
-        """Whether its invoice was cancelled since, so that it is refunded and can't be undone. A later payment is of
-        small amounts that the recharge still carries. Needs the invoice's `credit_note`."""
+        """Whether its invoice was cancelled after it was recorded, so that it must be refunded rather than undone.
+        A payment recorded later is for small amounts that the recharge still carries.
+        Needs the invoice's `credit_note`."""
         invoice = self.recharge.invoice
         return invoice.is_cancelled and invoice.credit_note.issued_at >= self.recorded_at

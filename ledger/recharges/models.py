@@ -320,6 +320,11 @@ class Recharge(models.Model):
         return f"{document} with VAT" if self.vat_pence else document
 
     @property
+    def is_cancelled(self):
+        """Whether it was cancelled, before or after it was paid. Needs the invoice's `credit_note`."""
+        return bool(self.cancelled_at) or self.invoice.is_cancelled
+
+    @property
     def payable_pence(self):
         """What it is of: the net amount by journal, net and VAT by invoice."""
         return self.net_pence if self.route == self.Route.JOURNAL else self.net_pence + self.vat_pence

@@ -23,7 +23,7 @@ def first_of_month():
 
 class UsedQuerySet(ScopedQuerySet):
     def with_recharge(self):
-        """With what says whether its recharge was cancelled."""
+        """Load what `recharge.is_cancelled` needs."""
         return self.select_related("recharge__invoice__credit_note")
 
     def to_agree(self, user):
