@@ -13,7 +13,7 @@ AT_MOST = 11
 
 @dataclass(frozen=True)
 class ToDo:
-    """One thing to do in two lines and a button: "First aid training: £214.28", "Your share", "Check"."""
+    """One thing to do in two lines and a button: "Can you cover at Moss Bank?", "Teacher", "Reply"."""
 
     text: str
     detail: str

@@ -73,6 +73,13 @@ def count(number, one, many=""):
     return f"{number:,} {one if number == 1 else many or one + 's'}"
 
 
+def possessive(name):
+    """ "Moss Bank’s" and "All Saints’"; "St Mary’s" stays as it is."""
+    if name.endswith(("’s", "'s", "’", "'")):
+        return name
+    return f"{name}’" if name.endswith("s") else f"{name}’s"
+
+
 def label(text):
     """The label `text`, in our words where it is one of allauth's."""
     return LABELS.get(str(text), text)

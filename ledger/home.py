@@ -1,5 +1,7 @@
 """What a person has to do about shared invoices: agree a share, issue recharges, record or confirm a payment."""
 
+from itertools import chain
+
 from django.urls import reverse
 
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
@@ -8,7 +10,7 @@ from clusters.schools.models import school_names
 from common.money import pounds
 from common.templatetags.kit import name_of
 from common.todo import AT_MOST, ToDo, soonest
-from common.wording import count
+from common.wording import count, possessive
 from ledger.models import Recharge, Share, SharedInvoice
 from ledger.payments.actions import asked_to_confirm
 from ledger.recharges.models import PARTIES
@@ -21,14 +23,20 @@ OF_RECHARGE += school_names("debtor_school", "creditor_school")
 
 def waiting_for(user):
     """The first ToDos of `user` in the ledger. Nobody else has anything to do with money."""
-    return soonest([*own_to_do(user), *_late(user)])
+    return soonest(list(chain(*to_do_by_kind(user).values(), _late(user))))
 
 
-def own_to_do(user):
-    """The same without what others should have paid, which the page of costs says anyway."""
+def to_do_by_kind(user):
+    """{heading: ToDos} for the page of costs: money going out first, then money coming in."""
     if not (user.is_superuser or roles_of(user).anywhere(BUDGET_HOLDERS | MONEY_MANAGERS)):
-        return []
-    return soonest([*_to_agree(user), *_to_issue(user), *_to_pay(user), *_to_confirm(user)])
+        return {}
+    kinds = {
+        "Pay what you owe": list(_to_pay(user)),
+        "Agree new costs": list(_to_agree(user)),
+        "Confirm payments": list(_to_confirm(user)),
+        "Recharge other schools": list(_to_issue(user)),
+    }
+    return {heading: soonest(things) for heading, things in kinds.items() if things}
 
 
 def from_decision(decision, user):
@@ -42,8 +50,9 @@ def _to_agree(user):
     shares = Share.objects.where(user, may=Permission.SHARE_AGREE).asked().to_answer().for_listing()
     for share in shares.only("net_pence", "vat_pence", "school__type", *OF_INVOICE, *school_names("school"))[:AT_MOST]:
         invoice = share.invoice
-        text, detail = f"{invoice}: {pounds(cost_of(share))}", f"Agree the cost to {share.school.short_name}"
-        yield ToDo(text, detail, "Check", invoice.get_absolute_url(), invoice.answer_by, invoice.group)
+        text = f"Agree to spend {pounds(cost_of(share))}?"
+        detail = f"{possessive(share.school.short_name)} share of {invoice}"
+        yield ToDo(text, detail, "Reply", invoice.get_absolute_url(), invoice.answer_by, invoice.group)
 
 
 def _to_issue(user):
@@ -78,7 +87,7 @@ def _to_pay(user):
     for recharge in recharges.select_related("invoice", *PARTIES).only(*OF_RECHARGE)[:AT_MOST]:
         text = f"Pay {recharge.left} to {name_of(recharge.payee)}"
         detail = f"{name_of(recharge.payer)} owes it for {recharge.invoice}"
-        yield ToDo(text, detail, "See how", recharge.get_absolute_url(), recharge.due_on, recharge.payee)
+        yield ToDo(text, detail, "How to pay", recharge.get_absolute_url(), recharge.due_on, recharge.payee)
 
 
 def _late(user):
@@ -97,4 +106,4 @@ def _to_confirm(user):
     for payment in asked_to_confirm(user)[:AT_MOST]:
         text = f"Has {name_of(payment.payer)} paid {name_of(payment.payee)} {payment.amount}?"
         detail, url = str(payment.recharge.invoice), reverse("ledger:to_confirm")
-        yield ToDo(text, detail, "Confirm", url, about=payment.payer, since=payment.recorded_at)
+        yield ToDo(text, detail, "Check", url, about=payment.payer, since=payment.recorded_at)

@@ -50,7 +50,7 @@ def list_(request):
     schools = list(schools.only("urn", "kind", "name", "local_name", "status"))
     owed, owes = Recharge.objects.left_for(schools)
     context = {
-        "to_do": home.own_to_do(request.user),
+        "to_do_by_kind": home.to_do_by_kind(request.user),
         "page": page,
         "groups": groups,
         "adds_to": next(iter([*latest, *may_add]), None),

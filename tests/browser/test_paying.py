@@ -68,7 +68,7 @@ def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven
     page = phone(seven.organiser)
     follow(page, "Costs", exact=True)
     look(page)
-    follow(page, "owed to your school")
+    follow(page, "to receive")
     look(page)
     page.get_by_label("Journal or bank reference").fill("Journal 17")
     stay_and_click(page.get_by_role("link", name="Tick all"))

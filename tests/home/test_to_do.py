@@ -86,13 +86,13 @@ def test_nothing_waits_for_someone_new(cast):
 
 @pytest.mark.usefixtures("something_of_each_app")
 def test_what_waits_in_all_apps_stands_together_what_is_due_first_on_top(cast):
-    agree = "Paper: £10.00"
+    agree = "Agree to spend £10.00?"
 
     assert words(cast.organiser) == [
         ("Can you cover at Moss Bank?", "Teacher"),
         ("IOSH Managing Safely: is it going ahead?", "North cluster"),
     ]
-    assert words(cast.member) == words(cast.sbm) == [(agree, "Agree the cost to Moss Bank")]
+    assert words(cast.member) == words(cast.sbm) == [(agree, "Moss Bank’s share of Paper")]
     assert [detail for _, detail in words(cast.lead)] == ["Learning partnership"]
     assert words(cast.officer)[0] == ("A governor group for North cluster?", "Asked for by A parent")
     assert [detail for _, detail in words(cast.governor)] == [
@@ -106,7 +106,7 @@ def test_a_superuser_is_shown_what_waits_for_anyone():
     root = factories.person("root@portal.example", is_superuser=True)
 
     assert [text for text, _ in words(root)] == [
-        "Paper: £10.00",
+        "Agree to spend £10.00?",
         "A governor group for North cluster?",
         f"Collect the {years.label(years.year_of())} fee",
     ]

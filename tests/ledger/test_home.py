@@ -20,16 +20,17 @@ def waiting(user):
     return sorted((thing.text, thing.detail) for thing in home.waiting_for(User.objects.get(pk=user.pk)))
 
 
-def test_a_school_has_to_agree_its_share_by_a_day(seven):
+@pytest.mark.parametrize(("name", "whose"), [("The Heights", "The Heights’"), ("St Mary’s", "St Mary’s")])
+def test_a_school_has_to_agree_its_share_by_a_day(seven, name, whose):
     invoice = actions.ask(seven.drafted(), by=seven.organiser, answer_by=date(2099, 7, 1))
-    seven.schools[1].local_name = "The Heights"
+    seven.schools[1].local_name = name
     seven.schools[1].save()
 
     (thing,) = home.waiting_for(seven.heads[1])
 
     share = share_of(invoice, seven.schools[1])
-    assert thing.text == f"IOSH Managing Safely: {pounds(share.net_pence)}"
-    assert thing.detail == "Agree the cost to The Heights"
+    assert thing.text == f"Agree to spend {pounds(share.net_pence)}?"
+    assert thing.detail == f"{whose} share of IOSH Managing Safely"
     assert (thing.due, thing.url) == (date(2099, 7, 1), invoice.get_absolute_url())
     agree(share, by=seven.heads[1])
     assert waiting(seven.heads[1]) == []

@@ -20,11 +20,22 @@ def test_the_list_shows_what_there_is_to_do_and_leads_there(seven, sign_in, cast
     outsider = words(sign_in(cast.outsider).get(reverse("ledger:list")))
 
     assert "School 102 Costs" in words(head)
-    assert "Agree the cost to School 102" in words(head)
+    assert "School 102’s share of IOSH" in words(head)
     assert invoice.get_absolute_url() in text(head)
     assert "IOSH" not in outsider
     assert "You’re up to date." in outsider
     assert "No shared invoices yet." in outsider
+
+
+def test_what_there_is_to_do_is_listed_by_kind(seven, sign_in):
+    seven.asked()
+    seven.issued()
+
+    shown = words(sign_in(seven.heads[1]).get(reverse("ledger:list")))
+
+    assert re.search("Pay what you owe Pay £.* Agree new costs Agree to spend £", shown)
+    assert "Confirm payments" not in shown
+    assert "You’re up to date." not in shown
 
 
 def test_older_ones_are_a_link_away(seven, sign_in):

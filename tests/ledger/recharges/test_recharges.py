@@ -48,7 +48,7 @@ def test_a_school_sees_who_owes_it_what_and_marks_several_as_paid(seven, sign_in
 
     assert "Owed to School 101 6" in said
     assert "owed by 6 schools £1,071.43" in said
-    assert "owed to your school £1,071.43 your school owes £0.00" in words(client.get(reverse("ledger:list")))
+    assert "to pay £0.00 to receive £1,071.43" in words(client.get(reverse("ledger:list")))
     assert said.count("3 days late") == 6
     assert all("£357.15 is marked as paid." in words(paid) for paid in presses)
     assert Payment.objects.count() == 2
