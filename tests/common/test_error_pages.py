@@ -182,3 +182,12 @@ def test_a_pdf_that_cant_be_made_is_explained(cast, sign_in, monkeypatch):
 
     assert answer.status_code == 503
     assert "We couldn’t make the PDF." in answer.content.decode()
+
+
+def test_a_missing_page_offers_members_the_search_of_the_whole_portal(client, db):
+    search = f'action="{reverse("search")}"'
+    assert search not in client.get("/nothing/").text
+
+    client.force_login(factories.person())
+
+    assert search in client.get("/nothing/").text
