@@ -84,9 +84,9 @@ class Area:
         unsent = [group for group in self.governor_groups if group.unsent]
         yield from self._about(unsent, "hasn’t sent its minutes", "haven’t sent their minutes", "See", _minutes)
         dateless = [group for group in self.governor_groups if not group.meets_at]
-        yield from self._about(dateless, "has no next meeting", "have no next meeting", "Book", _book)
+        yield from self._about(dateless, "has no meeting booked", "have no meeting booked", "Book", _book)
         alone = [cluster for cluster in self.clusters if not (cluster.has_help or cluster.is_asked)]
-        yield from self._about(alone, "has no organiser", "have no organiser", "Invite one", _invite(Job.ORGANISER))
+        yield from self._about(alone, "has no organiser", "have no organiser", "Invite", _invite(Job.ORGANISER))
 
     def _about(self, groups, one_lacks, several_lack, button, url_of):
         """One thing to do for all `groups` that lack the same; they stand together in the lists further down."""

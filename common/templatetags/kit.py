@@ -152,7 +152,7 @@ def who(whom, small="", size="", school=None):
 
 
 @register.inclusion_tag("kit/roll.html")
-def roll(answers, yes="coming", maybe="if need be", no="can’t come", wait="not yet", with_summary=True):
+def roll(answers, yes="coming", maybe="if need be", no="can’t come", wait="yet to reply", with_summary=True):
     """Every school with its answer, always in the same order, and the same in words; from 13 schools on as one bar.
 
     `answers`: pairs of a school and "yes", "maybe", "no" or "wait". `with_summary=False` if the page says it already.

@@ -74,8 +74,8 @@ def test_the_roll_says_every_answer_in_words():
     html = draw("{% roll answers %}", answers=ROLL)
 
     assert html.count("<li>") == 7
-    assert 'aria-label="St Aidan’s CofE: not yet"' in html
-    assert "4 coming, 1 if need be, Upper Holme can’t come, 1 not yet" in html
+    assert 'aria-label="St Aidan’s CofE: yet to reply"' in html
+    assert "4 coming, 1 if need be, Upper Holme can’t come, 1 yet to reply" in html
 
 
 def test_the_roll_of_many_schools_is_a_bar():
@@ -83,7 +83,7 @@ def test_the_roll_of_many_schools_is_a_bar():
 
     assert "<li>" not in html
     assert 'viewBox="0 0 64 4"' in html
-    assert "41 free, 6 can’t come, 17 not yet" in html
+    assert "41 free, 6 can’t come, 17 yet to reply" in html
 
 
 @pytest.mark.parametrize(("given", "pressed"), [(None, 0), ("come", 1)])

@@ -173,7 +173,7 @@ def test_an_officer_reads_first_what_keeps_a_group_from_meeting_well(cast, sign_
     with time_machine.travel("2026-12-28T09:00Z"):
         page = text(sign_in(cast.officer).get("/"))
     assert f"{cast.governors} hasn’t sent its minutes" in page
-    assert f"{cast.governors} has no next meeting" in page
+    assert f"{cast.governors} has no meeting booked" in page
 
 
 def test_a_person_without_a_post_learns_how_to_get_into_a_group(db, sign_in):
