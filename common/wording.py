@@ -73,8 +73,9 @@ def count(number, one, many=""):
     return f"{number:,} {one if number == 1 else many or one + 's'}"
 
 
-def possessive(name):
+def possessive(school):
     """ "Moss Bank’s" and "All Saints’"; "St Mary’s" stays as it is."""
+    name = str(school)
     if name.endswith(("’s", "'s", "’", "'")):
         return name
     return f"{name}’" if name.endswith("s") else f"{name}’s"

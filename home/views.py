@@ -19,6 +19,7 @@ from common import dates, pdf
 from common.exports import csv_response
 from common.guards import public, signed_in
 from common.pages import form_page
+from common.wording import possessive
 from home import actions, person, sharing
 from home import area as areas
 from home import decision as decisions
@@ -277,7 +278,7 @@ def close_group(request, group):
             *[f"It stops looking for a date for “{poll}”" for poll in polls],
             *[f"{course} is cancelled" for course in courses],
             *(["If a course’s cost is already shared, schools still owe it"] if courses else []),
-            *[f"{each.school}’s request for cover is cancelled: {each}" for each in cover],
+            *[f"{possessive(each.school)} request for cover is cancelled: {each}" for each in cover],
             *[f"{part} stays open" for part in members.parts_of(group)],
             "Courses that have begun, shared staff and unpaid recharges carry on",
             "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",

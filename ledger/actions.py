@@ -13,6 +13,7 @@ from clusters.models import Group
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates, editing, wording
+from common.wording import possessive
 from ledger import emails
 from ledger.allocation import allocate
 from ledger.funds.actions import move, promise
@@ -241,7 +242,7 @@ def issue_agreed(invoice, *, parts, payers, agreed_by, by):
         Agreement(share=share, agreed_at=now, given_by=agreed_by[share.school]) for share in shares
     )
     for share in shares:
-        _record(f"agreed {share.school}’s share of “{invoice}”", invoice, by=agreed_by[share.school])
+        _record(f"agreed {possessive(share.school)} share of “{invoice}”", invoice, by=agreed_by[share.school])
     return issue(invoice, by=by, is_automatic=True)
 
 

@@ -16,6 +16,7 @@ from common import dates
 from common.guards import public as open_to_all
 from common.pages import checksum, form_page
 from common.pagination import page_of
+from common.wording import possessive
 from partnerships import actions
 from partnerships.forms import ClustersForm, ConstitutionForm, DescribeForm, SetUpForm, WorkingPartyForm
 from partnerships.models import Partnership
@@ -216,7 +217,7 @@ def end_membership(request, membership):
         request,
         TakeOutForm(request.POST or None, membership=membership),
         lambda form: actions.end_membership(membership, **form.cleaned_data, by=request.user),
-        title=f"End {school}’s membership?",
+        title=f"End {possessive(school)} membership?",
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             "Once it has left, its people no longer see the partnership’s pages for members",

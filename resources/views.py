@@ -18,6 +18,7 @@ from common.guards import public, signed_in
 from common.links import absolute
 from common.pages import form_page
 from common.pagination import page_of
+from common.wording import possessive
 from meetings.calendars.views import TEXT_CALENDAR, programs
 from meetings.models import CalendarAddress
 from meetings.terms import closures
@@ -165,7 +166,8 @@ def withdraw(request, resource):
         ReasonForm(request.POST or None, question="Why are you no longer sharing it?"),
         lambda form: actions.withdraw(resource, **form.cleaned_data, by=request.user),
         title=f"Stop sharing {resource}",
-        happens=[f"{each.school}’s booking is cancelled: {each.when}" for each in bookings] or ["Nobody has booked it"],
+        happens=[f"{possessive(each.school)} booking is cancelled: {each.when}" for each in bookings]
+        or ["Nobody has booked it"],
         lead="You can’t undo this. To lend it again, add it as a new one.",
         button="Stop sharing it",
         stops=True,

@@ -9,6 +9,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
 from common.pages import form_page
+from common.wording import possessive
 from home import actions
 from ledger.models import Recharge, Share
 
@@ -34,7 +35,9 @@ def leave_group(request, membership):
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
             "Its organisers, and anyone else who has to act on it, see this in their daily summary",
         ],
-        refusal=f"{school}’s last day in the group is {dates.day(membership.last_day)}." if membership.is_over else "",
+        refusal=f"{possessive(school)} last day in the group is {dates.day(membership.last_day)}."
+        if membership.is_over
+        else "",
         button="Leave the group",
         stops=True,
         done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",

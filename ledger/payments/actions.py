@@ -9,6 +9,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import MONEY_MANAGERS
 from common import constraints, dates
 from common.money import pounds
+from common.wording import possessive
 from ledger.models import Payment, Recharge
 from ledger.parties import is_deserted, is_member, manages_for_others, manages_money, speaks_for, works_at
 from ledger.payments import emails
@@ -179,7 +180,7 @@ def why_not_confirmed_by(user, payment):
         return ""
     payer, payee = payment.payer, payment.payee
     if is_member(payee):
-        return f"{payee}’s leader or business manager must confirm this payment."
+        return f"{possessive(payee)} leader or business manager must confirm this payment."
     other = f", and doesn’t work at {payer}," if is_member(payer) else ""
     return f"Someone who manages the group’s money{other} must confirm this payment."
 

@@ -8,6 +8,7 @@ from clusters import history, members
 from clusters.models import School
 from common import constraints
 from common.money import pounds
+from common.wording import possessive
 from ledger.emails import asked
 from ledger.models import Agreement, Share, SharedInvoice
 from ledger.parties import speaks_for
@@ -29,7 +30,7 @@ def agree(share, *, by):
         return share  # a second press
     _answer(share, agreed_at=timezone.now(), queried_at=None, reason="", **NO_REPLY, by=by)
     QuestionedInvoice.objects.filter(invoice=share.invoice, school=share.school).update(ends_at=timezone.now())
-    _record(f"agreed {share.school}’s share of “{share.invoice}”", share, by=by)
+    _record(f"agreed {possessive(share.school)} share of “{share.invoice}”", share, by=by)
     emails.agreed(
         share, is_last=share.invoice in SharedInvoice.objects.filter(pk=share.invoice_id).ready_to_issue(), by=by
     )
@@ -47,7 +48,7 @@ def query(share, *, reason, by):
     QuestionedInvoice.objects.update_or_create(
         invoice=share.invoice, school=share.school, defaults={"ends_at": timezone.now() + A_YEAR}
     )
-    _record(f"asked about {share.school}’s share of “{share.invoice}”: {share.answer.reason}", share, by=by)
+    _record(f"asked about {possessive(share.school)} share of “{share.invoice}”: {share.answer.reason}", share, by=by)
     emails.queried(share, by=by)
     return share
 

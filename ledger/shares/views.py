@@ -7,7 +7,7 @@ from clusters.models import School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import form_page, press
-from common.wording import count, listed
+from common.wording import count, listed, possessive
 from ledger.allocation import pennies_left, workings
 from ledger.models import Share, SharedInvoice
 from ledger.recharges.calculation import new_recharges, next_steps
@@ -47,7 +47,7 @@ def agree(request, share):
         request,
         form,
         act,
-        title=f"{share.school}’s share of {invoice}",
+        title=f"{possessive(share.school)} share of {invoice}",
         about="ledger/shares/_share.html",
         happens=[f"If it goes ahead: {step}" for step in next_steps(recharges, share.school)],
         refusal=refusal,

@@ -7,7 +7,7 @@ from clusters.models import Group
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import checksum, form_page
-from common.wording import listed
+from common.wording import listed, possessive
 from partnerships import years
 from partnerships.models import PlanItem
 from partnerships.plans import actions
@@ -28,7 +28,7 @@ def enter_plan(request, group):
         request,
         PlanForm(request.POST or None, themes=themes, entered=entered),
         lambda form: actions.enter(school, form.texts, year=year, by=request.user),
-        title=f"{school.short_name}’s priorities for {years.label(year)}",
+        title=f"{possessive(school.short_name)} priorities for {years.label(year)}",
         lead="Your groups see how many schools have the same priority, so that you can work on it together.",
         shows=(checksum(*sorted(entered)), _saved_meanwhile(entered)),
         back=reverse("plan", args=[group.slug], query={"year": year}),

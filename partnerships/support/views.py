@@ -15,7 +15,7 @@ from common import dates
 from common.pages import answered_before, checksum, form_page
 from common.pagination import id_in
 from common.school_days import first_of_year
-from common.wording import count
+from common.wording import count, possessive
 from partnerships.models import NeedsAudit
 from partnerships.support import actions
 from partnerships.support.emails import heads_by_school
@@ -150,7 +150,7 @@ def accept_help(request, offer):
         request,
         None,
         lambda _: actions.accept(offer, by=request.user),
-        title=f"Accept {offer.school.short_name}’s offer of help?",
+        title=f"Accept {possessive(offer.school.short_name)} offer of help?",
         lead=f"“{offer.text}”" if offer.text else "",
         happens=[f"{offer.school.short_name} gets an email, and you agree on a day", "You can accept other offers too"],
         shows=(str(offer.offered_at), f"{offer.school.short_name} has changed its offer. Please read it again."),

@@ -38,6 +38,13 @@ def test_a_statement_says_what_each_side_pays_and_what_is_open(seven, sign_in):
     assert "£1,320.00 plus £250.00 VAT" in creditor
 
 
+def test_a_name_that_is_a_possessive_already_gets_no_second_apostrophe(seven, sign_in):
+    seven.schools[1].name = "St Mary’s Primary School"
+    seven.schools[1].save()
+
+    assert "St Mary’s statement" in words(sign_in(seven.heads[1]).get(page("statement", seven.schools[1])))
+
+
 def test_what_was_cancelled_is_not_paid_and_what_was_paid_comes_back(seven, sign_in):
     invoice = seven.issued()
     seven.pay(invoice.recharges.get(debtor_school=seven.schools[2]))
