@@ -20,6 +20,8 @@ from common.wording import count
 MOST = 1_000
 MOST_AREAS = 40
 SCHOOL_WORDS = re.compile(r"\b(school|primary|academy|college|infants?|junior|nursery)\b", re.IGNORECASE)
+NAME_OR_NUMBER = re.compile(r"[^\W\d]|\d{4}")
+"""What may stand for a school, unlike a count of schools."""
 HEADING = re.compile(
     r"urn|(school|establishment)? ?names?|schools?|district|town|(dfe|laestab) ?(number|no\.?)?", re.IGNORECASE
 )
@@ -154,12 +156,17 @@ class CouncilForm(forms.Form):
             for name in {school.district, school.town, school.postcode.partition(" ")[0]} - {""}:
                 by_area[name.casefold()].append(school)
         names = {name.casefold() for school in self.schools for name in (school.name, school.short_name)}
+        urns = {f"{self.plan.authority.code}/{school.establishment_number}": school.number for school in self.schools}
+        council = self.data.get("name", "").strip().casefold()
 
         def school_in(row):
             """The cell that names a school, if any. Known names come first: another cell may only say "Primary"."""
             cells = [" ".join(cell.split()) for cell in row.split("\t") if cell.strip().casefold() not in by_area]
             known = [cell for cell in cells if cell.casefold() in names]
-            return max(known or filter(SCHOOL_WORDS.search, cells), key=len, default="")
+            numbered = [urns[cell] for cell in cells if cell in urns]
+            likely = [cell for cell in cells if SCHOOL_WORDS.search(cell)]
+            possible = [cell for cell in cells if NAME_OR_NUMBER.search(cell) and cell.casefold() != council]
+            return max(known or numbered or likely or possible[:1], key=len, default="")
 
         lines, found = [], []
         for number, row in enumerate(self.data.get("text", "").replace("\0", "").splitlines()):

@@ -84,6 +84,17 @@ def test_a_school_listed_after_its_district_doesnt_bring_the_whole_district(offi
     assert re.search(r"\b3 schools", text(add(officer, **new_council("East Wood", "991", text=listed))))
 
 
+def test_nor_does_an_abbreviated_name_or_a_dfe_number_bring_the_whole_district(county, officer, plan):
+    factories.school("Low Fold School", area=county.authority, establishment_number="2001")
+    listed = "Cedar\tWood 17 Prim\nCedar\t990/2001\nCedar\t2999\nElm\t80\tEast Wood"
+
+    asked = add(officer, **new_council("East Wood", "991", text=listed))
+    assert "Which school is “2999”?" in text(asked)
+    checked = press(officer, asked, **{"line-wood-17-prim": county.schools[17].pk, "line-2999": "leave-out"})
+
+    assert "82 schools" in text(checked)
+
+
 def test_what_is_wrong_with_a_council_is_said_beside_its_field(officer, plan):
     page = text(add(officer, name="", code="990", which="named", officer_name="", officer_email=""))
 
