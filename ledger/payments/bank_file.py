@@ -96,11 +96,14 @@ def _lines(numbered, columns):
 
 
 def _may_be_a_payment(row, columns, number):
-    """Whether `row` has an amount or a broken formula in its place, and isn't called a total."""
+    """Whether `row` has an amount, a broken formula in its place, or a date and no amount, and isn't called a total."""
     if any(TOTAL.fullmatch(str(cell).lower().strip(" :")) for cell in row):
         return False
     cells = dict(enumerate(row))
     if any(str(cells.get(column)).startswith("#") for kind in AMOUNTS for column in columns[kind]):  # such as "#REF!"
+        return True
+    is_blank = all(cells.get(column) in (None, "") for kind in AMOUNTS + LAST_RESORTS for column in columns[kind])
+    if is_blank and _day(cells.get(columns["day"][0])):  # a formula saved without its value reads as blank
         return True
     try:
         return bool(_amount(cells, columns, number))

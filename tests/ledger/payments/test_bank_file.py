@@ -234,3 +234,11 @@ def test_a_ticked_box_is_no_amount():
     content = workbook(["Date", "Reference", "Amount", "Received?"], [DAY, "Whinfield", 186, True])
 
     assert read(content) == [(DAY, 18_600, "Whinfield")]
+
+
+def test_a_line_whose_amount_is_a_formula_without_a_saved_value_is_named():
+    rows = [[DAY, "Opening balance"], [DAY, "Whinfield", 186], [DAY, "Hall", "=C3*2"], [DAY, "Interest", 0]]
+
+    lines, left_out = bank_file.read(SimpleUploadedFile("bank", workbook(["Date", "Reference", "Amount"], *rows)))
+
+    assert (len(lines), left_out) == (1, [4])
