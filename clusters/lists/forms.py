@@ -5,7 +5,6 @@ import zlib
 from crispy_forms.layout import Row
 from django import forms
 from django.core.exceptions import ValidationError
-from openpyxl.cell.cell import ERROR_CODES
 
 from clusters.forms import LEAVE_OUT
 from clusters.lists import people
@@ -137,8 +136,6 @@ class ListForm(forms.Form):
 def _as_pasted(cell):
     """On one line. A quotation mark at its start would open a cell that swallows the next rows."""
     text = " ".join(str(cell or "").split())
-    if text in ERROR_CODES:  # such as #N/A
-        return ""
     return text.replace('"', "”") if text.startswith('"') else text
 
 
@@ -153,7 +150,7 @@ def _rows(data, files):
             raise ValidationError("The file is empty. Choose another one")
         lines = ("\t".join(map(_as_pasted, row)) for row in table)
         data["text"] = "\n".join(lines)
-    rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(cell.strip() for cell in row)]
+    rows = [row for row in rows_of(data.get("text", "").replace("\0", "")) if any(map(people.value_of, row))]
     return data, rows
 
 

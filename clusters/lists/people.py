@@ -42,6 +42,7 @@ CONTENT = {"email": r".+@.*", "urn": r"\d{5,7}|\d{3}-\d{4}", "number": r"(\d{3}/
 """What stands in most cells of a column without a heading."""
 NUMBER_OR_TITLE = re.compile(r"[\W\d]+|(mr|mrs|ms|miss|mx|dr)\.?", re.I)
 """A cell such as a phone number or "Mrs"."""
+EXCEL_ERROR = re.compile(r"#(N/A|[A-Z/0]+[!?])")
 TWO_WORDS = re.compile(r"[^\W\d]\S*\s+[^\W\d]")
 """How a name begins, unlike "Yes" or a phone number."""
 MAILBOX = re.compile(r"^[^(]*\b(office|admin|enquiries|school|primary|academy|head ?teacher)\b", re.I)
@@ -77,9 +78,15 @@ class Person:
         return True
 
 
+def value_of(cell):
+    """The text of `cell` on one line; empty for an error such as #N/A or #SPILL!."""
+    text = " ".join(cell.split())
+    return "" if EXCEL_ERROR.fullmatch(text) else text
+
+
 def without_title(rows, headings=HEADINGS):
     """`rows` without the short lines that stand above their headings."""
-    widths = [sum(bool(cell.strip()) for cell in row) for row in rows]
+    widths = [sum(bool(value_of(cell)) for cell in row) for row in rows]
     title = list(takewhile(lambda width: width < min(3, max(widths)), widths))
     table = rows[len(title) :]
     is_title = not any("@" in cell for row in rows[: len(title)] for cell in row)
@@ -89,7 +96,7 @@ def without_title(rows, headings=HEADINGS):
 def kinds_of(rows, headings=HEADINGS, content=CONTENT):
     """The kind of each column, and whether the first row holds headings. Several columns may be of one kind."""
     width = max(map(len, rows), default=0)
-    columns = [[row[number].strip() if number < len(row) else "" for row in rows] for number in range(width)]
+    columns = [[value_of(row[number]) if number < len(row) else "" for row in rows] for number in range(width)]
     if _are_headings(rows[0], headings):
         return _kinds_by_heading(columns, headings), True
     kinds = [_by_content([cell for cell in cells if cell], content) for cells in columns]
@@ -170,7 +177,7 @@ def _job_if_any(cells):
 def people_of(rows, kinds, authority, job):
     """The Person of each row that says anything, with `job` where no column says another."""
     empty = dict.fromkeys(kinds, "")  # a row may end early
-    cells = [empty | dict(zip(kinds, (" ".join(cell.split()) for cell in row), strict=False)) for row in rows]
+    cells = [empty | _by_kind(row, kinds) for row in rows]
     schools = School.objects.of_authority(authority).open()
     urns = dict(schools.exclude(establishment_number="").values_list("establishment_number", "urn"))
     own_numbers = set(schools.filter(urn=None).values_list("register_number", flat=True))
@@ -195,6 +202,12 @@ def people_of(rows, kinds, authority, job):
         )
         for (number, row), text in zip(found, texts, strict=True)
     ]
+
+
+def _by_kind(row, kinds):
+    """An error in place of a role is kept, to be asked about: an empty cell would mean the usual role."""
+    cells = zip(kinds, row, strict=False)
+    return {kind: " ".join(cell.split()) if kind == "job" else value_of(cell) for kind, cell in cells}
 
 
 def _name_in(row):

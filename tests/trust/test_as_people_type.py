@@ -275,3 +275,11 @@ def test_an_empty_column_is_called_so_and_those_at_the_end_are_left_out(cast):
     labels = [field.label for field in form if field.name.startswith("column-")]
 
     assert labels[1:] == ["Column 2 (empty)", "Column with “Ann Lee”", "Column with “a@b.uk”"]
+
+
+def test_an_excel_error_is_neither_a_name_nor_a_role(cast):
+    rows = [["School", "Name", "Role", "Email"], [MOSS_BANK, "#SPILL!", "#N/A", "a@b.uk"], ["#N/A"] * 4]
+    uploaded = InvitationsForm(QueryDict("job=head"), {"file": spreadsheet(rows)}, authority=cast.ashworth)
+
+    for form in uploaded, invitations(cast, "\n".join(map("\t".join, rows))):
+        assert form.errors == {"job-1": ["Choose a@b.uk’s role, or leave them out"]}
