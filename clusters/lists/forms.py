@@ -36,6 +36,7 @@ class ListForm(forms.Form):
 
     def __init__(self, data=None, files=None, *, authority):
         self.people, self.unreadable, self.doubt, self.has_hidden_rows = [], None, "", False
+        self.headings = []
         if data is not None:
             try:
                 data, rows = _rows(data, files)
@@ -50,6 +51,7 @@ class ListForm(forms.Form):
     def _read(self, rows):
         rows = people.without_title(rows, self.HEADINGS)
         seen, has_headings = people.kinds_of(rows, self.HEADINGS, self.CONTENT)
+        self.headings = rows[0] if has_headings else []
         # Of two forenames, or a school's name and type, the first counts.
         kinds = [kind if kind not in seen[:number] else "" for number, kind in enumerate(seen)]
         asked_first = list(self.fields)
@@ -121,6 +123,8 @@ class ListForm(forms.Form):
             self.add_error("text", HAS_HIDDEN_ROWS)
         if self.unreadable:
             self.add_error("file", self.unreadable)
+        elif self.headings and not self.people:
+            self.add_error("text", "Your list only has headings. Add people below them, or choose another file")
         elif not self.people:
             self.add_error("text", "Paste a list, or choose a file")
         elif len(self.people) > self.MOST:

@@ -283,3 +283,11 @@ def test_an_excel_error_is_neither_a_name_nor_a_role(cast):
 
     for form in uploaded, invitations(cast, "\n".join(map("\t".join, rows))):
         assert form.errors == {"job-1": ["Choose a@b.uk’s role, or leave them out"]}
+
+
+def test_a_list_with_only_headings_is_called_so(cast):
+    upload = {"file": spreadsheet([["School", "Name", "Email"]])}
+
+    form = InvitationsForm(QueryDict("job=head"), upload, authority=cast.ashworth)
+
+    assert form.errors == {"text": ["Your list only has headings. Add people below them, or choose another file"]}
