@@ -7,9 +7,10 @@ from django.core.exceptions import ValidationError
 
 from clusters.forms import LEAVE_OUT
 from clusters.lists.forms import ListForm, list_says
+from clusters.lists.people import role_in
 from clusters.models import Post
 from clusters.people.forms import NameField
-from clusters.permissions.table import SOLE, Job, job_name
+from clusters.permissions.table import BOARD, SOLE, Job, job_name
 from common.forms import EmailField
 from common.wording import has_last_name
 
@@ -68,6 +69,13 @@ class InvitationsForm(ListForm):
         posts = Post.objects.accepted().filter(school__in=[pk for pk, _ in names]).select_related("user")
         found = [(names.get((post.school_id, post.user.email)), post.user) for post in posts.order_by("pk")]
         return [(name, user) for name, user in dict.fromkeys(found) if name and not has_last_name(user, name)]
+
+    def named_for_another_role(self):
+        """The names under a heading such as "Chair of governors" that are invited to a different role."""
+        if not (role := role_in(self.name_heading)):
+            return []
+        fitting = BOARD if role == Job.GOVERNOR else {role}
+        return sorted({each["name"] for each in self.invitations if each["name"] and each["job"] not in fitting})
 
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the

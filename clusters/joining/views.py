@@ -64,6 +64,11 @@ def _check(form):
     if form.no_role:
         role = lower_first(job_name(form.usual_job))
         warnings.append(f"The list gives no role for {listed(form.no_role)}, so they’re invited as {role}")
+    if names := form.named_for_another_role():
+        warnings.append(
+            f"The list has {listed(names)} under “{form.name_heading[:100]}”, but they’re invited to a different role. "
+            "If that’s wrong, change the role or leave out that column"
+        )
     if form.invited:
         warnings.append(
             f"An invitation to the same role has gone to {listed(form.invited)}. If that’s wrong, withdraw it on the "

@@ -36,7 +36,7 @@ class ListForm(forms.Form):
 
     def __init__(self, data=None, files=None, *, authority):
         self.people, self.unreadable, self.doubt, self.has_hidden_rows = [], None, "", False
-        self.headings = []
+        self.headings, self.name_heading = [], ""
         if data is not None:
             try:
                 data, rows = _rows(data, files)
@@ -66,6 +66,7 @@ class ListForm(forms.Form):
         columns = [f"column-{number}" for number in range(len(kinds))]
         self.helper = FormLayout(*asked_first, Row(*columns))
         kinds = [self.data[name] for name in columns]
+        self.name_heading = dict(zip(kinds, self.headings, strict=False)).get("name", "").strip()
         self.people = people.people_of(rows[has_headings:][: self.MOST + 1], kinds, self.authority, self.usual_job)
         for person in self.people:
             asked_before = len(self.fields)

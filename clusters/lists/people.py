@@ -130,15 +130,15 @@ def _are_headings(row, headings):
 def _kinds_by_heading(columns, headings):
     kinds = [_by_heading(cells[0], headings) for cells in columns]
     has_names = NAMES & {*kinds}
-    owner = _role_in(columns[kinds.index("email")][0]) if "email" in kinds else None
+    owner = role_in(columns[kinds.index("email")][0]) if "email" in kinds else None
     for number, (heading, *cells) in enumerate(columns):
         if heading.lower() == "title" and "job" not in kinds:  # it may mean Mr or Mrs, or a job
             kinds[number] = _job_if_any(cells)
         elif kinds[number] in NAMES:
-            if owner and _role_in(heading) not in (None, owner):  # "Head" beside "SBM email"
+            if owner and role_in(heading) not in (None, owner):  # "Head" beside "SBM email"
                 kinds[number] = ""
         elif ROLE_HEADING.fullmatch(heading):
-            is_theirs = _role_in(heading) == owner and "last" not in kinds if owner else not has_names
+            is_theirs = role_in(heading) == owner and "last" not in kinds if owner else not has_names
             kinds[number] = "name" if is_theirs and any(map(TWO_WORDS.match, cells)) else ""
     if "email" not in kinds and kinds.count("name") == 1:
         number = kinds.index("name")
@@ -147,7 +147,7 @@ def _kinds_by_heading(columns, headings):
     return kinds
 
 
-def _role_in(heading):
+def role_in(heading):
     """The Job that a heading such as "Head teacher’s email" names, or None."""
     named = ROLE.search(heading.lower())
     return named and JOBS[named[1]]

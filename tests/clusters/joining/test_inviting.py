@@ -342,3 +342,14 @@ def test_nobody_is_invited_under_a_name_that_is_not_theirs(cast, page, sign_in, 
     press(client, press(client, client.get(page), job=Job.HEAD, text=pasted))
 
     assert Post.objects.get(user__email="a@x.example").holder == "a@x.example"
+
+
+def test_names_under_the_heading_of_another_role_get_a_warning(cast, page, sign_in):
+    client = sign_in(cast.officer)
+
+    def check(heading, job):
+        return text(press(client, client.get(page), job=job, text=f"School,{heading},Email\nMoss Bank,Ann Lee,a@b.uk"))
+
+    assert "has Ann Lee under “Chair of governors”, but" in check("Chair of governors", Job.SBM)
+    assert "has Ann Lee under" not in check("Chair of governors", Job.CHAIR_OF_GOVERNORS)
+    assert "has Ann Lee under" not in check("Governor", Job.CHAIR_OF_GOVERNORS)
