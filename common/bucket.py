@@ -11,6 +11,7 @@ from django.utils.functional import cached_property
 from s3transfer.exceptions import RetriesExceededError
 from storages.backends.s3 import S3Storage
 
+from common import tasks
 from common.storage import NO_ROOM, FileRefusedError, FilesAwayError
 
 logger = logging.getLogger(__name__)
@@ -46,11 +47,19 @@ class Bucket(S3Storage):
             raise FilesAwayError from fault
 
     def delete(self, name):
-        """Delete the file. A failure is only logged: its row is already gone, and the nightly check names the file."""
+        """Delete the file. If that fails, a worker tries again, and meanwhile the nightly check names the file."""
         try:
             super().delete(name)
         except (BotoCoreError, ClientError):
             logger.exception("%s can't be deleted from the bucket", name)
+            tasks.soon(tasks.delete_from_bucket, bucket=self.bucket_name, name=name)
+
+    def delete_or_fail(self, name):
+        """Delete the file, or raise FilesAwayError within seconds: emails may be waiting for the worker."""
+        try:
+            self._impatient.delete(name)
+        except (BotoCoreError, ClientError) as fault:
+            raise FilesAwayError from fault
 
     def trouble(self):
         """Why uploads fail; empty if they don't."""
@@ -62,6 +71,6 @@ class Bucket(S3Storage):
 
     @cached_property
     def _impatient(self):
-        """The same bucket for /readyz and /metrics, which must answer within a few seconds."""
+        """The same bucket for what must answer within a few seconds, such as /readyz and /metrics."""
         patience = Config(connect_timeout=2, read_timeout=2, retries={"total_max_attempts": 2})
         return S3Storage(bucket_name=self.bucket_name, client_config=patience)

@@ -6,8 +6,12 @@ from datetime import timedelta
 
 from celery import shared_task
 from celery.signals import worker_ready
+from django.conf import settings
 from django.core.cache import caches
+from django.core.files.storage import default_storage
 from django.utils import timezone
+
+from common.storage import FilesAwayError
 
 logger = logging.getLogger(__name__)
 
@@ -70,6 +74,13 @@ def in_batches(rows, action, *, task, after, **options):
             soon(task, after=row.pk)
             return
     cache.delete(under_way)
+
+
+@shared_task(autoretry_for=[FilesAwayError], default_retry_delay=1800, max_retries=4 * 48)
+def delete_from_bucket(bucket, name):
+    """Try every half hour for four days. A delay beyond the broker's `visibility_timeout` would duplicate the task."""
+    if bucket == settings.MEDIA_BUCKET:  # a backup restored into a new bucket may need the file again
+        default_storage.delete_or_fail(name)
 
 
 @shared_task(expires=60)

@@ -8,7 +8,8 @@ from threading import Thread
 @contextmanager
 def running(meanwhile=lambda: None, *, refuses=()):
     """The address of a server that sends half of any file, calls `meanwhile()` and hangs up. If that returns
-    True, it sends the rest first. It answers 403 for the paths that it `refuses`."""
+    True, it sends the rest first. It answers 403 for the paths that it `refuses`, and to a DELETE unless
+    `meanwhile()` returns True."""
 
     class Stalling(BaseHTTPRequestHandler):
         def do_HEAD(self):
@@ -21,6 +22,10 @@ def running(meanwhile=lambda: None, *, refuses=()):
             self.wfile.write(b"Half")
             if meanwhile():
                 self.wfile.write(b"Rest")
+
+        def do_DELETE(self):
+            self.send_response(204 if meanwhile() else 403)
+            self.end_headers()
 
         def log_message(self, *_):
             """Say nothing."""

@@ -81,5 +81,6 @@ def test_a_task_does_not_begin_again_while_its_next_batch_waits(monkeypatch):
 def test_every_task_is_scheduled_unless_a_page_starts_it():
     app.autodiscover_tasks(force=True)
     ours = {name for name in app.tasks if not name.startswith(("celery.", "tests."))}
+    scheduled = {entry["task"] for entry in app.conf.beat_schedule.values()}
 
-    assert ours ^ {entry["task"] for entry in app.conf.beat_schedule.values()} == {"clusters.tasks.read_file"}
+    assert ours ^ scheduled == {"clusters.tasks.read_file", "common.tasks.delete_from_bucket"}

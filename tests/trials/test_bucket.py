@@ -10,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from common.bucket import Bucket
+from config.celery import app
 from config.management.commands import backup
 from documents import actions
 from documents.models import Document
@@ -146,6 +147,23 @@ def test_a_paper_is_removed_while_the_bucket_is_away(cast, paper, monkeypatch, d
         agenda.remove_paper(Paper.objects.get(), by=cast.organiser)
 
     assert not Paper.objects.exists()
+
+
+@pytest.mark.parametrize(("in_use", "left"), [("documents", 1), ("restored", 4)])
+def test_deleting_is_tried_again_unless_the_bucket_was_replaced(monkeypatch, settings, in_use, left):
+    answers = [False, False, False, True, True]
+    monkeypatch.setitem(app.conf, "task_always_eager", True)
+    settings.MEDIA_BUCKET = in_use
+    settings.STORAGES = settings.STORAGES | {
+        "default": {"BACKEND": "common.bucket.Bucket", "OPTIONS": {"bucket_name": in_use}}
+    }
+    with stalling_server.running(lambda: answers.pop(0)) as url:
+        monkeypatch.setenv("AWS_ENDPOINT_URL", url)
+        monkeypatch.setenv("AWS_ACCESS_KEY_ID", "portal")
+        monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "secret")
+        bucket_at(url).delete("documents/1.pdf")
+
+    assert len(answers) == left
 
 
 def test_readyz_does_not_wait_long_for_a_silent_bucket(monkeypatch):
