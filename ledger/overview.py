@@ -128,6 +128,8 @@ class Overview:
         owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]
         if recharge and len(owing) > 1 and not recharge.days_late:
             return f"{pounds(sum(owing))} left", "none"
+        if recharge and recharge.status == "Paid" and self.invoice.is_cancelled:
+            return "Cancelled", "away"
         if recharge:
             return recharge.status, STATES.get(recharge.status, "none")
         if not share.needs_agreement:

@@ -158,6 +158,20 @@ def test_an_award_that_is_decided_again_a_term_later_keeps_its_terms(money, cast
     assert days == ["2027-04-26", "2027-09-01"]
 
 
+def test_what_was_paid_and_then_cancelled_no_longer_shows_as_paid(money, cast, sign_in):
+    money.award(money.request(), by=cast.organiser)
+    invoice, client = actions.pay(money.budget, by=cast.organiser), sign_in(cast.member)
+    recharge = invoice.recharges.get()
+    payments.confirm(payments.record(recharge, reference="J1", by=cast.organiser), by=cast.member)
+
+    credit = ledger.cancel(invoice, reason="Too soon", by=cast.member)
+
+    assert "To pay back" in words(client.get(invoice.get_absolute_url()))
+    payments.record(credit.recharges.get(), reference="J2", by=cast.member)
+    assert "Cancelled Why £1,000.00" in words(client.get(invoice.get_absolute_url()))
+    assert "Paid, then cancelled" in words(client.get(recharge.get_absolute_url()))
+
+
 def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast, sign_in):
     money.award(money.request(), by=cast.organiser)
     credit = ledger.cancel(actions.pay(money.budget, by=cast.organiser), reason="Too soon", by=cast.organiser)
