@@ -35,6 +35,7 @@ def test_withdrawing_a_correction_does_not_say_that_the_invoice_need_not_be_paid
     )
     client = sign_in(seven.organiser)
     assert "The correction has been withdrawn." in words(submit(client, "ledger:withdraw", correction.pk))
+    assert "This correction changed nothing." in words(client.get(correction.get_absolute_url()))
     assert f"withdrew a correction of “{invoice}”" in words(client.get(page("trail", invoice)))
     assert of(invoice, seven.schools[2]).left_pence
     assert news_to(seven.heads[2])[-1].endswith("The shared invoice stays as it was issued")
