@@ -66,6 +66,20 @@ def test_a_school_that_paid_no_vat_gets_none_back_from_the_supplier(seven):
     assert {line.school.urn: line.vat_pence for line in change.paid_lines.by_member()} == {101: -1000}
 
 
+def test_nobody_is_said_to_have_paid_a_negative_amount(seven, sign_in):
+    a, b = seven.schools[:2]
+    invoice = seven.issued(payers={a: (100_000, 20_000), b: (25_000, 5_000)})
+    client = sign_in(seven.organiser)
+    assert f"Paid by {a}: £1,000.00 plus £200.00 VAT" in words(client.get(invoice.get_absolute_url()))
+
+    change = correct(invoice, totals=(100_000, 20_000), parts=seven.parts, reason="Discount", by=seven.organiser)
+    assert f"Change in what each paid {a}:" in words(client.get(change.get_absolute_url()))
+
+    actions.withdraw(change, by=seven.organiser)
+    credit = actions.cancel(invoice, reason="Wrong", by=seven.organiser)
+    assert f"Paid by {a} {b}" in words(client.get(credit.get_absolute_url()))
+
+
 def test_a_corrected_invoice_is_not_paid_while_the_difference_is_owed(seven, sign_in):
     invoice = for_one_school(seven, 10_000)
     seven.pay(of(invoice, seven.schools[1]))
