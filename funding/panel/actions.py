@@ -59,7 +59,9 @@ def choose(budget, posts, *, reserve=(), seen, by):
 
 
 def why_not_joined(member):
-    """Why the invitation of `member` must be sent again; empty if it needn't."""
+    """Why the invitation of `member` can't be accepted; empty if it can."""
+    if refusal := member.budget.group.why_closed:
+        return refusal
     if member.accepted_at or member.invited_by.has_perm(Permission.FUNDING_RUN, member.budget):
         return ""
     return f"{member.invited_by} no longer chooses this panel. Ask the chair or an organiser to choose you again."

@@ -112,6 +112,16 @@ def test_a_closed_group_awards_nothing_and_asks_nobody_to_read_or_to_pay(cast, m
     assert money.budget.fund.balance() == 200_000
 
 
+def test_an_invitation_to_the_panel_of_a_closed_group_cannot_be_accepted(cast, money, sign_in):
+    member, client = money.sits(cast.third, cast.ferndale, accepted_at=None), sign_in(cast.third)
+    close(cast.cluster, reason="It merges", by=cast.officer)
+
+    refused = send(client, page("answer_panel", member))
+
+    assert not money.budget.panel.get(pk=member.pk).accepted_at
+    assert "was closed on" in words(refused)
+
+
 def test_panels_of_a_closed_group_and_their_members_can_only_be_removed(cast, money, sign_in):
     money.sits(cast.third, cast.ferndale)
     client, round = sign_in(cast.organiser), money.budget.rounds.get()
