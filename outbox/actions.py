@@ -53,7 +53,7 @@ def send(
       someone in never are.
 
     An email that repeats the last one about the same thing within the hour is a second press, and is not sent,
-    unless it `may_repeat`.
+    unless it `may_repeat`. Returns False if that leaves nobody to email.
     """
     if isinstance(to, str):
         readers = {to: None}
@@ -87,6 +87,7 @@ def send(
     if emails:
         logger.info("%s waits to be sent: %s", template, ", ".join(str(email.message_id) for email in emails))
     transaction.on_commit(lambda: tasks.soon(deliver))
+    return bool(emails)
 
 
 def _without_repeats(emails, about):

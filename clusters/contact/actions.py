@@ -25,9 +25,9 @@ def send_message(group, *, name, email, message):
         raise ValidationError(f"There’s nobody at {group} to read your message at the moment.")
     said = {"name": name, "email": email, "message": message}
     template = "clusters/contact/emails/contact"
-    outbox.send(template, to=readers, about=group, reply_to=email, group=group, is_officer=are_officers, **said)
-    text = f"passed a message from the contact form on to {count(len(readers), 'person', 'people')}"
-    history.record(text, by=None, group=group, about=group)
+    if outbox.send(template, to=readers, about=group, reply_to=email, group=group, is_officer=are_officers, **said):
+        text = f"passed a message from the contact form on to {count(len(readers), 'person', 'people')}"
+        history.record(text, by=None, group=group, about=group)
 
 
 @transaction.atomic
@@ -37,5 +37,5 @@ def write_to_all(group, *, subject, message, by):
     group = Group.objects.lock_open(group)
     said = {"group": group, "subject": subject, "message": message}
     readers = [*members.who_is_told(group), by]
-    outbox.send("clusters/contact/emails/write_to_all", to=readers, about=group, by=by, include_by=True, **said)
-    history.record("wrote to everyone in the group", by=by, group=group, about=group)
+    if outbox.send("clusters/contact/emails/write_to_all", to=readers, about=group, by=by, include_by=True, **said):
+        history.record("wrote to everyone in the group", by=by, group=group, about=group)

@@ -24,6 +24,7 @@ def test_the_others_get_the_message_and_reply_to_its_writer(cast, sign_in):
 
     asked = follow(client, client.get(cast.cluster.get_absolute_url()), "Write to everyone")
     sent = press(client, asked, **TYPED)
+    press(client, client.get(asked.wsgi_request.path), **TYPED)  # the same again goes to nobody
 
     assert "1 other person gets an email" in text(asked)
     assert cast.organiser.email not in text(asked)
