@@ -288,7 +288,13 @@ def _number(items):
 
 
 def _store(item, upload, *, by):
-    return Paper.store(upload, by=by, item=item, title=upload.name.rpartition(".")[0])
+    """The item's second paper called "Budget" becomes "Budget (2)"."""
+    name, taken = upload.name.rpartition(".")[0], set(item.papers.values_list("title", flat=True))
+    title, number = name, 1
+    while title in taken:
+        number += 1
+        title = f"{name} ({number})"
+    return Paper.store(upload, by=by, item=item, title=title)
 
 
 def _forget_files(papers):

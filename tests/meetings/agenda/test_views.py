@@ -1,12 +1,14 @@
 import io
 
 import pytest
+from django.core.files.base import ContentFile
 from django.urls import reverse
 from django.utils import timezone
 from pypdf import PdfReader
 
 from common import pdf
 from config.celery import app
+from documents import uploads
 from meetings import actions as meetings_actions
 from meetings import tasks
 from meetings.agenda import actions
@@ -184,6 +186,15 @@ def test_reading_and_removing_a_paper_leave_the_others_alone(cast, meeting):
     actions.remove_paper(paper, by=cast.organiser)
 
     assert item.papers.values_list("pk", "text").get() == (other.pk, "")
+
+
+def test_papers_of_an_item_with_the_same_name_are_numbered(cast, sign_in, meeting):
+    for _ in range(3):
+        actions.add_paper(meeting, uploads.check(ContentFile(b"Figures", "Budget.txt")), by=cast.organiser)
+
+    shown = words(sign_in(cast.member).get(meeting.get_absolute_url()))
+
+    assert "Budget TXT Budget (2) TXT Budget (3) TXT" in shown
 
 
 def test_a_paper_that_takes_for_ever_leaves_a_worker_for_the_emails():
