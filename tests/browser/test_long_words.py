@@ -76,3 +76,13 @@ def test_a_pasted_link_doesnt_make_an_email_wider_than_a_phone(open_page):
     page.set_content(message_of(email).alternatives[0].content)
 
     assert page.evaluate("document.documentElement.scrollWidth") == PHONE
+
+
+def test_the_three_answers_of_an_invitation_are_in_one_row_or_one_column(open_page, cast):
+    booked(cast, "Heads")
+    page = open_page(PHONE)
+    page.set_content(message_of(Email.objects.get(recipient=cast.member)).alternatives[0].content)
+
+    for width, rows in {PHONE: 3, 500: 3, 590: 3, 600: 1}.items():
+        page.set_viewport_size({"width": width, "height": 800})
+        assert len({link.bounding_box()["y"] for link in page.locator("a[style*=min-width]").all()}) == rows
