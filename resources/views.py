@@ -161,13 +161,13 @@ def change(request, resource):
 def withdraw(request, resource):
     """Stop sharing a resource, with the reason that schools with bookings read."""
     bookings = Booking.objects.to_cancel_with(resource).for_listing()
+    cancelled = [f"{possessive(each.school)} booking is cancelled: {each.when}" for each in bookings]
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why are you no longer sharing it?"),
         lambda form: actions.withdraw(resource, **form.cleaned_data, by=request.user),
         title=f"Stop sharing {resource}",
-        happens=[f"{possessive(each.school)} booking is cancelled: {each.when}" for each in bookings]
-        or ["Nobody has booked it"],
+        happens=cancelled or ["Nobody has booked it"],
         lead="You can’t undo this. To lend it again, add it as a new one.",
         button="Stop sharing it",
         stops=True,

@@ -35,9 +35,7 @@ def leave_group(request, membership):
             "Contracts and shared staff carry on, and you go on paying until you leave those too",
             "Its organisers, and anyone else who has to act on it, see this in their daily summary",
         ],
-        refusal=f"{possessive(school)} last day in the group is {dates.day(membership.last_day)}."
-        if membership.is_over
-        else "",
+        refusal=f"{possessive(school)} last day is {dates.day(membership.last_day)}." if membership.is_over else "",
         button="Leave the group",
         stops=True,
         done=lambda _: f"{school} is no longer in {group} from {dates.day(membership.ends_on)}.",
