@@ -204,3 +204,12 @@ def test_a_closed_school_is_not_said_to_confirm_a_payment(seven, sign_in, stewar
 
     assert "JNL 12" in words(sign_in(steward).get(reverse("ledger:to_confirm")))
     assert "Someone else must confirm it" in words(opened)
+
+
+def test_a_recharge_says_when_to_pay_only_until_it_is_paid(seven, sign_in):
+    recharge, client = seven.issued().recharges.first(), sign_in(seven.organiser)
+    assert "To be paid by" in words(client.get(recharge.get_absolute_url()))
+
+    seven.pay(recharge)
+
+    assert "To be paid by" not in words(client.get(recharge.get_absolute_url()))
