@@ -29,6 +29,14 @@ def test_a_head_teacher_agrees_the_share_of_their_school(seven, sign_in):
     assert share_of(share.invoice, seven.schools[1]).agreement.is_agreed
 
 
+def test_a_school_that_is_asked_can_see_why_it_is_that_much(seven, sign_in):
+    invoice, client = seven.asked(), sign_in(seven.heads[1])
+
+    why = re.search(r'href="([^"]+)">Why £', text(client.get(invoice.get_absolute_url())))[1]
+
+    assert why == page("why", share_of(invoice, seven.schools[1]))
+
+
 def test_a_question_reaches_those_who_manage_the_shared_invoice_and_is_answered(seven, sign_in, emails_to):
     share, client = share_of(seven.asked(), seven.schools[1]), sign_in(seven.heads[1])
 
