@@ -48,9 +48,12 @@ def from_decision(decision, user):
 
 def _to_agree(user):
     shares = Share.objects.where(user, may=Permission.SHARE_AGREE).asked().to_answer().for_listing()
-    for share in shares.only("net_pence", "vat_pence", "school__type", *OF_INVOICE, *school_names("school"))[:AT_MOST]:
-        invoice = share.invoice
-        text = f"Agree to spend {pounds(cost_of(share))}?"
+    fields = ["net_pence", "vat_pence", "school__type", "invoice__corrects", *OF_INVOICE, *school_names("school")]
+    for share in shares.only(*fields)[:AT_MOST]:
+        invoice, cost = share.invoice, cost_of(share)
+        text = f"Agree to spend {pounds(cost)}?"
+        if invoice.corrects_id:  # a school that must pass on a supplier's credit is asked too
+            text = f"Agree to spend {pounds(cost)} more?" if cost > 0 else "Agree a correction?"
         detail = f"{possessive(share.school.short_name)} share of {invoice}"
         yield ToDo(text, detail, "Reply", invoice.get_absolute_url(), invoice.answer_by, invoice.group)
 

@@ -9,6 +9,7 @@ from django.test.utils import CaptureQueriesContext
 from accounts.models import User
 from common.money import pounds
 from ledger import actions, home
+from ledger.corrections.actions import correct
 from ledger.payments import actions as payments
 from ledger.shares.actions import agree, query
 from tests import factories
@@ -34,6 +35,23 @@ def test_a_school_has_to_agree_its_share_by_a_day(seven, name, whose):
     assert (thing.due, thing.url) == (date(2099, 7, 1), invoice.get_absolute_url())
     agree(share, by=seven.heads[1])
     assert waiting(seven.heads[1]) == []
+
+
+@pytest.mark.parametrize(
+    ("total", "own_part", "asked", "question"),
+    [
+        (12_000, 1, 1, "Agree to spend £10.00 more?"),
+        (8_000, 1, 2, "Agree a correction?"),  # the school that paid the supplier passes a credit on
+        (8_000, 0, 2, "Agree a correction?"),
+    ],
+)
+def test_a_correction_is_not_taken_for_a_whole_share(seven, total, own_part, asked, question):
+    parts = {seven.schools[2]: own_part, seven.schools[1]: 1}
+    invoice = seven.issued(net_pence=10_000, vat_pence=0, parts=parts, payers={seven.schools[2]: (10_000, 0)})
+    correction = correct(invoice, totals=(total, 0), parts=parts, reason="Misprint", by=seven.organiser)
+    actions.ask(correction, by=seven.organiser, answer_by=date(2099, 7, 1))
+
+    assert question in dict(waiting(seven.heads[asked]))
 
 
 def test_those_who_issue_the_recharges_answer_questions_first(seven):
