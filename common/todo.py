@@ -30,6 +30,8 @@ class ToDo:
     """From when it can be done. It stands there among the others if it has no last day."""
     is_now: bool = False
     """Whether it belongs to what is going on, such as a meeting. It comes first."""
+    label: str = ""
+    """What screen readers hear after the button's word, if `text` doesn't say what it is about."""
 
     @property
     def due_in_words(self):

@@ -55,7 +55,7 @@ def _to_agree(user):
         if invoice.corrects_id:  # a school that must pass on a supplier's credit is asked too
             text = f"Agree to spend {pounds(cost)} more?" if cost > 0 else "Agree a correction?"
         detail = f"{possessive(share.school.short_name)} share of {invoice}"
-        yield ToDo(text, detail, "Reply", invoice.get_absolute_url(), invoice.answer_by, invoice.group)
+        yield ToDo(text, detail, "Reply", invoice.get_absolute_url(), invoice.answer_by, invoice.group, label=detail)
 
 
 def _to_issue(user):

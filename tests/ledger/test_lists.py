@@ -21,6 +21,7 @@ def test_the_list_shows_what_there_is_to_do_and_leads_there(seven, sign_in, cast
 
     assert "School 102 Costs" in words(head)
     assert "School 102’s share of IOSH" in words(head)
+    assert 'Reply<span class="hide">: School 102’s share of IOSH Managing Safely</span>' in head.text
     assert invoice.get_absolute_url() in text(head)
     assert "IOSH" not in outsider
     assert "You’re up to date." in outsider
