@@ -4,8 +4,10 @@ import logging
 import shutil
 from pathlib import Path
 
+from django.apps import apps
 from django.core.exceptions import SuspiciousFileOperation, ValidationError
 from django.core.files.storage import FileSystemStorage
+from django.db import models
 
 logger = logging.getLogger(__name__)
 
@@ -20,6 +22,17 @@ class FilesAwayError(Exception):
 
 class FileRefusedError(FilesAwayError):
     """The server answers with an error, so other files may still be available."""
+
+
+def file_fields():
+    """The FileFields of all models."""
+    fields = [field for model in apps.get_models() for field in model._meta.concrete_fields]
+    return [field for field in fields if isinstance(field, models.FileField)]
+
+
+def is_in_use(name):
+    """Whether any row of the database names this file."""
+    return any(field.model.objects.filter(**{field.name: name}).exists() for field in file_fields())
 
 
 class Folder(FileSystemStorage):

@@ -9,9 +9,10 @@ from celery.signals import worker_ready
 from django.conf import settings
 from django.core.cache import caches
 from django.core.files.storage import default_storage
+from django.db import DatabaseError
 from django.utils import timezone
 
-from common.storage import FilesAwayError
+from common.storage import FilesAwayError, is_in_use
 
 logger = logging.getLogger(__name__)
 
@@ -76,10 +77,11 @@ def in_batches(rows, action, *, task, after, **options):
     cache.delete(under_way)
 
 
-@shared_task(autoretry_for=[FilesAwayError], default_retry_delay=1800, max_retries=4 * 48)
+@shared_task(autoretry_for=[FilesAwayError, DatabaseError], default_retry_delay=1800, max_retries=4 * 48)
 def delete_from_bucket(bucket, name):
     """Try every half hour for four days. A delay beyond the broker's `visibility_timeout` would duplicate the task."""
-    if bucket == settings.MEDIA_BUCKET:  # a backup restored into a new bucket may need the file again
+    # Meanwhile a backup may have been restored, or a new file of the register may have been given the same name.
+    if bucket == settings.MEDIA_BUCKET and not is_in_use(name):
         default_storage.delete_or_fail(name)
 
 

@@ -3,10 +3,11 @@
 import os
 import subprocess
 
-from django.apps import apps
 from django.core.files.storage import default_storage
 from django.core.management.base import CommandError
-from django.db import connection, models
+from django.db import connection
+
+from common.storage import file_fields
 
 DOCUMENTS = "documents/"
 """Files below it never change, and no other file ever has the name of one."""
@@ -29,9 +30,7 @@ def run_postgres(program, *options):
 
 def named_files():
     """The names of all files that rows of the database name."""
-    fields = [field for model in apps.get_models() for field in model._meta.concrete_fields]
-    files = [field for field in fields if isinstance(field, models.FileField)]
-    return {name for field in files for name in field.model.objects.values_list(field.name, flat=True) if name}
+    return {name for field in file_fields() for name in field.model.objects.values_list(field.name, flat=True) if name}
 
 
 def stored_files(folder=""):

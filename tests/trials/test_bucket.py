@@ -10,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from common.bucket import Bucket
+from common.tasks import delete_from_bucket
 from config.celery import app
 from config.management.commands import backup
 from documents import actions
@@ -164,6 +165,21 @@ def test_deleting_is_tried_again_unless_the_bucket_was_replaced(monkeypatch, set
         bucket_at(url).delete("documents/1.pdf")
 
     assert len(answers) == left
+
+
+def test_a_file_that_is_in_use_again_is_not_deleted_later(paper, monkeypatch, settings):
+    deleted = []
+    settings.MEDIA_BUCKET = "documents"
+    settings.STORAGES = settings.STORAGES | {
+        "default": {"BACKEND": "common.bucket.Bucket", "OPTIONS": {"bucket_name": "documents"}}
+    }
+    with stalling_server.running(lambda: deleted.append(True) or True) as url:
+        monkeypatch.setenv("AWS_ENDPOINT_URL", url)
+        monkeypatch.setenv("AWS_ACCESS_KEY_ID", "portal")
+        monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "secret")
+        delete_from_bucket("documents", paper.file.name)
+
+    assert not deleted
 
 
 def test_readyz_does_not_wait_long_for_a_silent_bucket(monkeypatch):
