@@ -6,6 +6,7 @@ from collections import Counter, defaultdict
 from django import forms
 from django.core.exceptions import ValidationError
 from django.core.validators import RegexValidator
+from django.utils.functional import SimpleLazyObject
 
 from clusters.forms import LEAVE_OUT, URN, question_about, read_lines, school_meant, urns_alone_in
 from clusters.models import LocalAuthority, Post, School
@@ -22,6 +23,8 @@ MOST_AREAS = 40
 SCHOOL_WORDS = re.compile(r"\b(school|primary|academy|college|infants?|junior|nursery)\b", re.IGNORECASE)
 NAME_OR_NUMBER = re.compile(r"[^\W\d]|\d{4}")
 """What may stand for a school, unlike a count of schools."""
+ABOUT_AN_AREA = re.compile(r".* council|[ESW]\d{8}|(all|\d+) schools|all|yes", re.IGNORECASE)
+"""What a list of whole districts may say beside each, such as its ONS code."""
 HEADING = re.compile(
     r"urn|(school|establishment)? ?names?|schools?|district|town|(dfe|laestab) ?(number|no\.?)?", re.IGNORECASE
 )
@@ -149,6 +152,10 @@ class CouncilForm(forms.Form):
         lines = [f"{school.number} {school.name}" for school in self.schools if school in others]
         self.initial |= {"which": "rest" if part.takes_rest else "named", "areas": whole, "text": "\n".join(lines)}
 
+    def _council_names(self):
+        names = [self.data.get("name", "").strip(), *LocalAuthority.objects.values_list("name", flat=True)]
+        return {name.casefold() for name in names}
+
     def _read(self):
         """(the lines that name one school each, the schools of the areas that other lines name)."""
         by_area = defaultdict(list)
@@ -157,7 +164,7 @@ class CouncilForm(forms.Form):
                 by_area[name.casefold()].append(school)
         names = {name.casefold() for school in self.schools for name in (school.name, school.short_name)}
         urns = {f"{self.plan.authority.code}/{school.establishment_number}": school.number for school in self.schools}
-        council = self.data.get("name", "").strip().casefold()
+        councils = SimpleLazyObject(self._council_names)
 
         def school_in(row):
             """The cell that names a school, if any. Known names come first: another cell may only say "Primary"."""
@@ -165,7 +172,8 @@ class CouncilForm(forms.Form):
             known = [cell for cell in cells if cell.casefold() in names]
             numbered = [urns[cell] for cell in cells if cell in urns]
             likely = [cell for cell in cells if SCHOOL_WORDS.search(cell)]
-            possible = [cell for cell in cells if NAME_OR_NUMBER.search(cell) and cell.casefold() != council]
+            possible = [cell for cell in cells if NAME_OR_NUMBER.search(cell) and cell.casefold() not in councils]
+            possible = [cell for cell in possible if not ABOUT_AN_AREA.fullmatch(cell)]
             return max(known or numbered or likely or possible[:1], key=len, default="")
 
         lines, found = [], []

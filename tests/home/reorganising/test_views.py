@@ -95,6 +95,18 @@ def test_nor_does_an_abbreviated_name_or_a_dfe_number_bring_the_whole_district(c
     assert "82 schools" in text(checked)
 
 
+def test_a_district_is_taken_whole_beside_a_council_a_code_or_a_count(officer, plan):
+    beside = ["East Wood", "East Wood Council", "Woodshire County Council", "E07000026", "80 schools", "All", "Yes"]
+    listed = "\n".join(f"Cedar\t{cell}" for cell in beside)
+    existing = LocalAuthority.objects.create(name="East Wood", code="993")
+
+    for council in new_council("East Wood", "991"), new_council("", "991", council=existing.pk) | {"code": ""}:
+        checked = words(add(officer, **council, text=listed))
+
+        assert re.findall("Which school is “.*?”", checked) == []
+        assert "80 schools" in checked
+
+
 def test_what_is_wrong_with_a_council_is_said_beside_its_field(officer, plan):
     page = text(add(officer, name="", code="990", which="named", officer_name="", officer_email=""))
 
