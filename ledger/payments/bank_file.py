@@ -47,7 +47,8 @@ LAST_RESORTS = ("deposit", "spent")
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
 TOTAL = re.compile(
     r"((sub|grand)\W?)?totals?( (credits|debits|paid (in|out)))?"
-    r"|((opening|closing) )?balance( [bc]/f)?|(balance )?(brought|carried) forward"
+    r"|(statement )?((opening|closing|start(ing)?|end(ing)?|daily) )?balance( [bc]/f(wd)?| as (at|of) .*)?"
+    r"|(balance )?(brought|carried) forward"
 )
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)

@@ -242,3 +242,13 @@ def test_a_line_whose_amount_is_a_formula_without_a_saved_value_is_named():
     lines, left_out = bank_file.read(SimpleUploadedFile("bank", workbook(["Date", "Reference", "Amount"], *rows)))
 
     assert (len(lines), left_out) == (1, [4])
+
+
+def test_neither_money_out_nor_a_dated_balance_is_named_as_left_out():
+    balances = ["Start balance", "STATEMENT CLOSING BALANCE", "Balance b/fwd", "Balance as at 14 Jan", "Daily balance"]
+    rows = ["Whinfield,,186,900", "Coach,50,,850", "Balance of trip,,,850", *(f"{each},,,850" for each in balances)]
+    content = "Date,Description,Money out,Money in,Balance\n" + "\n".join(f"14/01/2027,{row}" for row in rows)
+
+    lines, left_out = bank_file.read(SimpleUploadedFile("bank", content.encode()))
+
+    assert ([line.pence for line in lines], left_out) == ([18_600, -5_000], [4])
