@@ -90,7 +90,7 @@ def add_the_invoice(page):
 def agree_on_the_phone(page):
     """Two presses from home."""
     page.goto("/")
-    follow(page, f"{COURSE}: £")
+    follow(page, f"share of {COURSE}")
     look(page)
     press(page, "Agree £420.00")
     expect(page.get_by_role("main")).to_contain_text("Agreed")

@@ -97,7 +97,8 @@ def collect_the_fee(office, college, partnership):
     fees.set_scheme(FeeScheme(group=partnership, school_pence=250_00, partner_pence=500_00), seen=0, by=lead)
     fee = fees.collect(partnership, year=2026, seen_pence=1500_00, by=lead)
     college.goto("/")
-    follow(college, "Fee for 2026/27: £500.00")
+    expect(college.get_by_role("main")).to_contain_text("Agree to spend £500.00?")
+    follow(college, "share of Fee for 2026/27")
     press(college, "Agree £500.00")
     for share in fee.invoice.shares.exclude(school__name="East College").select_related("school"):
         shares.agree(share, by=leader(share.school.name))

@@ -54,7 +54,7 @@ def test_sharing_a_course_takes_three_presses_and_agreeing_a_share_two(seven, ph
     assert_fits(page)
 
     head = phone(seven.heads[1])
-    go_by(head.locator("main").get_by_role("link", name=re.compile("^Check")).first)
+    go_by(head.locator("main").get_by_role("link", name=re.compile("^Reply")).first)
     press(head, "Agree £214")
     expect(head.get_by_text("Agreed").first).to_be_visible()
     assert presses(head) == 2
@@ -80,7 +80,7 @@ def test_seventeen_payments_take_four_presses_to_record_and_two_to_confirm(seven
     assert presses(page) == 4
 
     colleague = phone(seven.heads[0])
-    go_by(colleague.locator("main").get_by_role("link", name=re.compile("^Confirm")).first)
+    go_by(colleague.locator("main").get_by_role("link", name=re.compile("^Check")).first)
     assert_fits(colleague)
     press(colleague, "Confirm", exact=True)
     expect(colleague.get_by_text("Confirmed: ")).to_be_visible()
