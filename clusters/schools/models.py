@@ -1,6 +1,6 @@
 """The schools and partners that are members of groups."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from datetime import timedelta
 
 from django.apps import apps
@@ -17,7 +17,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
 from clusters.schools.search import BARE_NAMES, name_match, postcode, searchable, words_to_find
-from common.wording import count, short_school_name
+from common.wording import comparable, count, short_school_name
 
 
 def _posts_of_heads():
@@ -195,13 +195,14 @@ CLOSED_LAST = Case(When(status="closed", then=1), default=0)
 def tell_apart(schools):
     """Let those of `schools` that share a name say their town too, or their postcode if they share that as well:
     there are many called Sacred Heart. Return them in a list."""
-    schools = list(schools)
-    for detail in ("town", "postcode"):
-        names = {school.pk: school.short_name for school in schools}
-        times = Counter(names.values())
-        for school in schools:
-            if times[names[school.pk]] > 1:
-                school.told_apart_by = getattr(school, detail)
+    schools, by_name = list(schools), defaultdict(list)
+    for school in schools:
+        by_name[comparable(short_school_name(school.plain_name))].append(school)  # the register has "RC" and "R.C."
+    for same in by_name.values():
+        if len(set(same)) > 1:
+            towns = Counter(comparable(school.town) for school in set(same))
+            for school in same:
+                school.told_apart_by = school.postcode if towns[comparable(school.town)] > 1 else school.town
     return schools
 
 
@@ -360,13 +361,18 @@ class School(models.Model):
     """Its town or postcode, if another school of the same name stands beside it; `tell_apart` sets it."""
 
     @property
+    def plain_name(self):
+        """The same whichever schools stand beside it."""
+        return self.local_name or self.name
+
+    @property
     def display_name(self):
-        return self._told_apart(self.local_name or self.name)
+        return self._told_apart(self.plain_name)
 
     @property
     def short_name(self):
         """As its neighbours say it: "Moss Bank" for Moss Bank Primary School."""
-        return self._told_apart(short_school_name(self.local_name or self.name))
+        return self._told_apart(short_school_name(self.plain_name))
 
     def _told_apart(self, name):
         return f"{name}, {self.told_apart_by}" if self.told_apart_by else name

@@ -21,14 +21,16 @@ from training.qualifications import actions as qualifications
 __all__ = ["seven"]
 
 
-@pytest.mark.parametrize(("town", "shown"), [("Westhoughton", "Westhoughton"), ("Bolton", "BL5 3DU")])
+@pytest.mark.parametrize(
+    ("town", "shown"), [("Westhoughton", "Westhoughton"), ("Bolton", "BL5 3DU"), ("BOLTON", "BL5 3DU")]
+)
 def test_the_invoice_form_tells_two_schools_of_one_name_apart(seven, sign_in, town, shown):
-    School.objects.filter(pk=seven.schools[1].pk).update(name="Sacred Heart", town="Bolton", postcode="BL1 3AA")
-    School.objects.filter(pk=seven.schools[2].pk).update(name="Sacred Heart", town=town, postcode="BL5 3DU")
+    School.objects.filter(pk=seven.schools[1].pk).update(name="Sacred Heart R.C.", town="Bolton", postcode="BL1 3AA")
+    School.objects.filter(pk=seven.schools[2].pk).update(name="Sacred Heart RC", town=town, postcode="BL5 3DU")
 
     response = sign_in(seven.organiser).get(reverse("ledger:draft", args=[seven.cluster.slug]))
 
-    assert f"Sacred Heart, {shown}" in dict(response.context["form"].fields["payer"].choices).values()
+    assert f"Sacred Heart RC, {shown}" in dict(response.context["form"].fields["payer"].choices).values()
 
 
 @pytest.mark.parametrize("name", ["Moss Bank", "Moss-Bank Primary", "moss bank school"])
