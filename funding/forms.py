@@ -7,6 +7,7 @@ from django import forms
 
 from clusters import members
 from clusters.models import Group, Membership, School
+from clusters.schools.forms import offer_schools
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
 from common.school_days import year_in_words, year_of
@@ -54,9 +55,8 @@ class BudgetForm(SharedForm, forms.ModelForm):
         super().__init__(*args, instance=instance, **kwargs)
         self.initial["reserve_pence"] = instance.reserve_pence or None
         self.schools = list(members.member_schools(instance.group))
-        self.fields["holder"].queryset = School.objects.filter(
-            pk__in=[*(each.pk for each in self.schools), instance.holder_id]
-        )
+        holders = [*(each.pk for each in self.schools), instance.holder_id]
+        offer_schools(self.fields["holder"], School.objects.filter(pk__in=holders))
         self.fields["holder"].empty_label = "The council"
 
     @staticmethod

@@ -4,6 +4,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from clusters.models import School
+from clusters.schools.forms import offer_schools
 from partnerships.moving_up.models import Tick
 
 
@@ -17,7 +18,7 @@ class MoveForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.own = own
         for field in self.fields.values():
-            field.queryset = School.objects.filter(pk__in=[school.pk for school in schools])
+            offer_schools(field, School.objects.filter(pk__in=[school.pk for school in schools]))
 
     def clean(self):
         cleaned = super().clean()

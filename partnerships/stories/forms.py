@@ -2,6 +2,7 @@
 
 from django import forms
 
+from clusters.schools.forms import offer_schools
 from common.editing import SharedForm
 from common.forms import Details, FormLayout, MarkdownField
 from documents.forms import PictureField
@@ -24,7 +25,7 @@ class StoryForm(SharedForm, forms.ModelForm):
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
         story, school = self.instance, self.fields["school"]
-        school.queryset = schools
+        offer_schools(school, schools)
         school.empty_label = f"{story.group} as a whole"
         if not story.pk and len(schools) == 1:
             self.initial["school"] = schools[0].pk  # so that its head teacher can take it down

@@ -5,6 +5,7 @@ from decimal import Decimal
 from django import forms
 
 from clusters.models import School
+from clusters.schools.models import tell_apart
 from common.editing import SharedForm
 from common.forms import Choice, DateField, LinesField
 from common.validators import refuse_links, refuse_unlikely
@@ -51,7 +52,7 @@ class AskForm(forms.ModelForm):
             (school.pk, Choice(school.short_name, f"Can help with {', '.join(strengths[school.pk]).lower()}"))
             if strengths.get(school.pk)
             else (school.pk, school.short_name)
-            for school in others
+            for school in tell_apart(others)
         ]
 
     def clean(self):

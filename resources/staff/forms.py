@@ -7,6 +7,7 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Post, School
 from clusters.permissions.table import GOVERNORS
+from clusters.schools.forms import offer_schools
 from common import dates
 from common.forms import DateField, Details, FormLayout, IfAsked, TimeField
 from common.hours import read_hours
@@ -148,7 +149,8 @@ class WeeklyTimeForm(forms.ModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         shared, schools = self.instance.shared, members.member_schools(self.instance.shared.group)
-        self.fields["schools"].queryset = self.fields["place"].queryset = schools
+        offer_schools(self.fields["schools"], schools)
+        offer_schools(self.fields["place"], schools)
         self.fields["place"].required = False
         self.initial["starts_on"] = max(shared.starts_on, timezone.localdate())
 

@@ -33,6 +33,26 @@ def test_the_invoice_form_tells_two_schools_of_one_name_apart(seven, sign_in, to
     assert f"Sacred Heart RC, {shown}" in dict(response.context["form"].fields["payer"].choices).values()
 
 
+@pytest.fixture
+def namesakes(seven):
+    """The first three of the seven have one name. That in Bury pays the supplier."""
+    for school, town in zip(seven.schools, ["Bury", "Leigh", "Wigan"], strict=False):
+        school.name, school.town = "Sacred Heart", town
+        school.save()
+
+
+@pytest.mark.usefixtures("namesakes")
+def test_forms_that_offer_schools_tell_those_of_one_name_apart(seven, sign_in):
+    client = sign_in(seven.organiser)
+    factories.post(seven.organiser, seven.cluster)
+
+    for page in ("meetings/new", "meetings/series", "contracts/new", "funding/new"):
+        form = client.get(f"/groups/{seven.cluster.slug}/{page}/").context["form"]
+        labels = [str(label) for field in form.fields.values() for _, label in getattr(field, "choices", [])]
+        assert any(label.endswith("Sacred Heart, Leigh") for label in labels)
+        assert not any(label.endswith("Sacred Heart") for label in labels)
+
+
 @pytest.mark.parametrize("name", ["Moss Bank", "Moss-Bank Primary", "moss bank school"])
 def test_a_school_cant_take_the_name_by_which_pages_show_its_neighbour(cast, name):
     form = NameForm({"local_name": name, "version": cast.brook_lane.version}, instance=cast.brook_lane)
