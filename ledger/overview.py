@@ -8,13 +8,13 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Permission
-from clusters.schools.models import in_number, tell_apart
+from clusters.schools.models import in_number
 from common import dates
 from common.money import pounds
 from common.wording import listed
 from ledger.corrections.actions import shares_now
 from ledger.models import Recharge, Share
-from ledger.parties import manages_money, paid_supplier, speaks_for, works_at
+from ledger.parties import manages_money, paid_supplier, speaks_for, tell_parties_apart, works_at
 from ledger.payments.actions import asked_to_confirm_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.asking import who_pays_more_than_asked
@@ -51,12 +51,12 @@ class Overview:
         # Until the last day to answer is over, only a school's own people read whether its silence would count.
         own = (share for share in self.shares if user.has_perm(Permission.SHARE_AGREE, share))
         with_silence(self.shares if invoice.is_past_answers else own, check_delivery=True)
-        tell_apart(share.school for share in self.shares)
         self.paid = list(invoice.paid_lines.all())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
         related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
         unpaid = [each for each in related if each.left_pence]
         self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
+        tell_parties_apart([*recharges, *unpaid, *self.refunds], [*self.shares, *self.paid])
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         later = [each.included_in_id for each in related if (each.included_in_id or 0) > each.pk]
         self.is_carried_forward = not unpaid and bool(Recharge.objects.still_owed(later))

@@ -3,12 +3,19 @@
 from clusters.models import School, Succession
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Role
+from clusters.schools.models import tell_apart
 from ledger.funds.models import Fund
 
 
 def is_member(party):
     """Whether `party` is a school or a partner, where people can agree and confirm, and not a fund."""
     return isinstance(party, School)
+
+
+def tell_parties_apart(recharges, lines=()):
+    """Tell apart the schools of one name among both sides of `recharges` and `lines`, which each have a school."""
+    sides = [school for each in recharges for school in (each.debtor_school, each.creditor_school) if school]
+    tell_apart([*sides, *(line.school for line in lines)])
 
 
 def code_of(party):

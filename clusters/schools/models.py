@@ -212,9 +212,10 @@ def in_number(members):
     return count(len(schools), "member" if any(school.is_partner for school in schools) else "school")
 
 
-def school_names(*paths):
+def school_names(*paths, to_tell_apart=False):
     """For `only()`: the columns that name and draw the schools at `paths` of a query. They have nearly forty."""
-    return [f"{path}__{column}" for path in paths for column in ("urn", "kind", "name", "local_name")]
+    columns = ["urn", "kind", "name", "local_name", *(["town", "postcode"] if to_tell_apart else [])]
+    return [f"{path}__{column}" for path in paths for column in columns]
 
 
 class School(models.Model):

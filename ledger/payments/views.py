@@ -12,7 +12,7 @@ from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page, press
 from ledger.models import Payment, Recharge
-from ledger.parties import is_member
+from ledger.parties import is_member, tell_parties_apart
 from ledger.payments import actions, matching
 from ledger.payments.forms import BankFileForm, PaymentForm, UndoForm
 
@@ -86,6 +86,7 @@ def to_confirm(request):
         press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
         # What was left unticked stays so, or one more press would confirm it.
         return redirect(reverse("ledger:to_confirm", query={"left": "yes"} if len(chosen) < len(payments) else None))
+    tell_parties_apart(payment.recharge for payment in payments)
     named = [payment for payment in payments if str(payment.pk) in request.GET.get("only", "").split(",")]
     is_the_rest = "left" in request.GET or ("only" in request.GET and not named)
     context = {"payments": named or payments, "are_ticked": not is_the_rest}

@@ -10,7 +10,9 @@ from clusters import history
 from clusters.models import Qualification, School
 from clusters.schools.forms import NameForm
 from ledger import trail
+from ledger.payments.actions import record
 from meetings import actions as meetings
+from outbox.rendering import text_of
 from partnerships.plans.actions import enter
 from partnerships.plans.needs import Needs
 from tests import factories
@@ -51,6 +53,31 @@ def test_forms_that_offer_schools_tell_those_of_one_name_apart(seven, sign_in):
         labels = [str(label) for field in form.fields.values() for _, label in getattr(field, "choices", [])]
         assert any(label.endswith("Sacred Heart, Leigh") for label in labels)
         assert not any(label.endswith("Sacred Heart") for label in labels)
+
+
+@pytest.mark.usefixtures("namesakes")
+def test_a_school_reads_which_of_one_name_it_pays(seven, sign_in, emails_to):
+    invoice, school, head = seven.asked(), seven.schools[4], seven.heads[4]
+    client, share = sign_in(head), invoice.shares.get(school=school)
+    assert "to Sacred Heart, Bury by journal" in words(client.get(reverse("ledger:agree", args=[share.pk])))
+
+    invoice = seven.issued()
+    recharge = invoice.recharges.get(debtor_school=school)
+
+    assert sum("to Sacred Heart, Bury by journal" in text_of(email.body) for email in emails_to(head)) == 2
+    said = words(client.get(invoice.get_absolute_url()))
+    assert "Sacred Heart, Bury paid" in said
+    assert f"{school} to Sacred Heart, Bury" in said
+    assert "Payment to Sacred Heart Bury" in words(client.get(recharge.get_absolute_url()))
+
+
+@pytest.mark.usefixtures("namesakes")
+def test_a_school_reads_which_of_one_name_has_paid(seven, sign_in):
+    for recharge in seven.issued().recharges.filter(debtor_school__in=seven.schools[1:3]):
+        record(recharge, reference="J1", by=seven.organiser)
+
+    for url in (reverse("ledger:to_confirm"), reverse("ledger:statement", args=[seven.schools[0].pk])):
+        assert "Sacred Heart, Leigh" in words(sign_in(seven.heads[0]).get(url))
 
 
 @pytest.mark.parametrize("name", ["Moss Bank", "Moss-Bank Primary", "moss bank school"])
