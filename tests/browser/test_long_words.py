@@ -13,6 +13,7 @@ from outbox.delivery import message_of
 from outbox.models import Email
 from tests import factories
 from tests.browser.axe import PHONE, assert_fits, each_width
+from tests.ledger.conftest import assemble
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -51,6 +52,17 @@ def test_long_names_make_no_officers_page_scroll_sideways(page, sign_in_page, ca
     page.goto(reverse("clusters:area", kwargs={"code": "801"}))
 
     expect(page.get_by_role("main")).to_contain_text("W" * 40)
+    assert_fits(page)
+
+
+def test_a_long_welsh_name_leaves_the_shares_of_an_invoice_on_the_screen(page, sign_in_page):
+    seven = assemble()
+    seven.schools[1].name = "Ysgol Gynradd Llanfairpwllgwyngyll"
+    seven.schools[1].save()
+    sign_in_page(page, seven.organiser)
+
+    page.goto(seven.asked().get_absolute_url())
+
     assert_fits(page)
 
 
