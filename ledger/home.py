@@ -27,7 +27,7 @@ def waiting_for(user):
 
 
 def to_do_by_kind(user):
-    """{heading: ToDos} for the page of costs: money going out first, then money coming in."""
+    """{heading: ToDos} for the page of costs: only the kinds that have any."""
     if not (user.is_superuser or roles_of(user).anywhere(BUDGET_HOLDERS | MONEY_MANAGERS)):
         return {}
     kinds = {

@@ -363,7 +363,7 @@ class School(models.Model):
 
     @property
     def plain_name(self):
-        """The same whichever schools stand beside it."""
+        """Its name without the town or postcode that `tell_apart` adds."""
         return self.local_name or self.name
 
     @property

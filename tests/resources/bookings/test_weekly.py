@@ -231,7 +231,7 @@ def test_a_cancellation_that_is_held_up_still_goes_until_the_last_week_is_over(c
 
 def test_a_request_that_is_held_up_goes_only_while_a_week_is_undecided(cast, swimming):
     def due(person):
-        return [email.subject.partition(":")[0] for email in Email.objects.to(person).due()]
+        return [email.subject.partition(":")[0] for email in Email.objects.to(person).due().order_by("pk")]
 
     _, second, third = Booking.objects.filter(school=cast.moss_bank).order_by("starts_at")
     third.starts_at, third.ends_at = third.starts_at.replace(hour=13), third.ends_at.replace(hour=14)
