@@ -202,7 +202,10 @@ def tell_apart(schools):
         if len(set(same)) > 1:
             towns = Counter(comparable(school.town) for school in set(same))
             for school in same:
-                school.told_apart_by = school.postcode if towns[comparable(school.town)] > 1 else school.town
+                if towns[comparable(school.town)] > 1:
+                    school.told_apart_by = school.postcode
+                elif not school.told_apart_by:  # a longer list on the same page may need its postcode
+                    school.told_apart_by = school.town
     return schools
 
 

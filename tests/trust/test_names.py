@@ -35,6 +35,17 @@ def test_the_invoice_form_tells_two_schools_of_one_name_apart(seven, sign_in, to
     assert f"Sacred Heart RC, {shown}" in dict(response.context["form"].fields["payer"].choices).values()
 
 
+def test_the_invoice_form_keeps_a_postcode_when_the_other_school_of_that_town_is_unticked(seven, sign_in):
+    for school, town in zip(seven.schools[1:], ["Bolton", "Bolton", "Leigh"], strict=False):
+        School.objects.filter(pk=school.pk).update(name="Sacred Heart", town=town, postcode=f"BL{school.urn - 100} 3AA")
+    invoice, client = seven.drafted(parts=dict.fromkeys(seven.schools[2:], 2)), sign_in(seven.organiser)
+
+    said = words(press(client, client.get(reverse("ledger:change", args=[invoice.pk])), step="save", title=""))
+
+    assert "Sacred Heart, BL3 3AA" in said
+    assert "Sacred Heart, Bolton" not in said
+
+
 @pytest.fixture
 def namesakes(seven):
     """The first three of the seven have one name. That in Bury pays the supplier."""
