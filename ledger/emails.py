@@ -57,12 +57,11 @@ def lowered(invoice, shares, before, *, by):
     about an earlier amount is taken back."""
     now = {share.school: share.gross_pence for share in shares}
     changed = [school for school, old in before.items() if old.needs_agreement and now.get(school) != old.gross_pence]
-    holders = dict(members.budget_holders_by_school(changed))
     for school in changed:
-        outbox.take_back(_was_lowered(school, before[school].gross_pence), about=invoice, to=holders[school])
+        outbox.take_back(_was_lowered(school, before[school].gross_pence), about=invoice)
     less = [share.school for share in shares if share.school in changed and _is_less(share, before[share.school])]
-    for school in less:
-        outbox.tell(_was_lowered(school, now[school]), to=holders[school], about=invoice, by=by)
+    for school, leaders in members.budget_holders_by_school(less):
+        outbox.tell(_was_lowered(school, now[school]), to=leaders, about=invoice, by=by)
 
 
 def _is_less(share, before):
@@ -70,7 +69,7 @@ def _is_less(share, before):
 
 
 def _was_lowered(school, pence):
-    return f"The share of {school.plain_name} was lowered to {pounds(pence)}, including any VAT"
+    return f"The share of {school} was lowered to {pounds(pence)}, including any VAT"
 
 
 def changed_for_payers(invoice, shares, before, *, by):
@@ -95,12 +94,12 @@ def left_out(invoice, shares, *, by):
 
 def put_back(invoice, schools):
     """Take back that `schools`, which share `invoice` again, were left out."""
-    for school, leaders in members.budget_holders_by_school(schools):
-        outbox.take_back(_no_longer_shares(school, invoice), about=invoice.group, to=leaders)
+    for school in schools:
+        outbox.take_back(_no_longer_shares(school, invoice), about=invoice.group)
 
 
 def _no_longer_shares(school, invoice):
-    return f"{school.plain_name} no longer shares “{invoice}”: there is nothing to agree or pay"
+    return f"{school} no longer shares “{invoice}”: there is nothing to agree or pay"
 
 
 def issued(invoice, shares, recharges, *, by):

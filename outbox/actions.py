@@ -148,11 +148,9 @@ def retitle(*, about):
     News.objects.filter(about=label_of(about)).update(title=str(about)[:250])
 
 
-def take_back(line, *, about, to=None):
-    """Remove `line` about the row `about` from the summaries that haven't gone out; return whether one had it.
-    With `to`, only from the summaries of these people."""
-    news = News.objects.filter(about=label_of(about), line=cut(line, 500))
-    removed, _ = (news if to is None else news.filter(reader__in=to)).delete()
+def take_back(line, *, about):
+    """Remove `line` about the row `about` from the summaries that haven't gone out; return whether one had it."""
+    removed, _ = News.objects.filter(about=label_of(about), line=cut(line, 500)).delete()
     return removed > 0
 
 
