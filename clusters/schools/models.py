@@ -1,6 +1,6 @@
 """The schools and partners that are members of groups."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from datetime import timedelta
 
 from django.apps import apps
@@ -195,17 +195,13 @@ CLOSED_LAST = Case(When(status="closed", then=1), default=0)
 def tell_apart(schools):
     """Let those of `schools` that share a name say their town too, or their postcode if they share that as well:
     there are many called Sacred Heart. Return them in a list."""
-    schools, by_name = list(schools), defaultdict(list)
-    for school in schools:
-        by_name[comparable(short_school_name(school.plain_name))].append(school)  # the register has "RC" and "R.C."
-    for same in by_name.values():
-        if len(set(same)) > 1:
-            towns = Counter(comparable(school.town) for school in set(same))
-            for school in same:
-                if towns[comparable(school.town)] > 1:
-                    school.told_apart_by = school.postcode
-                elif not school.told_apart_by:  # a longer list on the same page may need its postcode
-                    school.told_apart_by = school.town
+    schools = list(schools)
+    for detail in ("town", "postcode"):
+        names = {school.pk: comparable(school.short_name) for school in schools}  # the register has "RC" and "R.C."
+        times = Counter(names.values())
+        for school in schools:
+            if times[names[school.pk]] > 1:
+                school.told_apart_by = getattr(school, detail)
     return schools
 
 
