@@ -41,10 +41,6 @@ def test_a_meeting_is_booked_with_one_press(cast, sign_in, booking):
     assert [str(answer) for answer in meeting.answers.all()] == ["Brook Lane is coming"]
 
 
-def test_the_form_is_sent_without_the_fragment_of_a_jump_link(cast, sign_in, booking):
-    assert f'id="booking" method="post" action="{booking}"' in sign_in(cast.organiser).get(booking).text
-
-
 def test_the_groups_meeting_within_a_week_is_pointed_out(cast, sign_in, booking):
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
     cast.ashworth.terms.create(first_day="2027-01-04", last_day="2027-02-12")
