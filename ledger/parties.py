@@ -13,7 +13,7 @@ def is_member(party):
 
 
 def tell_parties_apart(recharges, lines=()):
-    """Tell apart the schools of one name among both sides of `recharges` and `lines`, which each have a school."""
+    """Call `tell_apart` on the schools on both sides of `recharges`, and on the school of each of `lines`."""
     sides = [school for each in recharges for school in (each.debtor_school, each.creditor_school) if school]
     tell_apart([*sides, *(line.school for line in lines)])
 

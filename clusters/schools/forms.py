@@ -23,7 +23,7 @@ class _SchoolChoices(ModelChoiceIterator):
 
 
 def offer_schools(field, schools):
-    """Let a model choice `field` offer `schools`, a queryset, with those of one name told apart."""
+    """Set the queryset of a model choice `field`. Schools with the same name get their town or postcode."""
     field.iterator = _SchoolChoices
     field.queryset = schools
 

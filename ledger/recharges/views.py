@@ -24,7 +24,7 @@ from common.pagination import id_in, page_of
 from common.wording import count, listed
 from ledger.finance.files import file_of
 from ledger.models import Recharge
-from ledger.parties import is_member
+from ledger.parties import is_member, tell_parties_apart
 from ledger.payments import actions as payments
 from ledger.payments.forms import BankFileForm
 from ledger.payments.views import marked_as_paid
@@ -106,7 +106,7 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
     tab.is_current = True
     invoice = id_in(request.GET.get("invoice", ""))
     page = page_of(tab.recharges if tab.is_paid else tab.recharges.for_ticking(invoice), request, ROWS)
-    tell_apart(party for row in page for party in (row.payer, row.payee) if is_member(party))
+    tell_parties_apart(page)
     # Not those of the page: when others are paid meanwhile, a recharge moves to the page before.
     ids = map(id_in, request.POST.getlist("remind") or request.POST.getlist("recharge"))
     chosen = _may_record(request.user, recharges.these(list(ids)).for_listing()) if request.POST else set()
