@@ -10,6 +10,7 @@ from clusters.joining import actions as joining
 from clusters.models import Declaration, ImportRun, LocalAuthority, Post, School
 from clusters.register import actions as register
 from clusters.register import fetching
+from clusters.schools import actions as schools
 from clusters.successions import actions as successions
 from common import tasks
 
@@ -40,6 +41,12 @@ def update_register():
     """Bring in the Department for Education's latest register once a week, if the council turns that on."""
     if settings.REGISTER_URL:
         fetching.update()
+
+
+@shared_task(expires=300)
+def tell_namesakes_apart():
+    """Look for namesakes again: imports, new names, new members and moves to another council all change them."""
+    schools.tell_namesakes_apart()
 
 
 @shared_task(expires=3600)

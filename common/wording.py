@@ -142,6 +142,11 @@ def comparable(text):
     return " ".join(re.sub(r"[^\w]|_", " ", text).split())
 
 
+def told_apart(name, detail):
+    """ "Sacred Heart, Bury"; the `name` alone if there is no `detail`."""
+    return f"{name}, {detail}" if detail else name
+
+
 def short_school_name(name):
     """ "Moss Bank" for "Moss Bank Primary School". "Sharples School" stays, because there may be a primary too."""
     return name if name.partition(" ")[2] == "School" else name.removesuffix(" School").removesuffix(" Primary")

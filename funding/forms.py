@@ -7,7 +7,6 @@ from django import forms
 
 from clusters import members
 from clusters.models import Group, Membership, School
-from clusters.schools.forms import offer_schools
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
 from common.school_days import year_in_words, year_of
@@ -56,7 +55,7 @@ class BudgetForm(SharedForm, forms.ModelForm):
         self.initial["reserve_pence"] = instance.reserve_pence or None
         self.schools = list(members.member_schools(instance.group))
         holders = [*(each.pk for each in self.schools), instance.holder_id]
-        offer_schools(self.fields["holder"], School.objects.filter(pk__in=holders))
+        self.fields["holder"].queryset = School.objects.filter(pk__in=holders)
         self.fields["holder"].empty_label = "The council"
 
     @staticmethod

@@ -7,7 +7,6 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
-from ledger.parties import tell_parties_apart
 from ledger.recharges.calculation import next_steps
 from ledger.vat import cost_of
 from outbox import actions as outbox
@@ -150,7 +149,6 @@ def schools_told(shares, recharges=()):
 
 def _by_school(shares, recharges):
     """{school: what its email says}."""
-    tell_parties_apart(recharges, shares)
     own = {share.school: share for share in shares if share.needs_agreement or _has_cost(share)}
     return {
         school: {

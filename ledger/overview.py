@@ -14,7 +14,7 @@ from common.money import pounds
 from common.wording import listed
 from ledger.corrections.actions import shares_now
 from ledger.models import Recharge, Share
-from ledger.parties import manages_money, paid_supplier, speaks_for, tell_parties_apart, works_at
+from ledger.parties import manages_money, paid_supplier, speaks_for, works_at
 from ledger.payments.actions import asked_to_confirm_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.asking import who_pays_more_than_asked
@@ -56,7 +56,6 @@ class Overview:
         related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
         unpaid = [each for each in related if each.left_pence]
         self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
-        tell_parties_apart([*recharges, *unpaid, *self.refunds], [*self.shares, *self.paid])
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)
         later = [each.included_in_id for each in related if (each.included_in_id or 0) > each.pk]
         self.is_carried_forward = not unpaid and bool(Recharge.objects.still_owed(later))

@@ -3,7 +3,6 @@
 from clusters.models import School, Succession
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, Role
-from clusters.schools.models import tell_apart
 from ledger.funds.models import Fund
 
 
@@ -12,10 +11,9 @@ def is_member(party):
     return isinstance(party, School)
 
 
-def tell_parties_apart(recharges, lines=()):
-    """Call `tell_apart` on the schools on both sides of `recharges`, and on the school of each of `lines`."""
-    sides = [school for each in recharges for school in (each.debtor_school, each.creditor_school) if school]
-    tell_apart([*sides, *(line.school for line in lines)])
+def plain_name_of(party):
+    """As a bank or an envelope has it: without what tells a school from its namesakes."""
+    return party.plain_name if is_member(party) else str(party)
 
 
 def code_of(party):

@@ -6,7 +6,7 @@ from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.permissions.table import Permission
-from clusters.schools.models import in_number, tell_apart
+from clusters.schools.models import in_number
 from common.wording import listed
 from ledger import actions
 from ledger.models import HALF_A_YEAR, Recharge, SharedInvoice
@@ -33,7 +33,6 @@ class Preview:
             actions.check(self.invoice)
             paid = paid_lines(self.invoice, form.payers)
             self.shares = with_payers(self.invoice, new_shares(self.invoice, form.parts), paid)
-            tell_apart(share.school for share in self.shares)
             self.recharges = new_recharges(self.invoice, self.shares, paid)
         except ValidationError as refusal:
             self.problem = refusal.messages[0]

@@ -47,7 +47,7 @@ def list_(request):
     may_add = [group for group in groups if request.user.has_perm(Permission.INVOICE_DRAFT, group)]
     latest = [invoice.group for invoice in page.rows if invoice.group in may_add]
     schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
-    schools = list(schools.only("urn", "kind", "name", "local_name", "status"))
+    schools = list(schools.only("urn", "kind", "name", "local_name", "told_apart_by", "status"))
     owed, owes = Recharge.objects.left_for(schools)
     context = {
         "to_do_by_kind": home.to_do_by_kind(request.user),

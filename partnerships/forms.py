@@ -5,7 +5,6 @@ from django.db.models import Q
 
 from clusters.forms import GroupForm
 from clusters.models import Group, School
-from clusters.schools.forms import offer_schools
 from common.editing import SharedForm
 from common.forms import Choice, EmailField, LinesField, MarkdownField
 from common.validators import refuse_links
@@ -106,6 +105,6 @@ class WorkingPartyForm(GroupForm):
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
-        offer_schools(self.fields["schools"], schools)
+        self.fields["schools"].queryset = schools
         if len(schools) <= MOST_TICKED:
             self.initial["schools"] = [school.pk for school in schools]

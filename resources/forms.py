@@ -3,7 +3,6 @@
 from crispy_forms.layout import Fieldset
 from django import forms
 
-from clusters.schools.forms import offer_schools
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
@@ -90,7 +89,7 @@ def ask_which_school(form, schools, *, name="school"):
         setattr(form.instance, name, schools[0])
         del form.fields[name]
     else:
-        offer_schools(form.fields[name], schools)
+        form.fields[name].queryset = schools
         form.fields[name].empty_label = "Choose a school"
 
 

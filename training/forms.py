@@ -11,7 +11,6 @@ from django.db.models import Q
 from django.utils import timezone
 
 from clusters.models import School
-from clusters.schools.forms import offer_schools
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
@@ -138,7 +137,7 @@ class SessionForm(HoursMixin, forms.ModelForm):
         session, host_school = self.instance, self.fields["host_school"]
         hosts_now = Q(pk=session.host_school_id)  # it may have left the group
         hosts = School.objects.any_of(Q(pk__in=session.course.schools()), hosts_now)
-        offer_schools(host_school, hosts.order_by("name", "urn"))
+        host_school.queryset = hosts.order_by("name", "urn")
         host_school.empty_label = "No host school"
         host_school.error_messages["invalid_choice"] = f"Choose a school that is in {session.course.for_whom}"
         if session.pk:

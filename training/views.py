@@ -57,7 +57,7 @@ def list_(request):
         "swaps": Swap.objects.where(user, may=Permission.PLACE_RESERVE).open().for_listing(),
         "qualifications": user.qualifications.not_replaced().select_related("certificate").order_by("renew_by", "pk"),
         "schools": School.objects.where(user, may=Permission.QUALIFICATION_VIEW).only(
-            "name", "local_name", "authority"
+            "name", "local_name", "told_apart_by", "authority"
         )[:20],
         "helped": helped.for_listing(),
         "groups": list(Group.objects.where(user, may=Permission.COURSE_COMMISSION).active().only("name", "slug")[:7]),

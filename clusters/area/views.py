@@ -33,7 +33,7 @@ def areas(request):
 def area(request, authority):
     """The whole area on one page; long lists show their beginning and have a page of their own."""
     schools = School.objects.of_authority(authority).only(
-        "urn", "register_number", "name", "local_name", "phase", "postcode"
+        "urn", "register_number", "name", "local_name", "told_apart_by", "phase", "postcode"
     )
     groups = list(Group.objects.active().of_authority(authority).with_organisers().with_size())
     for group in groups:

@@ -40,7 +40,7 @@ def rows(authority):
         head += [group.manager, group.governors, group.cluster]
         head.append("; ".join(group.organised_by))
         for school in group.schools:
-            yield [*head, school.number, school.display_name, school.phase, school.postcode, school.authority.name]
+            yield [*head, school.number, school.plain_name, school.phase, school.postcode, school.authority.name]
         for partner in group.partners:
             yield [*head, "", partner.name, "", "", ""]
         if not group.current_memberships:

@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -29,6 +29,10 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def of_partnerships(self):
         return self.filter(group__kind="partnership")
+
+    def across_borders(self):
+        """Those in a group of another authority than the school's."""
+        return self.exclude(group__authority=F("school__authority"))
 
     def movable(self):
         """Those that another school can take over: they run on, or ended only because the school closed."""

@@ -147,6 +147,8 @@ class PostalAddressForm(SharedForm, forms.ModelForm):
         super().__init__(*args, **kwargs)
         for name in ("street", "town", "telephone"):
             self.fields[name].validators.append(refuse_links)
+        for name in ("street", "town"):  # they follow its name if it has a namesake
+            self.fields[name].validators += [refuse_account_numbers, refuse_invisible]
 
     def clean_postcode(self):
         """In capitals, with its one space. An address without one isn't shown."""

@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from clusters.permissions.table import GOVERNORS, WHO_MAY, Job, Profile, Role
 from common import dates
-from common.wording import short_school_name
+from common.wording import short_school_name, told_apart
 
 MAY_ANSWER = {Job.HEAD, Job.DEPUTY, Job.SBM}
 """Who may answer for their school in a group of head teachers."""
@@ -137,7 +137,7 @@ def _posts_with_memberships():
         **{name: F(f"school__memberships__group__{name}") for name in ("seats", "profile", "features", "closed_at")},
     }
     post = ("job", "starts_on", "accepted_at", "school", "group", "authority")
-    place = ("school__name", "school__local_name", "group__features")
+    place = ("school__name", "school__local_name", "school__told_apart_by", "group__features")
     posts = apps.get_model("clusters", "Post").objects.annotate(**membership)
     return posts.values_list(*post, *place, *membership, named=True)
 
@@ -146,7 +146,8 @@ def _add_post(roles, post):
     """Add what a post makes of the person at its own school, authority or group."""
     if post.school:
         roles.jobs[post.school].add(post.job)
-        roles.schools[post.school] = short_school_name(post.school__local_name or post.school__name)
+        name = short_school_name(post.school__local_name or post.school__name)
+        roles.schools[post.school] = told_apart(name, post.school__told_apart_by)
         roles.school[post.school] |= {Role.COLLEAGUE} | ({Role(post.job)} if post.job in LEADING else set())
         if post.job in BUDGET_HOLDERS:
             roles.since[post.school] = max(post.starts_on, dates.in_london(post.accepted_at).date())

@@ -2,30 +2,15 @@
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.forms.models import ModelChoiceIterator
 
 from clusters import members
 from clusters.models import LocalAuthority, School
-from clusters.schools.models import tell_apart
 from clusters.schools.search import telling
 from common.editing import SharedForm
 from common.validators import refuse_account_numbers, refuse_invisible, refuse_links
 from common.wording import comparable
 
 A_FEW = 5
-
-
-class _SchoolChoices(ModelChoiceIterator):
-    def __iter__(self):
-        if self.field.empty_label is not None:
-            yield "", self.field.empty_label
-        yield from map(self.choice, tell_apart(self.queryset))
-
-
-def offer_schools(field, schools):
-    """Set the queryset of a model choice `field`. Schools with the same name get their town or postcode."""
-    field.iterator = _SchoolChoices
-    field.queryset = schools
 
 
 def refuse_name_of_school(name, authority):

@@ -1,6 +1,5 @@
 """The schools and partners that are members of groups."""
 
-from collections import Counter
 from datetime import timedelta
 
 from django.apps import apps
@@ -17,7 +16,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import GOVERNORS, Job
 from clusters.schools.search import BARE_NAMES, name_match, postcode, searchable, words_to_find
-from common.wording import comparable, count, short_school_name
+from common.wording import count, short_school_name, told_apart
 
 
 def _posts_of_heads():
@@ -73,6 +72,11 @@ class SchoolQuerySet(ScopedQuerySet):
     def not_closed(self):
         """Open schools and those proposed to open, as a new academy still is while the register is late."""
         return self.schools().exclude(status=School.Status.CLOSED)
+
+    def still_named(self):
+        """Without closed schools that were never in a group, in no order. The others stay in minutes and statements."""
+        memberships = apps.get_model("clusters", "Membership").objects.filter(school=OuterRef("pk"))
+        return self.exclude(~Exists(memberships), status=School.Status.CLOSED).order_by()
 
     def still_open(self):
         """Open schools, without those whose successor has taken over while the register is late."""
@@ -192,28 +196,15 @@ def current_clusters():
 CLOSED_LAST = Case(When(status="closed", then=1), default=0)
 
 
-def tell_apart(schools):
-    """Let those of `schools` that share a name say their town too, or their postcode if they share that as well:
-    there are many called Sacred Heart. Return them in a list."""
-    schools = list(schools)
-    for detail in ("town", "postcode"):
-        names = {school.pk: comparable(school.short_name) for school in schools}  # the register has "RC" and "R.C."
-        times = Counter(names.values())
-        for school in schools:
-            if times[names[school.pk]] > 1:
-                school.told_apart_by = getattr(school, detail)
-    return schools
-
-
 def in_number(members):
     """ "16 schools", or "17 members" where some are partners. `members` are schools, or rows that each have one."""
     schools = [getattr(each, "school", each) for each in members]
     return count(len(schools), "member" if any(school.is_partner for school in schools) else "school")
 
 
-def school_names(*paths, to_tell_apart=False):
+def school_names(*paths):
     """For `only()`: the columns that name and draw the schools at `paths` of a query. They have nearly forty."""
-    columns = ["urn", "kind", "name", "local_name", *(["town", "postcode"] if to_tell_apart else [])]
+    columns = ["urn", "kind", "name", "local_name", "told_apart_by"]
     return [f"{path}__{column}" for path in paths for column in columns]
 
 
@@ -257,6 +248,13 @@ class School(models.Model):
     establishment_number = models.CharField(max_length=4, blank=True)
     name = models.CharField("name in the register", max_length=200)
     local_name = models.CharField("name used locally", max_length=200, blank=True)
+    told_apart_by = models.CharField(
+        max_length=150,
+        blank=True,
+        default="",
+        db_default="",
+        help_text="Its town or street, if it has a namesake nearby",
+    )
     former_names = ArrayField(models.CharField(max_length=200), default=list, blank=True)
     names = models.GeneratedField(
         expression=Func(F("name"), F("local_name"), F("former_names"), function="school_names"),
@@ -357,25 +355,24 @@ class School(models.Model):
     def get_absolute_url(self):
         return reverse("clusters:school", kwargs={"pk": self.pk})
 
-    told_apart_by = ""
-    """Its town or postcode, if another school of the same name stands beside it; `tell_apart` sets it."""
-
     @property
     def plain_name(self):
-        """Its name without the town or postcode that `tell_apart` adds."""
+        """Its name without `told_apart_by`, for where its address follows."""
         return self.local_name or self.name
 
     @property
     def display_name(self):
-        return self._told_apart(self.plain_name)
+        return told_apart(self.plain_name, self.told_apart_by)
 
     @property
     def short_name(self):
         """As its neighbours say it: "Moss Bank" for Moss Bank Primary School."""
-        return self._told_apart(short_school_name(self.plain_name))
+        return told_apart(short_school_name(self.plain_name), self.told_apart_by)
 
-    def _told_apart(self, name):
-        return f"{name}, {self.told_apart_by}" if self.told_apart_by else name
+    @property
+    def name_and_address(self):
+        """In one line, by which a calendar finds the way."""
+        return ", ".join(filter(None, [self.plain_name, self.street, self.town, self.postcode]))
 
     @property
     def number(self):

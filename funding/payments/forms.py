@@ -3,7 +3,6 @@
 from django import forms
 
 from clusters import members
-from clusters.schools.models import tell_apart
 
 
 class MoveForm(forms.Form):
@@ -16,7 +15,7 @@ class MoveForm(forms.Form):
         schools = members.member_schools(request.budget.group)
         if len(paid_to) == 1:
             schools = schools.other_than(paid_to[0])
-        self.schools = {str(school.pk): school for school in tell_apart(schools)}
+        self.schools = {str(school.pk): school for school in schools}
         self.fields["school"].choices = [
             ("", "Choose one"),
             *self.schools.items(),

@@ -4,7 +4,6 @@ from decimal import Decimal
 
 from django import forms
 
-from clusters.schools.forms import offer_schools
 from common.forms import PoundsField
 from funding.models import CostLine, FundingRequest, Question
 from funding.requests.actions import LEFT_EMPTY
@@ -69,7 +68,7 @@ class RequestForm(forms.ModelForm):
         for name, choices in (("need", Need), ("support", Support)):
             self.fields[name].choices = [("", "Choose one"), *choices.choices]
         self.initial["own_share_pence"] = instance.own_share_pence or None
-        offer_schools(self.fields["partners"], others)
+        self.fields["partners"].queryset = others
         self.initial["is_urgent"] = instance.is_urgent or instance.cant_wait
         if not budget.reserve_pence:
             del self.fields["is_urgent"]

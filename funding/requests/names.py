@@ -12,6 +12,7 @@ from clusters import members
 from clusters.models import Post
 from common import dates
 from common.replacing import WORD_BEGINS
+from common.wording import short_school_name
 
 UPN = re.compile(r"\b[A-HJ-NP-RT-Z]\d{11}[\dA-HJ-NP-RT-Z]\b", re.IGNORECASE)
 SHORT_OR_ISO = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)\d\d|20\d\d-\d\d-\d\d"
@@ -134,7 +135,7 @@ def known_in(group):
     """The names that may stand in texts of `group`: its schools, where they are, and who works there. Two queries."""
     schools = list(members.member_schools(group))
     posts = Post.objects.current().filter(school__in=schools)
-    places = [name for school in schools for name in (school.name, school.short_name, school.town)]
+    places = [name for school in schools for name in (school.name, short_school_name(school.plain_name), school.town)]
     return {str(group), group.short_name, *places, *posts.order_by().values_list("user__name", flat=True)}
 
 

@@ -6,7 +6,6 @@ from django import forms
 from django.utils import timezone
 
 from clusters.models import School
-from clusters.schools.models import tell_apart
 from common import dates
 from common.editing import SharedForm
 from common.facts import simple_fields
@@ -147,7 +146,7 @@ class MeetingForm(HoursMixin, forms.ModelForm):
             self.initial["place"] = meeting.where_with_postcode
         host = self.fields["host_school"]
         host.queryset = School.objects.filter(pk__in=[school.pk for school in schools])
-        host.choices = [("", "Somewhere else"), *((school.pk, school.short_name) for school in tell_apart(schools))]
+        host.choices = [("", "Somewhere else"), *((school.pk, school.short_name) for school in schools)]
         host.error_messages["invalid_choice"] = f"Choose a school that is in {meeting.group}"
         for name in ("date", "start", "end", "host_school", "place", "join_link"):
             self.fields[name].marks_optional = False

@@ -16,7 +16,7 @@ from common.editing import SharedForm
 from common.forms import Choice, DateField
 from common.tables import HAS_HIDDEN_ROWS, has_hidden_rows, tables_of
 from common.validators import refuse_links
-from common.wording import count
+from common.wording import count, short_school_name
 
 MOST = 1_000
 MOST_AREAS = 40
@@ -162,7 +162,9 @@ class CouncilForm(forms.Form):
         for school in self.schools:
             for name in {school.district, school.town, school.postcode.partition(" ")[0]} - {""}:
                 by_area[name.casefold()].append(school)
-        names = {name.casefold() for school in self.schools for name in (school.name, school.short_name)}
+        names = {
+            name.casefold() for school in self.schools for name in (school.name, short_school_name(school.plain_name))
+        }
         urns = {f"{self.plan.authority.code}/{school.establishment_number}": school.number for school in self.schools}
         councils = SimpleLazyObject(self._council_names)
 

@@ -91,7 +91,7 @@ WITH meeting AS MATERIALIZED (
 
     UNION ALL
     SELECT 'Schools', CASE kind WHEN 'school' THEN 'School' ELSE 'Organisation' END, 'clusters:school',
-        id::text, 'school' || id, coalesce(nullif(local_name, ''), name),
+        id::text, 'school' || id, concat_ws(', ', coalesce(nullif(local_name, ''), name), nullif(told_apart_by, '')),
         'Formerly ' || array_to_string(former_names, ', ') || '.', NULL, NULL, coalesce(urn, id), 1,
         setweight(to_tsvector('english', concat_ws(' ', names, urn, register_number, postcode)), 'A')
     FROM clusters_school WHERE id = ANY(%(schools)s)

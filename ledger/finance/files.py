@@ -2,13 +2,10 @@
 
 from dataclasses import dataclass
 
-from clusters import members
 from clusters.models import School
-from clusters.schools.models import tell_apart
 from common.exports import amount
 from ledger.codes import AAR_CODES
 from ledger.finance.models import OwnCode
-from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
 from ledger.recharges.models import Recharge
 from ledger.vat import is_maintained
@@ -162,9 +159,6 @@ def file_of(school, recharges, *, layout="", columns=(), has_own_codes=True):
     recharges = list(recharges)
     earlier = earlier_of(recharges)
     rows = [Row(recharge, school, codes, earlier.get(recharge)) for recharge in recharges]
-    # Xero finds its contacts by name, so there a name mustn't depend on who else is in this file.
-    neighbours = members.schools_in(school.memberships.values("group")) if layout == "xero" else []
-    tell_apart([*neighbours, *(row.other for row in rows if is_member(row.other))])
     if layout == "xero":
         rows = [row for row in rows if row.is_creditor and row.recharge.payable_pence > 0]
     known = columns_for(school)

@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from common import dates
 from ledger.models import Payment, Recharge
-from ledger.parties import is_member
+from ledger.parties import is_member, plain_name_of
 from ledger.payments.bank_file import BankLine
 from ledger.recharges.models import PARTIES
 
@@ -140,11 +140,11 @@ class _Open:
 
     def __init__(self, recharges, own, neighbours):
         self.own = own = set(own)
-        self.neighbours = {school: set(_words(str(school))) for school in neighbours if school not in own}
+        self.neighbours = {school: set(_words(school.plain_name)) for school in neighbours if school not in own}
         self.left = {recharge: recharge.unrecorded_pence for recharge in recharges}
         self.by_code = {"".join(_words(recharge.reference)): recharge for recharge in recharges}
         self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
-        self.names = {recharge: set(_words(str(other))) for recharge, other in self.others.items()}
+        self.names = {recharge: set(_words(plain_name_of(other))) for recharge, other in self.others.items()}
 
     def by_reference(self, line, pence):
         """Those whose reference the line says, with or without the hyphen."""

@@ -15,7 +15,7 @@ PERSON = settings.AUTH_USER_MODEL
 IN_LISTS = ["amount_pence", "paid_on", "reference", "recorded_at", "recorded_by_payer", "recorded_by__name"]
 IN_LISTS += [f"recharge__invoice__{column}" for column in ("title", "group", "delivered_on", "invoiced_on")]
 IN_LISTS += ["recharge__left_pence", "recharge__debtor_fund__name", "recharge__creditor_fund__name"]
-IN_LISTS += school_names("recharge__debtor_school", "recharge__creditor_school", to_tell_apart=True)
+IN_LISTS += school_names("recharge__debtor_school", "recharge__creditor_school")
 IN_LISTS += ["recharge__debtor_school__status", "recharge__creditor_school__status"]
 
 

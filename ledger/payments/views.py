@@ -7,12 +7,10 @@ from clusters.models import School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
-from clusters.schools.models import tell_apart
 from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page, press
 from ledger.models import Payment, Recharge
-from ledger.parties import is_member, tell_parties_apart
 from ledger.payments import actions, matching
 from ledger.payments.forms import BankFileForm, PaymentForm, UndoForm
 
@@ -54,8 +52,6 @@ def match(request):
         unpaid = recharges.unrecorded().for_paying()
         neighbours = School.objects.in_groups({each.invoice.group_id for each in unpaid})
         matches = matching.match(lines, unpaid, own=own, payments=payments, neighbours=neighbours)
-        parties = [party for each in matches for party in (each.recharge.payer, each.recharge.payee)]
-        tell_apart(filter(is_member, parties))
         matched = {id(each.line) for each in matches}  # a transfer that was made twice has two equal lines
         others = [line for line in lines if id(line) not in matched]
     return render(request, "ledger/payments/match.html", {"form": form, "matches": matches, "others": others})
@@ -86,7 +82,6 @@ def to_confirm(request):
         press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
         # What was left unticked stays so, or one more press would confirm it.
         return redirect(reverse("ledger:to_confirm", query={"left": "yes"} if len(chosen) < len(payments) else None))
-    tell_parties_apart(payment.recharge for payment in payments)
     named = [payment for payment in payments if str(payment.pk) in request.GET.get("only", "").split(",")]
     is_the_rest = "left" in request.GET or ("only" in request.GET and not named)
     context = {"payments": named or payments, "are_ticked": not is_the_rest}

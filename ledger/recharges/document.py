@@ -7,7 +7,7 @@ from common import dates, pdf
 from common.money import pounds
 from ledger.codes import AAR_CODES
 from ledger.models import FinanceSettings, PaymentTerms, Recharge
-from ledger.parties import is_member
+from ledger.parties import is_member, plain_name_of
 from ledger.recharges.calculation import earlier_of
 from ledger.vat import is_maintained
 
@@ -162,7 +162,7 @@ def _party(role, party):
     lines = []
     if is_member(party):
         lines = [party.street, f"{party.town} {party.postcode}".strip(), _number_of(party)]
-    return {"role": role, "name": str(party), "lines": [line for line in lines if line]}
+    return {"role": role, "name": plain_name_of(party), "lines": [line for line in lines if line]}
 
 
 def _codes_for(recharge):

@@ -15,7 +15,6 @@ from clusters.models import Group, School
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
-from clusters.schools.models import tell_apart
 from common.exports import csv_response
 from common.guards import signed_in
 from common.money import pounds
@@ -24,7 +23,7 @@ from common.pagination import id_in, page_of
 from common.wording import count, listed
 from ledger.finance.files import file_of
 from ledger.models import Recharge
-from ledger.parties import is_member, tell_parties_apart
+from ledger.parties import is_member
 from ledger.payments import actions as payments
 from ledger.payments.forms import BankFileForm
 from ledger.payments.views import marked_as_paid
@@ -106,7 +105,6 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
     tab.is_current = True
     invoice = id_in(request.GET.get("invoice", ""))
     page = page_of(tab.recharges if tab.is_paid else tab.recharges.for_ticking(invoice), request, ROWS)
-    tell_parties_apart(page)
     # Not those of the page: when others are paid meanwhile, a recharge moves to the page before.
     ids = map(id_in, request.POST.getlist("remind") or request.POST.getlist("recharge"))
     chosen = _may_record(request.user, recharges.these(list(ids)).for_listing()) if request.POST else set()
@@ -206,5 +204,5 @@ def recharge_csv(request, recharge):
 
 def _whose_books(recharge, user):
     """Those of its two schools whose statement `user` reads; for everyone else, the first."""
-    schools = tell_apart(school for school in (recharge.debtor_school, recharge.creditor_school) if school)
+    schools = [school for school in (recharge.debtor_school, recharge.creditor_school) if school]
     return [school for school in schools if user.has_perm(Permission.STATEMENT_VIEW, school)] or schools[:1]

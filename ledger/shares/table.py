@@ -6,7 +6,6 @@ from typing import Any
 from django import forms
 
 from clusters.models import Membership, School
-from clusters.schools.models import tell_apart
 from common.forms import PoundsField
 from ledger import totals
 from ledger.models import SharedInvoice
@@ -138,4 +137,4 @@ def members_and(others, group):
     """The schools and then the partners in `group` today, and `others` that aren't."""
     memberships = Membership.objects.current().filter(group=group)
     members = School.objects.filter(pk__in=memberships.values("school"))
-    return tell_apart(dict.fromkeys([*sorted(members, key=lambda school: school.is_partner), *others]))
+    return list(dict.fromkeys([*sorted(members, key=lambda school: school.is_partner), *others]))

@@ -10,7 +10,6 @@ from common.pages import form_page, press
 from common.wording import count, listed, possessive
 from ledger.allocation import pennies_left, workings
 from ledger.models import Share, SharedInvoice
-from ledger.parties import tell_parties_apart
 from ledger.recharges.calculation import new_recharges, next_steps
 from ledger.shares import actions
 from ledger.shares.emails import managers_of
@@ -25,7 +24,6 @@ def agree(request, share):
     invoice, refusal = share.invoice, actions.why_closed(share)
     with_silence([share], check_delivery=True)
     recharges = [] if refusal else new_recharges(invoice, list(invoice.shares.by_member()))
-    tell_parties_apart(recharges)
 
     def act(form):
         if form.cleaned_data["answer"] == "agree":

@@ -15,7 +15,7 @@ from ledger.vat import cost_of, is_maintained
 IN_ROWS = ["route", "net_pence", "vat_pence", "left_pence", "to_confirm_pence", "due_on", "cancelled_at"]
 IN_ROWS += ["included_in__net_pence", "invoice__title", "invoice__posting_on", "debtor_fund__name"]
 IN_ROWS += ["invoice__cancels", "invoice__corrects", "creditor_fund__name"]
-IN_ROWS += school_names("debtor_school", "creditor_school", to_tell_apart=True)
+IN_ROWS += school_names("debtor_school", "creditor_school")
 YEARS_BACK = 7  # accounts are kept for six years after their own
 APRIL, AUGUST, SEPTEMBER = 4, 8, 9
 

@@ -10,7 +10,6 @@ from common.exports import csv_response, xlsx_response
 from common.pagination import ROWS, page_of
 from ledger.finance.files import LAYOUTS, file_of
 from ledger.models import FinanceSettings
-from ledger.parties import tell_parties_apart
 from ledger.statements.statement import Statement, in_rows, years
 
 A_YEAR = 5_000
@@ -28,7 +27,6 @@ def statement(request, school):
     statement = Statement(school, year)
     page = page_of(statement.ids, request, A_YEAR if "all" in request.GET else ROWS)
     page.object_list = [(each, *each.sides(school)) for each in in_rows(list(page.object_list))]
-    tell_parties_apart(recharge for recharge, _, _ in page.object_list)
     context = {
         "school": school,
         "year": year,

@@ -1,14 +1,12 @@
 """The form that books meetings by a pattern."""
 
 import calendar
-from copy import copy
 from datetime import timedelta
 
 from crispy_forms.layout import Row
 from django import forms
 from django.utils import timezone
 
-from clusters.schools.models import tell_apart
 from common.facts import simple_fields
 from common.forms import DateField, FormLayout, LinesField, LinkField, TimeField
 from common.hours import HoursMixin
@@ -56,8 +54,7 @@ class SeriesForm(HoursMixin, forms.Form):
         super().__init__(*args, **kwargs)
         self.fields |= forms.fields_for_model(Meeting, simple_fields(Meeting), field_classes={"join_link": LinkField})
         self.schools = {str(school.pk): school for school in schools}
-        named = tell_apart(map(copy, schools))  # copies, because an invitation adds the postcode itself
-        hosts = [(str(school.pk), f"Always at {school.short_name}") for school in named]
+        hosts = [(str(school.pk), f"Always at {school.short_name}") for school in schools]
         turns = [(TURNS, "Schools take turns")] if hosts else []
         self.fields["host"].choices = [*turns, *hosts, (ONLINE, "Online")]
 

@@ -4,7 +4,6 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from clusters.models import School
-from clusters.schools.forms import offer_schools
 from partnerships.moving_up.models import Tick
 
 
@@ -18,7 +17,7 @@ class MoveForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.own = own
         for field in self.fields.values():
-            offer_schools(field, School.objects.filter(pk__in=[school.pk for school in schools]))
+            field.queryset = School.objects.filter(pk__in=[school.pk for school in schools])
 
     def clean(self):
         cleaned = super().clean()

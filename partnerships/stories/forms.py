@@ -2,7 +2,6 @@
 
 from django import forms
 
-from clusters.schools.forms import offer_schools
 from common.editing import SharedForm
 from common.forms import Details, FormLayout, MarkdownField
 from documents.forms import PictureField
@@ -25,7 +24,7 @@ class StoryForm(SharedForm, forms.ModelForm):
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
         story, school = self.instance, self.fields["school"]
-        offer_schools(school, schools)
+        school.queryset = schools
         school.empty_label = f"{story.group} as a whole"
         if not story.pk and len(schools) == 1:
             self.initial["school"] = schools[0].pk  # so that its head teacher can take it down

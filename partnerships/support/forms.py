@@ -5,7 +5,6 @@ from decimal import Decimal
 from django import forms
 
 from clusters.models import School
-from clusters.schools.models import tell_apart
 from common.editing import SharedForm
 from common.forms import Choice, DateField, LinesField
 from common.validators import refuse_links, refuse_unlikely
@@ -52,7 +51,7 @@ class AskForm(forms.ModelForm):
             (school.pk, Choice(school.short_name, f"Can help with {', '.join(strengths[school.pk]).lower()}"))
             if strengths.get(school.pk)
             else (school.pk, school.short_name)
-            for school in tell_apart(others)
+            for school in others
         ]
 
     def clean(self):

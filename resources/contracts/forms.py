@@ -7,7 +7,6 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.models import Post, School
-from clusters.schools.forms import offer_schools
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, PoundsField
 from resources.contracts.models import DAY
@@ -56,7 +55,7 @@ class ContractForm(forms.ModelForm):
         super().__init__(*args, **kwargs)
         in_group = Q(pk__in=members.member_schools(self.instance.group))
         pays_now = Q(pk=self.instance.payer_id)  # it may have left the group
-        offer_schools(self.fields["payer"], School.objects.any_of(in_group, pays_now).order_by("name", "urn"))
+        self.fields["payer"].queryset = School.objects.any_of(in_group, pays_now).order_by("name", "urn")
         self.fields["payer"].empty_label = "Each school pays the supplier itself"
         self.initial["last_day"] = self.instance.ends_on and self.instance.last_day
 
@@ -80,7 +79,7 @@ class RecordForm(ContractForm):
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)
-        offer_schools(self.fields["schools"], schools)
+        self.fields["schools"].queryset = schools
         self.initial["schools"] = schools
 
     def clean_last_day(self):

@@ -5,7 +5,6 @@ from datetime import timedelta
 from crispy_forms.layout import Row
 from django import forms
 
-from clusters.schools.models import tell_apart
 from common.forms import Choice, DateField, Details, FormLayout, IfAsked
 from common.hours import read_hours
 from meetings.terms import closures
@@ -95,7 +94,7 @@ class AcceptForm(forms.Form):
 
     def __init__(self, *args, schools, candidates, **kwargs):
         super().__init__(*args, **kwargs)
-        self.schools = {str(school.pk): school for school in tell_apart(schools)}
+        self.schools = {str(school.pk): school for school in schools}
         self.candidates = {each.key: each for each in candidates}
         self.fields["school"].choices = [("", "Choose a school"), *self.schools.items()]
         has_several = len(schools) > 1

@@ -30,7 +30,7 @@ def events_of(user):
                     visit,
                     group=shared.employer,
                     summary=f"{shared.job_title}: {place}",
-                    location=", ".join(filter(None, [str(place), place.street, place.town, place.postcode])),
+                    location=place.name_and_address,
                     description="\n".join(map(str, visit.schools)),
                     url=absolute(shared.get_absolute_url()),
                 )

@@ -7,7 +7,6 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Post, School
 from clusters.permissions.table import GOVERNORS
-from clusters.schools.forms import offer_schools
 from common import dates
 from common.forms import DateField, Details, FormLayout, IfAsked, TimeField
 from common.hours import read_hours
@@ -149,8 +148,8 @@ class WeeklyTimeForm(forms.ModelForm):
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
         shared, schools = self.instance.shared, members.member_schools(self.instance.shared.group)
-        offer_schools(self.fields["schools"], schools)
-        offer_schools(self.fields["place"], schools)
+        self.fields["schools"].queryset = schools
+        self.fields["place"].queryset = schools
         self.fields["place"].required = False
         self.initial["starts_on"] = max(shared.starts_on, timezone.localdate())
 

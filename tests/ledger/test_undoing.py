@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
+from clusters.models import School
 from ledger.corrections import actions as corrections
 from ledger.models import SharedInvoice
 from ledger.shares import actions as shares
@@ -26,6 +27,20 @@ def test_a_school_that_is_put_back_does_not_read_that_it_has_nothing_to_pay(seve
     change(client, invoice, **{f"takes_{key_of(school)}": "on", f"figure_{key_of(school)}": "2"})
     assert share_of(invoice, school).needs_agreement
     assert not [line for line in news_to(seven.heads[2]) if "nothing to agree or pay" in line]
+
+
+def test_schools_of_one_name_each_read_only_what_still_holds(seven, sign_in, news_to):
+    bury, leigh = seven.schools[1:3]
+    for school, town in ((bury, "Bury"), (leigh, "Leigh")):
+        School.objects.filter(pk=school.pk).update(name="Sacred Heart", told_apart_by=town)
+    invoice, client = seven.asked(), sign_in(seven.organiser)
+    change(client, invoice, untick=bury)
+    change(client, invoice, untick=leigh, **{f"takes_{key_of(bury)}": "on", f"figure_{key_of(bury)}": "3"})
+    for places in ("2", "1"):
+        change(client, invoice, **{f"figure_{key_of(bury)}": places})
+
+    assert ["was lowered" in line for line in news_to(seven.heads[1])] == [True]
+    assert ["nothing to agree or pay" in line for line in news_to(seven.heads[2])] == [True]
 
 
 def test_withdrawing_a_correction_does_not_say_that_the_invoice_need_not_be_paid(seven, sign_in, news_to):

@@ -8,6 +8,7 @@ from decimal import Decimal
 
 import pytest
 
+from clusters.tasks import tell_namesakes_apart
 from ledger import actions
 from ledger.models import Recharge
 from ledger.payments import actions as payments
@@ -98,6 +99,7 @@ def test_two_schools_of_one_name_are_two_contacts_for_xero(seven, sign_in):
     for school, town in zip(seven.schools[1:3], ["Bury", "Leigh"], strict=True):
         school.name, school.town = "Sacred Heart", town
         school.save()
+    tell_namesakes_apart()
     seven.issued(parts=dict.fromkeys(seven.schools[1:3], 1))
 
     rows = rows_of(sign_in(seven.heads[0]).get(page("statement_csv", seven.schools[0]), {"layout": "xero"}))

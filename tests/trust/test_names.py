@@ -5,12 +5,16 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import history
-from clusters.models import Qualification, School
+from clusters.models import Qualification
 from clusters.schools.forms import NameForm
+from clusters.tasks import tell_namesakes_apart
 from ledger import trail
 from ledger.payments.actions import record
+from ledger.payments.bank_file import BankLine
+from ledger.payments.matching import match
 from meetings import actions as meetings
 from outbox.rendering import text_of
 from partnerships.plans.actions import enter
@@ -23,35 +27,15 @@ from training.qualifications import actions as qualifications
 __all__ = ["seven"]
 
 
-@pytest.mark.parametrize(
-    ("town", "shown"), [("Westhoughton", "Westhoughton"), ("Bolton", "BL5 3DU"), ("BOLTON", "BL5 3DU")]
-)
-def test_the_invoice_form_tells_two_schools_of_one_name_apart(seven, sign_in, town, shown):
-    School.objects.filter(pk=seven.schools[1].pk).update(name="Sacred Heart R.C.", town="Bolton", postcode="BL1 3AA")
-    School.objects.filter(pk=seven.schools[2].pk).update(name="Sacred Heart RC", town=town, postcode="BL5 3DU")
-
-    response = sign_in(seven.organiser).get(reverse("ledger:draft", args=[seven.cluster.slug]))
-
-    assert f"Sacred Heart RC, {shown}" in dict(response.context["form"].fields["payer"].choices).values()
-
-
-def test_the_invoice_form_keeps_a_postcode_when_the_other_school_of_that_town_is_unticked(seven, sign_in):
-    for school, town in zip(seven.schools[1:], ["Bolton", "Bolton", "Leigh"], strict=False):
-        School.objects.filter(pk=school.pk).update(name="Sacred Heart", town=town, postcode=f"BL{school.urn - 100} 3AA")
-    invoice, client = seven.drafted(parts=dict.fromkeys(seven.schools[2:], 2)), sign_in(seven.organiser)
-
-    said = words(press(client, client.get(reverse("ledger:change", args=[invoice.pk])), step="save", title=""))
-
-    assert "Sacred Heart, BL3 3AA" in said
-    assert "Sacred Heart, Bolton" not in said
-
-
 @pytest.fixture
 def namesakes(seven):
     """The first three of the seven have one name. That in Bury pays the supplier."""
     for school, town in zip(seven.schools, ["Bury", "Leigh", "Wigan"], strict=False):
         school.name, school.town = "Sacred Heart", town
         school.save()
+    tell_namesakes_apart()
+    for school in seven.schools:
+        school.refresh_from_db()
 
 
 @pytest.mark.usefixtures("namesakes")
@@ -59,7 +43,7 @@ def test_forms_that_offer_schools_tell_those_of_one_name_apart(seven, sign_in):
     client = sign_in(seven.organiser)
     factories.post(seven.organiser, seven.cluster)
 
-    for page in ("meetings/new", "meetings/series", "contracts/new", "funding/new"):
+    for page in ("meetings/new", "meetings/series", "contracts/new", "funding/new", "costs/new"):
         form = client.get(f"/groups/{seven.cluster.slug}/{page}/").context["form"]
         labels = [str(label) for field in form.fields.values() for _, label in getattr(field, "choices", [])]
         assert any(label.endswith("Sacred Heart, Leigh") for label in labels)
@@ -83,12 +67,31 @@ def test_a_school_reads_which_of_one_name_it_pays(seven, sign_in, emails_to):
 
 
 @pytest.mark.usefixtures("namesakes")
+def test_a_school_has_its_town_where_its_namesake_isnt_named(seven, sign_in):
+    seven.issued()
+    client = sign_in(seven.heads[4])
+
+    for url in ("/costs/", "/search/?q=sacred", seven.schools[0].get_absolute_url()):
+        assert "Sacred Heart, Bury" in words(client.get(url))
+
+
+@pytest.mark.usefixtures("namesakes")
 def test_a_school_reads_which_of_one_name_has_paid(seven, sign_in):
     for recharge in seven.issued().recharges.filter(debtor_school__in=seven.schools[1:3]):
         record(recharge, reference="J1", by=seven.organiser)
 
     for url in (reverse("ledger:to_confirm"), reverse("ledger:statement", args=[seven.schools[0].pk])):
         assert "Sacred Heart, Leigh" in words(sign_in(seven.heads[0]).get(url))
+
+
+@pytest.mark.usefixtures("namesakes")
+def test_a_bank_neednt_say_the_town_and_someone_looks_if_it_could_be_either(seven):
+    owed = list(seven.issued().recharges.filter(debtor_school=seven.schools[1]))
+    line = BankLine(day=timezone.localdate(), pence=owed[0].payable_pence, reference="", text="SACRED HEART")
+
+    [found] = match([line], owed, own=seven.schools[:1], neighbours=seven.schools)
+
+    assert found.doubt == "It may be from another school of that name"
 
 
 @pytest.mark.parametrize("name", ["Moss Bank", "Moss-Bank Primary", "moss bank school"])

@@ -3,7 +3,6 @@
 from django import forms
 from django.utils import timezone
 
-from clusters.schools.forms import offer_schools
 from common.forms import Choice, DateField, PoundsField, VatField
 from common.validators import refuse_unlikely
 from ledger.shares.table import MOST_VAT
@@ -33,7 +32,7 @@ class CostForm(forms.Form):
 
     def __init__(self, *args, course, **kwargs):
         super().__init__(*args, **kwargs)
-        offer_schools(self.fields["payer"], course.schools())
+        self.fields["payer"].queryset = course.schools()
         begins_on = course.begins_at and timezone.localdate(course.begins_at)
         self.initial = {"net_pence": course.net_pence, "vat_pence": course.vat_pence, "invoiced_on": begins_on}
 

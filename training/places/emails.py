@@ -159,7 +159,7 @@ def event_of(session, course, *, version=0, why="", is_busy=True):
     """A day of a `session` in a calendar file, or `why` to remove it. `version` rises as places change: programs
     follow the file with the highest sequence."""
     host = session.host_school
-    place = [session.room, *([str(host), host.street, host.town, host.postcode] if host else [])]
+    place = [session.room, host and host.name_and_address]
     said = [f"Cancelled: {why}"] if why else []
     said += [
         f"{fact.label}: {fact.value}"

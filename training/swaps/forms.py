@@ -2,7 +2,6 @@
 
 from django import forms
 
-from clusters.schools.models import tell_apart
 from common import dates
 
 
@@ -14,7 +13,6 @@ class OfferForm(forms.Form):
     def __init__(self, *args, offers, label, **kwargs):
         super().__init__(*args, **kwargs)
         self.offers = {f"{school.pk}-{session.pk if session else ''}": (school, session) for school, session in offers}
-        tell_apart(school for school, _ in self.offers.values())
         names = [
             (key, f"{school}, {dates.near_day(session.starts_at)}" if session else school)
             for key, (school, session) in self.offers.items()

@@ -172,6 +172,7 @@ def test_a_partner_says_where_it_is(cast, client, sign_in):
     assert "Add the address" in text(principal.get(cast.college.get_absolute_url()))
 
     assert "Enter a full UK postcode" in text(send(principal, page, street="1 Deane Road", postcode=""))
+    assert "town" in send(principal, page, town="Pay 20-00-00 12345678", postcode="BL3 5BG").context["form"].errors
     assert "Change the address" in text(send(principal, page, street="1 Deane Road", town="Bolton", postcode="bl35bg"))
 
     assert "1 Deane Road, Bolton, BL3 5BG" in text(client.get(cast.college.get_absolute_url()))

@@ -11,6 +11,7 @@ from django.utils import timezone
 from pypdf import PdfReader
 
 from clusters.models import School
+from clusters.tasks import tell_namesakes_apart
 from common import dates
 from common.money import pounds
 from home.actions import close_group
@@ -263,6 +264,7 @@ def test_schools_of_one_name_are_told_apart_by_their_towns(seven, sign_in):
     for school, town in zip(seven.schools[1:3], ["Bury", "Leigh"], strict=True):
         school.name, school.town = "Sacred Heart Primary School", town
         school.save()
+    tell_namesakes_apart()
     invoice = seven.issued()
 
     for url in (reverse("ledger:owed"), invoice.get_absolute_url()):

@@ -1,0 +1,85 @@
+"""Which schools say their town or street after their name."""
+
+import pytest
+
+from clusters import tasks
+from clusters.models import School
+from clusters.schools import actions
+from meetings.calendars.events import event_of
+from tests import factories
+
+pytestmark = pytest.mark.django_db
+
+
+def shown(*schools):
+    tasks.tell_namesakes_apart()
+    return [School.objects.get(pk=school.pk).short_name for school in schools]
+
+
+@pytest.fixture
+def bury():
+    return factories.school("St Ann's Primary School", town="Bury", street="Mill Lane", postcode="BL9 1AA")
+
+
+@pytest.mark.parametrize(
+    ("other", "name"),
+    [
+        ({"town": "Leigh"}, "St Ann's, Bury"),
+        ({"name": "ST. ANN’S PRIMARY SCHOOL"}, "St Ann's, Bury"),
+        ({"name": "Oak Academy", "local_name": "St Ann's"}, "St Ann's, Bury"),
+        ({"town": "BURY"}, "St Ann's, Mill Lane"),
+        ({"town": "Bury", "street": "Mill Lane"}, "St Ann's, BL9 1AA"),
+        ({"name": "St Ann's High School"}, "St Ann's"),
+        ({"postcode": "BL9 1AA"}, "St Ann's"),
+        ({"status": "closed"}, "St Ann's"),
+    ],
+)
+def test_a_school_says_the_least_that_tells_it_from_a_namesake(bury, other, name):
+    factories.school(**{"name": bury.name} | other)
+
+    assert shown(bury) == [name]
+
+
+def test_a_namesake_in_another_authority_counts_once_it_joins_a_group_here(bury):
+    leigh = factories.school(bury.name, town="Leigh", area=factories.authority("359", "Wigan"))
+    assert shown(bury, leigh) == ["St Ann's", "St Ann's"]
+
+    factories.partnership("Alliance", leigh)
+
+    assert shown(bury, leigh) == ["St Ann's, Bury", "St Ann's, Leigh"]
+
+
+def test_a_closed_namesake_counts_if_it_was_in_a_group(bury):
+    leigh = factories.school(bury.name, town="Leigh", status="closed")
+    factories.membership(factories.cluster(), leigh, ends_on="2025-09-01")
+
+    assert shown(bury, leigh) == ["St Ann's, Bury", "St Ann's, Leigh"]
+
+
+def test_a_new_name_takes_the_town_off_both(bury):
+    leigh = factories.school(bury.name, town="Leigh")
+    tasks.tell_namesakes_apart()
+    leigh.refresh_from_db()
+
+    leigh.local_name = "Leigh St Ann's"
+    actions.rename(leigh, seen=leigh.version, by=factories.person())
+
+    assert str(School.objects.get(pk=leigh.pk)) == "Leigh St Ann's"
+    assert shown(bury) == ["St Ann's"]
+
+
+def test_nothing_is_written_while_nothing_changes(bury, django_assert_num_queries):
+    factories.school(bury.name, town="Leigh")
+    tasks.tell_namesakes_apart()
+
+    with django_assert_num_queries(2):
+        tasks.tell_namesakes_apart()
+
+
+def test_a_calendar_has_the_town_once(cast, bury):
+    School.objects.filter(pk=bury.pk).update(told_apart_by="Bury")
+    meeting = factories.meeting(cast.cluster, cast.organiser, bury, place="Hall")
+
+    event = event_of(cast.cluster.meetings.get(pk=meeting.pk))
+
+    assert event["LOCATION"] == r":Hall\, St Ann's Primary School\, Mill Lane\, Bury\, BL9 1AA"
