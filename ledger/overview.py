@@ -19,9 +19,8 @@ from ledger.payments.actions import asked_to_confirm_for
 from ledger.recharges.calculation import new_recharges
 from ledger.shares.asking import who_pays_more_than_asked
 from ledger.shares.models import with_silence
+from ledger.templatetags.ledger import KINDS
 from ledger.vat import cost_of, reclaims
-
-STATES = {"Paid": "yes", "Cancelled": "away", "Late": "wait", "To be confirmed": "info"}
 
 
 @dataclass
@@ -127,10 +126,8 @@ class Overview:
         owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]
         if recharge and len(owing) > 1 and not recharge.days_late:
             return f"{pounds(sum(owing))} left", "none"
-        if recharge and recharge.status == "Paid" and self.invoice.is_cancelled:
-            return "Cancelled", "away"
         if recharge:
-            return recharge.status, STATES.get(recharge.status, "none")
+            return recharge.status, KINDS.get(recharge.status, "none")
         if not share.needs_agreement:
             paid = any(line.school_id == share.school_id for line in self.paid)
             if self.invoice.corrects_id and not paid:

@@ -124,7 +124,7 @@ class RechargeQuerySet(ScopedQuerySet):
 
     def for_listing(self):
         """The oldest first."""
-        rows = self.select_related("invoice__group", "invoice__cancels", *PARTIES)
+        rows = self.select_related("invoice__group", "invoice__cancels", "invoice__credit_note", *PARTIES)
         return rows.order_by("invoice__posting_on", "invoice_id", "pk")
 
     def issued_in(self, year):
@@ -163,7 +163,8 @@ class RechargeQuerySet(ScopedQuerySet):
         those are read once."""
         schools = School.objects.select_related("authority")
         shared = ["invoice__group", *(models.Prefetch(side, schools) for side in ("debtor_school", "creditor_school"))]
-        joined = ("invoice__decision", "invoice__cancels", "included_in", "debtor_fund", "creditor_fund")
+        joined = ("invoice__decision", "invoice__cancels", "invoice__credit_note")
+        joined += ("included_in", "debtor_fund", "creditor_fund")
         return self.select_related(*joined).prefetch_related(*shared).order_by("-invoice__posting_on", "-pk")
 
     def for_paying(self):
@@ -397,13 +398,14 @@ class Recharge(models.Model):
 
     @property
     def status(self):
-        """Such as Paid, Cancelled, To be confirmed, Late or To pay; "£114.29 left" if that is less than it was of."""
+        """Such as Paid, Cancelled, To be confirmed, Late or To pay; "£114.29 left" if that is less than it was of.
+        Needs the invoice's `credit_note`."""
         if self.cancelled_at:
             return "Cancelled"
         if self.included_in_id:
             return "Deducted" if self.payable_pence < 0 else "Included in another"
         if not self.left_pence:
-            return "Paid"
+            return "Paid, then cancelled" if self.is_cancelled else "Paid"
         if not self.unrecorded_pence:
             return "To be confirmed"
         if not self.due_on:

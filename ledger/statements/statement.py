@@ -14,7 +14,7 @@ from ledger.vat import cost_of, is_maintained
 
 IN_ROWS = ["route", "net_pence", "vat_pence", "left_pence", "to_confirm_pence", "due_on", "cancelled_at"]
 IN_ROWS += ["included_in__net_pence", "invoice__title", "invoice__posting_on", "debtor_fund__name"]
-IN_ROWS += ["invoice__cancels", "invoice__corrects", "creditor_fund__name"]
+IN_ROWS += ["invoice__cancels", "invoice__corrects", "invoice__credit_note__cancels", "creditor_fund__name"]
 IN_ROWS += school_names("debtor_school", "creditor_school")
 YEARS_BACK = 7  # accounts are kept for six years after their own
 APRIL, AUGUST, SEPTEMBER = 4, 8, 9
@@ -52,7 +52,7 @@ def years(school, today):
 
 def in_rows(ids):
     """The recharges with these `ids`, the latest first, with no more than a row of the page shows."""
-    rows = Recharge.objects.these(ids).select_related("invoice", "included_in", *PARTIES).only(*IN_ROWS)
+    rows = Recharge.objects.these(ids).select_related("invoice__credit_note", "included_in", *PARTIES).only(*IN_ROWS)
     return rows.order_by("-invoice__posting_on", "-pk")
 
 

@@ -16,6 +16,7 @@ KINDS = {
     "Issued": "info",
     "Paid": "yes",
     "Cancelled": "away",
+    "Paid, then cancelled": "away",
     "Credit": "away",
     "Late": "wait",
     "To be confirmed": "info",

@@ -84,3 +84,18 @@ def test_queries_of_the_lists(seven, sign_in, costs):
     assert queries(client, reverse("ledger:list")) == 12
     names = ("accounts", "accounts_csv", "accounts_xlsx")
     assert [queries(client, page(name, seven.cluster)) for name in names] == [7, 6, 6]
+
+
+def test_lists_and_files_say_that_a_paid_recharge_was_cancelled(seven, sign_in):
+    client, school = sign_in(seven.heads[1]), seven.schools[1]
+    urls = [reverse(f"ledger:{name}", args=[school.pk]) for name in ("statement", "statement_csv")]
+    urls.append(reverse("ledger:owed") + "?show=paid")
+    counts = []
+    for _ in range(2):
+        invoice = seven.issued(parts={school: 1})
+        seven.pay(invoice.recharges.get())
+        actions.cancel(invoice, reason="Twice", by=seven.organiser)
+        counts.append([queries(client, url) for url in urls])
+
+    assert [client.get(url).text.count("Paid, then cancelled") for url in urls] == [2, 2, 2]
+    assert counts[0] == counts[1]

@@ -168,7 +168,7 @@ def test_what_was_paid_and_then_cancelled_no_longer_shows_as_paid(money, cast, s
 
     assert "To pay back" in words(client.get(invoice.get_absolute_url()))
     payments.record(credit.recharges.get(), reference="J2", by=cast.member)
-    assert "Cancelled Why £1,000.00" in words(client.get(invoice.get_absolute_url()))
+    assert "Paid, then cancelled Why £1,000.00" in words(client.get(invoice.get_absolute_url()))
     assert "Paid, then cancelled" in words(client.get(recharge.get_absolute_url()))
 
 
