@@ -170,6 +170,7 @@ def test_what_was_paid_and_then_cancelled_no_longer_shows_as_paid(money, cast, s
     payments.record(credit.recharges.get(), reference="J2", by=cast.member)
     assert "Paid, then cancelled Why £1,000.00" in words(client.get(invoice.get_absolute_url()))
     assert "Paid, then cancelled" in words(client.get(recharge.get_absolute_url()))
+    assert client.get(invoice.get_absolute_url()).text.count('class="is-done"') == 2  # added and issued
 
 
 def test_a_payment_that_is_cancelled_asks_the_school_for_nothing(money, cast, sign_in):
