@@ -32,6 +32,7 @@ class ToDo:
     """Whether it belongs to what is going on, such as a meeting. It comes first."""
     label: str = ""
     """What screen readers hear after the button's word, if `text` doesn't say what it is about."""
+    to_pay_pence: int = 0
 
     @property
     def due_in_words(self):

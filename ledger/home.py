@@ -90,7 +90,8 @@ def _to_pay(user):
     for recharge in recharges.select_related("invoice", *PARTIES).only(*OF_RECHARGE)[:AT_MOST]:
         text = f"Pay {recharge.left} to {name_of(recharge.payee)}"
         detail = f"{name_of(recharge.payer)} owes it for {recharge.invoice}"
-        yield ToDo(text, detail, "How to pay", recharge.get_absolute_url(), recharge.due_on, recharge.payee)
+        url, pence = recharge.get_absolute_url(), recharge.unrecorded_pence
+        yield ToDo(text, detail, "How to pay", url, recharge.due_on, recharge.payee, to_pay_pence=pence)
 
 
 def _late(user):

@@ -49,14 +49,16 @@ def list_(request):
     schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
     schools = list(schools.only("urn", "kind", "name", "local_name", "told_apart_by", "status"))
     owed, owes = Recharge.objects.left_for(schools)
+    to_do = home.to_do_by_kind(request.user)
     context = {
-        "to_do_by_kind": home.to_do_by_kind(request.user),
+        "to_do_by_kind": to_do,
         "page": page,
         "groups": groups,
         "adds_to": next(iter([*latest, *may_add]), None),
         "schools": schools,
         "owed": owed,
         "owes": owes,
+        "not_listed": owes - sum(thing.to_pay_pence for things in to_do.values() for thing in things),
     }
     return render(request, "ledger/list.html", context)
 

@@ -9,6 +9,7 @@ import pytest
 from django.urls import reverse
 
 from ledger import actions
+from ledger.payments.actions import record
 from tests.ledger.pages import page
 from tests.pages import queries, text, words
 
@@ -99,3 +100,13 @@ def test_lists_and_files_say_that_a_paid_recharge_was_cancelled(seven, sign_in):
 
     assert [client.get(url).text.count("Paid, then cancelled") for url in urls] == [2, 2, 2]
     assert counts[0] == counts[1]
+
+
+def test_the_list_says_how_much_of_the_total_to_pay_it_leaves_out(seven, sign_in):
+    first, _ = (seven.issued(net_pence=pence, parts={seven.schools[1]: 1}) for pence in (2000_00, 3000_00))
+    client = sign_in(seven.heads[1])
+    assert "isn’t listed" not in words(client.get(reverse("ledger:list")))
+
+    record(first.recharges.get(), reference="J1", by=seven.heads[1])
+
+    assert "£2,000.00 of the total to pay isn’t listed" in words(client.get(reverse("ledger:list")))
