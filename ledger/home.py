@@ -32,7 +32,7 @@ def to_do_by_kind(user):
         return {}
     kinds = {
         "Pay what you owe": list(_to_pay(user)),
-        "Agree new costs": list(_to_agree(user)),
+        "Agree your share": list(_to_agree(user)),
         "Confirm payments": list(_to_confirm(user)),
         "Recharge other schools": list(_to_issue(user)),
     }

@@ -35,7 +35,7 @@ def test_what_there_is_to_do_is_listed_by_kind(seven, sign_in):
 
     shown = words(sign_in(seven.heads[1]).get(reverse("ledger:list")))
 
-    assert re.search("Pay what you owe Pay £.* Agree new costs Agree to spend £", shown)
+    assert re.search("Pay what you owe Pay £.* Agree your share Agree to spend £", shown)
     assert "Confirm payments" not in shown
     assert "You’re up to date." not in shown
 
