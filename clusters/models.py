@@ -5,7 +5,7 @@ from django.contrib.postgres.expressions import ArraySubquery
 from django.contrib.postgres.fields import ArrayField
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Avg, OuterRef, Prefetch, Q
+from django.db.models import Avg, Case, OuterRef, Prefetch, Q, When
 from django.db.models.functions import Lower
 from django.urls import reverse
 from django.utils import timezone
@@ -16,7 +16,7 @@ from clusters.grants.models import Grant
 from clusters.interests.models import Declaration
 from clusters.memberships.models import Membership, OwnMembership, SchoolInvitation
 from clusters.people.models import Post
-from clusters.permissions.roles import roles_for
+from clusters.permissions.roles import roles_for, roles_of
 from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import AUTHORITY_JOBS, GROUP_JOBS, Job, Permission, Profile, Role, job_name
 from clusters.qualifications.models import Qualification
@@ -81,6 +81,11 @@ class GroupQuerySet(ScopedQuerySet):
         """Those whose papers `user` reads without being in them, by name."""
         groups = roles_for(user, {Role.READER}).places_with("group", {Role.READER})
         return self.filter(pk__in=groups).order_by("name")
+
+    def own_first(self, user):
+        """Clusters first, and those of the schools of `user` before others: there they most often start something."""
+        first = Q(kind=Group.Kind.CLUSTER), Q(pk__in=list(roles_of(user).budgets))
+        return self.order_by(*(Case(When(each, then=0), default=1) for each in first), "name", "pk")
 
     def beside(self, groups):
         """Open groups of the same kind as `groups`, without these, by name."""

@@ -59,9 +59,7 @@ def _member(user, areas):
     ahead = meetings.home.next_meetings(user)
     questions = meetings.home.questions(user, ahead)
     polls = sorted(meetings.polls.home.cards_for(user), key=lambda each: each.press == "undo")
-    groups = list(Group.objects.where(user, may=Permission.GROUP_SEE_PEOPLE).active()[: GROUPS + 1])
-    # The clusters of their own schools first: there they most often start something.
-    groups.sort(key=lambda group: (not group.is_cluster, group.pk not in roles_of(user).budgets))
+    groups = list(Group.objects.where(user, may=Permission.GROUP_SEE_PEOPLE).active().own_first(user)[: GROUPS + 1])
     may_read, is_governor = WHO_MAY[Permission.MEETING_VIEW], roles_of(user).anywhere({Role.GOVERNOR})
     # Governors also read what the cluster shares with their group; nobody else is looked up for it.
     roles = roles_for(user, may_read) if is_governor else roles_of(user)

@@ -43,9 +43,7 @@ HAS_CHANGED = "Someone has just changed this shared invoice. Go back and check i
 def list_(request):
     """What this person has to do about costs, and the shared invoices of their groups, the newest first."""
     page = _newest(SharedInvoice.objects.where(request.user, may=Permission.INVOICE_VIEW), request, is_scattered=True)
-    groups = list(Group.objects.where(request.user, may=Permission.ACCOUNTS_VIEW).active())
-    may_add = [group for group in groups if request.user.has_perm(Permission.INVOICE_DRAFT, group)]
-    latest = [invoice.group for invoice in page.rows if invoice.group in may_add]
+    groups = list(Group.objects.where(request.user, may=Permission.ACCOUNTS_VIEW).active().own_first(request.user))
     schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
     schools = list(schools.only("urn", "kind", "name", "local_name", "told_apart_by", "status"))
     owed, owes = Recharge.objects.left_for(schools)
@@ -54,7 +52,7 @@ def list_(request):
         "to_do_by_kind": to_do,
         "page": page,
         "groups": groups,
-        "adds_to": next(iter([*latest, *may_add]), None),
+        "adds_to": next((group for group in groups if request.user.has_perm(Permission.INVOICE_DRAFT, group)), None),
         "schools": schools,
         "owed": owed,
         "owes": owes,

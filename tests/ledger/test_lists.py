@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from ledger import actions
 from ledger.payments.actions import record
+from tests import factories
 from tests.ledger.pages import page
 from tests.pages import queries, text, words
 
@@ -110,3 +111,12 @@ def test_the_list_says_how_much_of_the_total_to_pay_it_leaves_out(seven, sign_in
     record(first.recharges.get(), reference="J1", by=seven.heads[1])
 
     assert "£2,000.00 of the total to pay isn’t listed" in words(client.get(reverse("ledger:list")))
+
+
+def test_home_and_costs_add_an_invoice_to_the_same_group(seven, sign_in):
+    other = factories.partnership("A partnership", *seven.schools, area=seven.cluster.authority)
+    factories.post(seven.organiser, other)
+    seven.drafted(group=other)
+
+    for url in "/", reverse("ledger:list"):
+        assert page("draft", seven.cluster) in text(sign_in(seven.organiser).get(url))
