@@ -100,7 +100,6 @@ def _build(password):
     staff.build(made["North primary cluster"])
     helping.build(made)
     funding.build(made, officer=officer)
-    money.pay_before_the_holidays(officer=officer)
     News.objects.all().delete()  # it came in the daily summaries
     for model, at in (Email, "created_at"), (HistoryLine, "at"):
         _put_in_order(model, at)

@@ -8,6 +8,7 @@ from clusters.qualifications import actions as qualifications
 from devtools.demo import catholic
 from devtools.demo.lookup import (
     day,
+    due_in_term,
     heads,
     holder,
     last_month,
@@ -80,7 +81,7 @@ def build(made):
         north, 990004, Work.TEACHER, given_on, 9, 15, "", "Year 5, with plans.", pence=32_00, asked=given_on - 5
     )
     agree(_accept(given, 990001, given_on - 4), 6)
-    with on(first_of_month()):
+    with on(first_of_month()), due_in_term(north):
         uses.charge(school(990004))  # for the minibus and the teacher of Moss Bank
     _list(north)
     _software(made[catholic.NAME])

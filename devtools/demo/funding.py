@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from clusters import actions as groups
 from common.school_days import first_of_year, year_in_words, year_of
-from devtools.demo.lookup import heads, holder, on, school, school_day, school_day_from
+from devtools.demo.lookup import due_in_term, heads, holder, on, school, school_day, school_day_from
 from devtools.demo.people import PRIMARY
 from funding import actions as budgets
 from funding.models import Budget, CostLine, FundingRequest, Round
@@ -13,6 +13,7 @@ from funding.panel import actions as panel
 from funding.payments import actions as payments
 from funding.requests import actions as requests
 from funding.rounds import actions as rounds
+from ledger.payments.actions import confirm, record
 
 CHAIR = 990003
 BEFORE = [
@@ -120,8 +121,10 @@ def build(made, *, officer):
                 panel.vote(request, person=member.person, is_for=True, by=chair)
             outcome = "advice" if request.kind == "advice" else "all"
             panel.decide(request, outcome=outcome, reason=why, by=chair)
-    with on(max(school_day(-18), school_day_from(budget.first_day))):  # in September, the panel met before the summer
-        payments.pay(budget, by=officer)
+    paid_on = max(school_day(-18), school_day_from(budget.first_day))  # in September, the panel met before the summer
+    with on(paid_on), due_in_term(budget.group):
+        for recharge in payments.pay(budget, by=officer).recharges.all():
+            confirm(record(recharge, reference="Journal 2140", by=officer), by=holder(recharge.payee.urn))
     with on(school_day(-1)):
         for each in NEXT:
             _ask(budget, each)

@@ -9,7 +9,7 @@ from django.core.files.base import ContentFile
 from clusters.models import Group, School
 from clusters.permissions.table import Job
 from common.school_days import first_of_year
-from devtools.demo.lookup import heads, holder, on, school, school_day, schools
+from devtools.demo.lookup import due_in_term, heads, holder, on, school, school_day, schools
 from devtools.demo.partnerships import found
 from devtools.demo.people import SECONDARY
 from documents import pictures, uploads
@@ -179,7 +179,7 @@ def _fees(partnership, lead):
         scheme = FeeScheme(group=partnership, **RATES)
         fees.set_scheme(scheme, seen=0, by=lead)
         last = _collect(partnership, this - 1, lead)
-    with on(monday + timedelta(days=1)):
+    with on(monday + timedelta(days=1)), due_in_term(partnership):
         for share in last.invoice.shares.select_related("school"):
             shares.agree(share, by=share.school.posts.get(job="head").user)
         ledger.issue(last.invoice, by=lead)

@@ -12,6 +12,8 @@ from clusters.models import Post, School, SchoolInvitation
 from clusters.people import actions as posts
 from common.dates import LONDON
 from common.school_days import weekdays
+from ledger.models import PaymentTerms
+from ledger.payment_terms.actions import set_terms
 from meetings.terms import closures
 from outbox.models import Email
 from resources.uses.models import first_of_month
@@ -97,6 +99,23 @@ def on(past):
     with time_machine.travel(moment(past, 10)):
         yield
         Email.objects.due().order_by().update(state=Email.State.SENT, sent_at=timezone.now())
+
+
+@contextmanager
+def due_in_term(group):
+    """Let the organiser of `group` allow longer to pay what is issued meanwhile, if it would fall due while schools are
+    closed."""
+    usual = PaymentTerms.of_group(group).days_to_pay
+    _allow(group, (school_day_in(usual) - day(0)).days)
+    yield
+    _allow(group, usual)
+
+
+def _allow(group, days_to_pay):
+    terms = PaymentTerms.of_group(group)
+    if terms.days_to_pay != days_to_pay:
+        terms.days_to_pay = days_to_pay
+        set_terms(terms, seen=terms.version if terms.pk else 0, by=organiser(group))
 
 
 def moment(on, hour, minute=0):

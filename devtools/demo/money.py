@@ -6,11 +6,21 @@ Days are school days from today.
 from datetime import timedelta
 
 from devtools.demo import catholic
-from devtools.demo.lookup import day, heads, holder, on, organiser, school, school_day, school_day_from, schools
+from devtools.demo.lookup import (
+    day,
+    due_in_term,
+    heads,
+    holder,
+    on,
+    organiser,
+    school,
+    school_day,
+    school_day_from,
+    schools,
+)
 from devtools.demo.minutes import THERAPIST
 from ledger import actions
-from ledger.models import PaymentTerms, Recharge, SharedInvoice
-from ledger.parties import is_member
+from ledger.models import PaymentTerms, SharedInvoice
 from ledger.payments import actions as payments
 from ledger.shares import actions as shares
 from meetings.models import Decision
@@ -37,17 +47,6 @@ def build(made):
     _westfold(made["Westfold cluster"])
 
 
-def pay_before_the_holidays(*, officer):
-    """Pay what would fall due while schools are closed. The `officer` pays for funds and confirms what they get."""
-    for recharge in Recharge.objects.unrecorded().due().order_by("pk"):
-        if recharge.due_on != school_day_from(recharge.due_on):
-            payer, payee = (
-                holder(each.urn) if is_member(each) else officer for each in (recharge.payer, recharge.payee)
-            )
-            with on(max(school_day(0), recharge.invoice.posting_on)):
-                payments.confirm(payments.record(recharge, reference=_journal(recharge), by=payer), by=payee)
-
-
 def _journal(recharge):
     return f"Journal 2{recharge.pk % 1000:03d}"
 
@@ -60,7 +59,7 @@ def _paid(group, course):
         _agree_all(first_aid)
     moderation = _draft(group, "Writing moderation", 455_00, 0, payer=990001, ago=70, agreed=66, cfr_code="E09")
     for invoice, issued in (first_aid, -33), (moderation, -62):
-        with on(school_day(issued)):
+        with on(school_day(issued)), due_in_term(group):
             actions.issue(invoice, by=head)
         recharges = list(invoice.recharges.order_by("debtor_school__urn"))
         with on(school_day(issued + 6)):
@@ -94,16 +93,16 @@ def _issue(group, *invoice, about, decision=None, **more):
         suitable = [number for number in suitable if school_day(number - 12) > decision.meeting.starts_at.date()]
     issued = min(suitable, key=lambda number: (due[number] < day(0), abs(number - about)), default=-2)
     drafted = _draft(group, *invoice, ago=12 - issued, agreed=8 - issued, decision=decision, **more)
-    with on(school_day(issued)):
+    with on(school_day(issued)), due_in_term(group):
         actions.issue(drafted, by=organiser(group))
 
 
 def _cancelled(group):
     """The theatre cancelled, so what the schools owed was credited."""
     theatre = _draft(group, "Theatre visit, years 5 and 6", 720_00, 0, payer=990004, ago=34, agreed=30)
-    with on(school_day(-28)):
+    with on(school_day(-28)), due_in_term(group):
         actions.issue(theatre, by=organiser(group))
-    with on(school_day(-21)):
+    with on(school_day(-21)), due_in_term(group):
         actions.cancel(theatre, reason="The theatre cancelled and is refunding the tickets.", by=holder(990004))
 
 

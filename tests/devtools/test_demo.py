@@ -142,7 +142,7 @@ def test_nothing_is_booked_decided_or_due_on_a_day_without_school(loaded):
         Course.objects.values_list("decide_on", flat=True),
         NeedsAudit.objects.values_list("closes_on", flat=True),
         Followup.objects.values_list("due_on", flat=True),
-        Recharge.objects.unrecorded().due().values_list("due_on", flat=True),
+        Recharge.objects.exclude(due_on=None).values_list("due_on", flat=True),
         Qualification.objects.filter(renew_by__lt=in_a_year).values_list("renew_by", flat=True),
         *Contract.objects.exclude(renews_on=None).values_list("notice_on", "renews_on"),
     )
