@@ -4,7 +4,7 @@ from django import template
 
 from clusters.models import Post
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import WHO_MAY
+from clusters.permissions.table import WHO_MAY, Role
 from clusters.schools import models as schools
 from common.wording import count
 
@@ -34,6 +34,13 @@ def own_posts(user):
         .select_related("school", "group", "authority")
         .order_by("pk")
     )
+
+
+@register.filter
+def has_officer_tabs(user):
+    """Whether `user` is an officer with no school of their own. Anyone at a school needs its costs and sharing."""
+    roles = roles_of(user)
+    return roles.anywhere({Role.OFFICER}) and not roles.schools
 
 
 @register.filter

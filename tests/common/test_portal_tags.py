@@ -11,6 +11,7 @@ from django.template import engines
 from django.test import RequestFactory
 from django.urls import resolve
 
+from tests import factories
 from tests.common.golden import example, shape
 
 START = datetime(2027, 1, 14, 13, 30, tzinfo=UTC)
@@ -63,6 +64,18 @@ def test_menus_are_drawn_once_and_still_fit_the_page_and_the_person(cast, sign_i
 
     assert [marked(address) for address in ("/nowhere/", "/", "/costs/", "/nowhere/")] == [[], ["/"], ["/costs/"], []]
     assert ["Your area" in person.get("/cookies/").content.decode() for person in (officer, member)] == [True, False]
+
+
+def test_officers_have_their_own_tabs_unless_they_also_have_a_school(cast, sign_in):
+    client = sign_in(cast.officer)
+
+    def menus():
+        own, _, tabs = client.get("/cookies/").content.decode().partition('<nav class="tabs"')
+        return [" ".join(re.findall(r">(\w+)</a></li>", menu)) for menu in (tabs.partition("</nav>")[0], own)]
+
+    assert menus() == ["Home Groups Schools Meetings Training", "Costs Sharing Partnerships"]
+    factories.post(cast.officer, factories.school("Quiet Lane Primary School"))
+    assert menus() == ["Home Meetings Training Costs Sharing Schools", "Partnerships"]
 
 
 def test_details():
