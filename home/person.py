@@ -132,12 +132,14 @@ def greeting(user):
 
 def to_do_parts(user):
     """What the person reads first of all that there is to do, and the rest. Officers also learn if no emails go out."""
-    to_do, warning = to_do_of(user), outbox.home.why_none_go_out() if roles_of(user).anywhere({Role.OFFICER}) else ""
+    is_officer = roles_of(user).anywhere({Role.OFFICER})
+    to_do, warning = to_do_of(user), outbox.home.why_none_go_out() if is_officer else ""
     return {
         "to_do": to_do[:TO_DO],
         "more_to_do": to_do[TO_DO:],
         "more_in_words": _more(to_do),
         "is_cut": len(to_do) == todo.AT_MOST,
+        "is_roomy": is_officer,
         "warning": warning,
     }
 
