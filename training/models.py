@@ -64,7 +64,8 @@ class CourseQuerySet(ScopedQuerySet):
     def for_listing(self):
         """With what a line of a list says."""
         own = ("title", "minimum", "maximum", "opened_at", "confirmed_at", "cancelled_at")
-        return self.select_related("group").only(*own, "group__name").with_numbers()
+        prices = ("net_pence", "vat_pence", "event__price")
+        return self.select_related("group", "event").only(*own, *prices, "group__name").with_numbers().with_paid()
 
     def with_numbers(self):
         """With `held` and `waiting`, the numbers of places, and `begins_at` and `ends_at` of its sessions."""
@@ -400,7 +401,7 @@ class Course(models.Model):
             return "Confirmed", "yes"
         if not self.opened_at:
             return "Being prepared", "none"
-        return ("Open for places", "info") if self.left else ("Full", "info")
+        return f"{count(self.left, 'place')} left" if self.left else "Full", "none"
 
     @property
     def left(self):
