@@ -42,7 +42,7 @@ class RateField(PoundsField):
     """A price up to £10,000; empty for nothing."""
 
     def __init__(self, **kwargs):
-        hint = "Without VAT. Leave this empty if it’s free"
+        hint = "Without VAT. Leave this empty if there’s no charge"
         super().__init__(required=False, called="the price", at_least=1, at_most=1_000_000, help_text=hint, **kwargs)
 
 

@@ -62,9 +62,9 @@ class Priced(models.Model):
 
     @property
     def price(self):
-        """ "£12 an hour plus 20% VAT", or "Free"."""
+        """ "£12 an hour plus 20% VAT", or "No charge"."""
         if self.is_free:
-            return "Free"
+            return "No charge"
         vat = f" plus {self.vat_percent}% VAT" if self.vat_percent else ""
         return f"{short_pounds(self.rate_pence)} {self.get_rate_unit_display()}{vat}"
 

@@ -273,7 +273,7 @@ class Booking(Used):
     @property
     def cost(self):
         """ "£12.00 an hour: about £24.00". Needs the resource."""
-        return self.estimate(self.planned_quantity) if self.is_charged else "Free"
+        return self.estimate(self.planned_quantity) if self.is_charged else "No charge"
 
     @property
     def planned_pence(self):
@@ -346,7 +346,7 @@ class Booking(Used):
     def why_not_used(self):
         """Why nobody can say how much was used; empty while both schools can. Needs the resource."""
         if self.state != self.State.BOOKED or not self.is_charged:
-            return "This booking was free or didn’t go ahead, so there is nothing to confirm."
+            return "This booking had no charge or didn’t go ahead, so there is nothing to confirm."
         if self.agreed_at:
             return f"Both schools agreed on {dates.day(self.agreed_at)} that it was {self.used}."
         if self.ends_at > timezone.now():

@@ -61,7 +61,7 @@ def test_without_approval_it_is_booked_at_once_and_the_owner_reads_of_it_later(c
 def test_the_owner_needs_no_approval_and_pays_nothing(cast, draft):
     own = actions.book(draft(school=cast.brook_lane), by=cast.lender)
 
-    assert (own.state, own.cost) == ("booked", "Free")
+    assert (own.state, own.cost) == ("booked", "No charge")
 
 
 def test_price_and_gap_are_those_of_the_day_it_was_booked(booking):
