@@ -22,6 +22,13 @@ def read_hours(typed_start, typed_end):
     return start, end
 
 
+def may_be_early(typed_start, typed_end):
+    """Whether hours like "6:30" to "8:30", which are read as evening, could be someone's work before school."""
+    starts_either = re.fullmatch(r"[56][\d:.]*", str(typed_start).strip())
+    ends_either = re.fullmatch(r"([1-9]|1[0-2])([:.]?\d\d)?", str(typed_end).strip())
+    return bool(starts_either and ends_either)
+
+
 class HoursMixin:
     """For a form with the TimeFields `start` and `end`, in that order: each is read with the help of the other."""
 

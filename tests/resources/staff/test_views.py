@@ -73,6 +73,15 @@ def test_the_same_hours_on_several_days_take_one_form(cast, sign_in, therapist):
     assert {(each.starts.hour, each.ends.hour) for each in WeeklyTime.objects.all()} == {(19, 21)}
 
 
+def test_hours_that_could_be_before_or_after_school_need_am_or_pm(cast, sign_in, therapist):
+    client, url = sign_in(cast.lender), page("add_weekly_time", therapist)
+    typed = {"weekday": "0", "schools": [cast.moss_bank.pk], "weeks": "every", **boxes("starts_on", "4 1 2027")}
+
+    assert "Add am or pm" in text(send(client, url, starts="6:30", ends="8:30", **typed))
+    assert not WeeklyTime.objects.exists()
+    assert "6:30am to 8:30am" in text(send(client, url, starts="6:30am", ends="8:30", **typed))
+
+
 def test_each_school_reads_its_own_cost_and_everyones_timetable(cast, add, agree, therapist, sign_in, now):
     add(cast.moss_bank)
     add(cast.ferndale, weekday=0, ends=10)
