@@ -190,10 +190,13 @@ def read_lines(authority, text, *, most=MOST_LINES):
     with_number = Q(urn__in=[int(each) for each in numbers if each.isdecimal()])
     with_number |= Q(register_number__in=numbers, authority=authority)
     by_number = {school.number: school for school in School.objects.schools().with_successors().filter(with_number)}
-    by_name = {}
+    by_name, as_shown = {}, {}
     for school in School.objects.of_authority(authority).open():
         for name in _names_of(school):
             by_name.setdefault(name, []).append(school)
+        if school.told_apart_by:  # not in by_name, where its street alone would name it
+            for name in {_plain(school.display_name), _plain(school.short_name)}:
+                as_shown.setdefault(name, []).append(school)
     threes_of = {name: _threes(name) for name in by_name}
 
     def read(line):
@@ -223,9 +226,10 @@ def read_lines(authority, text, *, most=MOST_LINES):
         return list(dict.fromkeys([*by_name[name], *longer]))
 
     def called(name):
-        """The schools with the words of `name`, such as "low fold", in one of theirs."""
+        """The schools with the words of `name`, such as "low fold", in one of theirs, or that are shown as `name`."""
         names = [known for known in by_name if telling(name) and f" {name} " in f" {known} "]
-        return list(dict.fromkeys(school for known in names for school in by_name[known]))
+        found = [school for known in names for school in by_name[known]]
+        return list(dict.fromkeys([*as_shown.get(name, ()), *found]))
 
     def like(name):
         """The five schools whose names hold most of the letters that tell in `name`, in threes."""

@@ -3,6 +3,7 @@
 import pytest
 
 from clusters import tasks
+from clusters.forms import read_lines
 from clusters.models import School
 from clusters.schools import actions
 from meetings.calendars.events import event_of
@@ -83,3 +84,18 @@ def test_a_calendar_has_the_town_once(cast, bury):
     event = event_of(cast.cluster.meetings.get(pk=meeting.pk))
 
     assert event["LOCATION"] == r":Hall\, St Ann's Primary School\, Mill Lane\, Bury\, BL9 1AA"
+
+
+@pytest.fixture
+def victoria(cast):
+    """Moss Bank, once it is "St Ann's, Victoria Road North Estate" and Brook Lane is "St Ann's, Mill Lane"."""
+    for school, street in ((cast.moss_bank, "Victoria Road North Estate"), (cast.brook_lane, "Mill Lane")):
+        school.name, school.told_apart_by = "St Ann's Primary School", street
+        school.save()
+    return cast.moss_bank
+
+
+def test_a_name_that_is_pasted_as_shown_is_certain(cast, victoria):
+    text = f"{victoria}\n{victoria.short_name}\n{victoria.urn} {victoria}\nSt Ann's\nMill Lane"
+
+    assert [line.school for line in read_lines(cast.ashworth, text)] == [victoria, victoria, victoria, None, None]
