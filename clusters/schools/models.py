@@ -170,11 +170,12 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def mentioned_in(self, typed):
         """Schools with the URN or the postcode; schools and partners with a name that holds every word that is `typed`,
-        but for words that thousands of schools share."""
+        but for words that thousands of schools share. All but the first may be of `told_apart_by`."""
         if typed.strip().replace("-", "").isdecimal() or postcode(typed):
             return self.search(typed)
-        names = [Q(bare_names__contains=word) for word in words_to_find(typed).split() if len(word) > 2]
-        return self.alias(bare_names=BARE_NAMES).filter(*names) if names else self.none()
+        words = [word for word in words_to_find(typed).split() if len(word) > 2]
+        rest = [Q(bare_names__contains=word) | Q(told_apart_by__icontains=word) for word in words[1:]]
+        return self.alias(bare_names=BARE_NAMES).filter(*rest, bare_names__contains=words[0]) if words else self.none()
 
     def named_like(self, name):
         """Schools that have or had a name like `name`, which may end with their town, the likeliest first; open before

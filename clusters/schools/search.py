@@ -57,14 +57,19 @@ def name_match(typed):
     fits = Q(bare_names__trigram_word_similar=words) if words else Q(names__contains=whole)
     in_town = []
     for name, town in _names_and_towns(typed):
-        is_there = Q(town__iexact=town, bare_names__trigram_word_similar=words_to_find(name))
+        is_there = Q(town__iexact=town) | Q(told_apart_by__iexact=town)
+        is_there &= Q(bare_names__trigram_word_similar=words_to_find(name))
         fits |= is_there
         in_town.append(When(is_there, then=TrigramWordSimilarity(name, "names")))
     return fits, Greatest(TrigramWordSimilarity(whole, "names"), Case(*in_town, default=0.0))
 
 
 def _names_and_towns(typed):
-    """Each way to read `typed` as a name and then a town of up to three words: ("ST MARYS", "BOLTON")."""
+    """Each way to read `typed` as a name and then a town of up to three words: ("ST MARYS", "BOLTON"). After a comma
+    it may be longer, as a street is."""
+    name, _, place = typed.partition(",")
+    if telling(name) and telling(place):
+        yield searchable(name), place.strip()
     words = typed.upper().replace("’", "'").replace(",", " ").split()
     for length in range(1, min(len(words), 4)):
         name, town = searchable(" ".join(words[:-length])).removesuffix(" IN"), " ".join(words[-length:])

@@ -6,8 +6,10 @@ from clusters import tasks
 from clusters.forms import read_lines
 from clusters.models import School
 from clusters.schools import actions
+from home.search.results import Search
 from meetings.calendars.events import event_of
 from tests import factories
+from tests.pages import words
 
 pytestmark = pytest.mark.django_db
 
@@ -99,3 +101,11 @@ def test_a_name_that_is_pasted_as_shown_is_certain(cast, victoria):
     text = f"{victoria}\n{victoria.short_name}\n{victoria.urn} {victoria}\nSt Ann's\nMill Lane"
 
     assert [line.school for line in read_lines(cast.ashworth, text)] == [victoria, victoria, victoria, None, None]
+
+
+def test_a_school_is_found_by_its_name_as_shown(cast, sign_in, victoria):
+    client, asked = sign_in(cast.organiser), {"q": victoria.short_name}
+
+    assert list(client.get("/find-a-school/", asked).context["page"]) == [victoria]
+    assert Search(cast.organiser, victoria.short_name).numbers.keys() == {"Schools", "People"}
+    assert "Primary School, Victoria Road" in words(client.get("/search/", {"q": cast.member.name}))
