@@ -21,7 +21,8 @@ def refuse_name_of_school(name, authority):
 
 def _passes_for(name, schools):
     """Whether pages would show `name` like that of one of `schools`, a queryset. Most leave "Primary School" out."""
-    names = {each for both in schools.values_list("name", "local_name") for each in both if each}
+    schools = schools.only("name", "local_name", "told_apart_by")
+    names = {name for each in schools for name in (each.name, each.plain_name, each.display_name, each.short_name)}
     return _as_shown(name) in map(_as_shown, names)
 
 

@@ -6,6 +6,7 @@ from clusters import tasks
 from clusters.forms import read_lines
 from clusters.models import School
 from clusters.schools import actions
+from clusters.schools.forms import NameForm
 from home.search.results import Search
 from meetings.calendars.events import event_of
 from tests import factories
@@ -109,3 +110,9 @@ def test_a_school_is_found_by_its_name_as_shown(cast, sign_in, victoria):
     assert list(client.get("/find-a-school/", asked).context["page"]) == [victoria]
     assert Search(cast.organiser, victoria.short_name).numbers.keys() == {"Schools", "People"}
     assert "Primary School, Victoria Road" in words(client.get("/search/", {"q": cast.member.name}))
+
+
+def test_nobody_else_can_take_a_name_as_shown(cast, victoria):
+    for other in (cast.ferndale, cast.college):
+        for name in (str(victoria), victoria.short_name):
+            assert "local_name" in NameForm({"local_name": name, "version": other.version}, instance=other).errors
