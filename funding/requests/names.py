@@ -136,6 +136,7 @@ def known_in(group):
     schools = list(members.member_schools(group))
     posts = Post.objects.current().filter(school__in=schools)
     places = [name for school in schools for name in (school.name, short_school_name(school.plain_name), school.town)]
+    places += [school.told_apart_by for school in schools]
     return {str(group), group.short_name, *places, *posts.order_by().values_list("user__name", flat=True)}
 
 

@@ -7,6 +7,7 @@ from clusters.forms import read_lines
 from clusters.models import School
 from clusters.schools import actions
 from clusters.schools.forms import NameForm
+from funding.requests.names import known_in, possible_names
 from home.search.results import Search
 from meetings.calendars.events import event_of
 from tests import factories
@@ -116,3 +117,7 @@ def test_nobody_else_can_take_a_name_as_shown(cast, victoria):
     for other in (cast.ferndale, cast.college):
         for name in (str(victoria), victoria.short_name):
             assert "local_name" in NameForm({"local_name": name, "version": other.version}, instance=other).errors
+
+
+def test_its_street_isnt_taken_for_a_pupil(cast, victoria):
+    assert possible_names(f"We work with {victoria.short_name}.", known_in(cast.cluster)) == []
