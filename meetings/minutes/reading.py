@@ -125,9 +125,9 @@ def _person_in(text, rows):
     one that stands apart, as in "Book the hall (Moss Bank)". Whoever is only sent something isn't meant."""
     people, text = defaultdict(set), text.replace("’", "'")
     for row in (row for row in rows if row.person):
-        for name in _beginnings(str(row.person)) | {
-            each for each in _beginnings(row.school.plain_name) if len(each) > 3
-        }:
+        as_shown = {name.replace("’", "'") for name in (row.school.display_name, row.school.short_name)}
+        of_school = {name for name in _beginnings(row.school.plain_name) | as_shown if len(name) > 3}
+        for name in _beginnings(str(row.person)) | of_school:
             people[name].add(row.person)
     for name in sorted(people, key=lambda name: (text.lstrip().startswith(name), len(name)), reverse=True):
         if len(people[name]) == 1 and re.search(rf"(?:^|[(\[,.:;–—-]|\b(?:by|Mrs?|Ms|Dr)) *{re.escape(name)}\b", text):

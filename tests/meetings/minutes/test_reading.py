@@ -236,3 +236,14 @@ def test_a_file_without_text_is_refused_in_words(cast, sign_in, begun):
     refused = sign_in(cast.organiser).post(reverse("meetings:notes_from_word", args=[begun.pk]), {"file": upload})
 
     assert "We couldn’t read any text in this file" in text(refused)
+
+
+def test_an_action_goes_to_the_namesake_whose_town_it_says(cast, begun):
+    for school, town in ((cast.moss_bank, "Bury"), (cast.brook_lane, "Leigh")):
+        school.name, school.told_apart_by = "St Ann’s Primary School", town
+        school.save()
+    lines, items = ["Ask for quotes. Action: St Ann’s, Bury, by 15 January"], list(begun.agenda.accepted())
+
+    (found,) = reading.read(lines, items, rows_of(begun), day=date(2027, 1, 14)).suggestions
+
+    assert found == Suggestion(items[0], "Ask for quotes.", True, cast.member, date(2027, 1, 15))
