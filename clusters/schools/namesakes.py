@@ -13,7 +13,8 @@ def outdated():
     """The schools whose `told_apart_by` has to change, with the new value set but not saved.
 
     Namesakes matter where people meet both: they are in the same authority, or have been in groups of it."""
-    schools = list(School.objects.still_named().only("name", "local_name", "told_apart_by", "authority", *DETAILS))
+    columns = ("name", "local_name", "told_apart_by", "authority", "status", *DETAILS)
+    schools = list(School.objects.still_named().only(*columns))
     areas = defaultdict(set, {school.pk: {school.authority_id} for school in schools})
     for pk, authority in Membership.objects.across_borders().values_list("school", "group__authority"):
         areas[pk].add(authority)
@@ -41,5 +42,9 @@ def _detail(school, namesakes):
 
 
 def _is_same_site(school, other):
-    """An academy often keeps the name of the school that it was, and people think of them as one."""
-    return school == other or (bool(school.postcode) and school.postcode == other.postcode)
+    """An academy often keeps the name of the school that it was, and people think of them as one. The register may
+    give it another postcode in the same street."""
+    if school == other or (school.postcode and school.postcode == other.postcode):
+        return True
+    here, there = (comparable(f"{each.street} {each.town}") for each in (school, other))
+    return bool(school.street) and here == there and school.is_closed != other.is_closed

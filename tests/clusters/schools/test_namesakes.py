@@ -121,3 +121,10 @@ def test_nobody_else_can_take_a_name_as_shown(cast, victoria):
 
 def test_its_street_isnt_taken_for_a_pupil(cast, victoria):
     assert possible_names(f"We work with {victoria.short_name}.", known_in(cast.cluster)) == []
+
+
+def test_an_academy_with_a_corrected_postcode_is_no_namesake_of_the_school_it_was(bury):
+    old = factories.school(bury.name, town="Bury", street="Mill Lane", postcode="BL9 1AB", status="closed")
+    factories.membership(factories.cluster(), old, ends_on="2025-09-01")
+
+    assert shown(bury, old) == ["St Ann's", "St Ann's"]
