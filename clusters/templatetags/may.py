@@ -4,7 +4,7 @@ from django import template
 
 from clusters.models import Post
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import WHO_MAY, Role
+from clusters.permissions.table import WHO_MAY, Job, Role
 from clusters.schools import models as schools
 from common.wording import count
 
@@ -45,7 +45,9 @@ def has_officer_tabs(user):
 
 @register.filter
 def workplace(user):
-    """ "Moss Bank", or "2 schools" for who works at several."""
+    """ "Moss Bank", or "2 schools" for who works at several; for an officer without one, the job."""
+    if has_officer_tabs(user):
+        return Job.OFFICER.label
     names = list(roles_of(user).schools.values())
     return names[0] if len(names) == 1 else count(len(names), "school") if names else ""
 

@@ -5,7 +5,7 @@ from tests import factories
 
 
 def test_the_school_or_how_many(cast):
-    assert (workplace(cast.member), workplace(cast.officer)) == ("Moss Bank", "")
+    assert (workplace(cast.member), workplace(cast.officer)) == ("Moss Bank", "Governance officer")
 
     factories.post(cast.third, cast.moss_bank)
 
