@@ -190,18 +190,19 @@ def read_lines(authority, text, *, most=MOST_LINES):
     with_number = Q(urn__in=[int(each) for each in numbers if each.isdecimal()])
     with_number |= Q(register_number__in=numbers, authority=authority)
     by_number = {school.number: school for school in School.objects.schools().with_successors().filter(with_number)}
-    by_name, as_shown = {}, {}
-    for school in School.objects.of_authority(authority).open():
+    by_name, schools = {}, School.objects.of_authority(authority).open()
+    as_shown = {_plain(name): each for each in schools if each.told_apart_by for name in (str(each), each.short_name)}
+    for school in schools:
         for name in _names_of(school):
             by_name.setdefault(name, []).append(school)
-        if school.told_apart_by:  # not in by_name, where its street alone would name it
-            for name in {_plain(school.display_name), _plain(school.short_name)}:
-                as_shown.setdefault(name, []).append(school)
     threes_of = {name: _threes(name) for name in by_name}
 
     def read(line):
         urn, name = URN.search(line), _plain(re.sub(r"\bURN\b", "", URN.sub("", line), flags=re.IGNORECASE))
         school = by_number.get(urn[0]) if urn else None
+        shown = as_shown.get(name) if "(" in line else None  # without brackets, "Bury" may be the council's column
+        if shown and (school == shown or not urn):
+            return PastedLine(line, shown)
         if school and school.is_closed:
             successors = [link.successor for link in school.followed_by if link.successor]
             return PastedLine(line, None, f"{school} is closed", [each for each in successors if not each.is_closed])
@@ -226,10 +227,9 @@ def read_lines(authority, text, *, most=MOST_LINES):
         return list(dict.fromkeys([*by_name[name], *longer]))
 
     def called(name):
-        """The schools with the words of `name`, such as "low fold", in one of theirs, or that are shown as `name`."""
+        """The schools with the words of `name`, such as "low fold", in one of theirs."""
         names = [known for known in by_name if telling(name) and f" {name} " in f" {known} "]
-        found = [school for known in names for school in by_name[known]]
-        return list(dict.fromkeys([*as_shown.get(name, ()), *found]))
+        return list(dict.fromkeys(school for known in names for school in by_name[known]))
 
     def like(name):
         """The five schools whose names hold most of the letters that tell in `name`, in threes."""

@@ -143,8 +143,8 @@ def comparable(text):
 
 
 def told_apart(name, detail):
-    """ "Sacred Heart, Bury"; the `name` alone if there is no `detail`."""
-    return f"{name}, {detail}" if detail else name
+    """ "Sacred Heart (Bury)"; the `name` alone if there is no `detail`."""
+    return f"{name} ({detail})" if detail else name
 
 
 def short_school_name(name):

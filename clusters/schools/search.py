@@ -55,21 +55,20 @@ def name_match(typed):
     """(the condition that a school's names are like `typed`, how alike they are). Needs the alias `bare_names`."""
     whole, words = searchable(typed), words_to_find(typed)
     fits = Q(bare_names__trigram_word_similar=words) if words else Q(names__contains=whole)
+    places = [(name, Q(town__iexact=town)) for name, town in _names_and_towns(typed)]
+    name, _, detail = typed.rpartition("(")
+    if telling(name) and telling(detail):
+        places.append((searchable(name), Q(told_apart_by__iexact=detail.strip(" )"))))
     in_town = []
-    for name, town in _names_and_towns(typed):
-        is_there = Q(town__iexact=town) | Q(told_apart_by__iexact=town)
-        is_there &= Q(bare_names__trigram_word_similar=words_to_find(name))
+    for name, place in places:
+        is_there = place & Q(bare_names__trigram_word_similar=words_to_find(name))
         fits |= is_there
         in_town.append(When(is_there, then=TrigramWordSimilarity(name, "names")))
     return fits, Greatest(TrigramWordSimilarity(whole, "names"), Case(*in_town, default=0.0))
 
 
 def _names_and_towns(typed):
-    """Each way to read `typed` as a name and then a town of up to three words: ("ST MARYS", "BOLTON"). After a comma
-    it may be longer, as a street is."""
-    name, _, place = typed.partition(",")
-    if telling(name) and telling(place):
-        yield searchable(name), place.strip()
+    """Each way to read `typed` as a name and then a town of up to three words: ("ST MARYS", "BOLTON")."""
     words = typed.upper().replace("’", "'").replace(",", " ").split()
     for length in range(1, min(len(words), 4)):
         name, town = searchable(" ".join(words[:-length])).removesuffix(" IN"), " ".join(words[-length:])

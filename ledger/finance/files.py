@@ -6,6 +6,7 @@ from clusters.models import School
 from common.exports import amount
 from ledger.codes import AAR_CODES
 from ledger.finance.models import OwnCode
+from ledger.parties import is_member
 from ledger.recharges.calculation import earlier_of
 from ledger.recharges.models import Recharge
 from ledger.vat import is_maintained
@@ -130,7 +131,7 @@ LAYOUTS = {
     "xero": (
         "Xero, all sales invoices (enter credit notes yourself)",
         {
-            "*ContactName": lambda row: str(row.other),
+            "*ContactName": lambda row: _contact_name(row.other),
             "*InvoiceNumber": lambda row: row.recharge.reference,
             "*InvoiceDate": lambda row: f"{row.invoice.posting_on:%d/%m/%Y}",
             "*DueDate": lambda row: f"{row.recharge.due_on or row.invoice.posting_on:%d/%m/%Y}",
@@ -144,6 +145,11 @@ LAYOUTS = {
     ),
 }
 """{name: (title, {heading: what it says of a Row})}. Xero takes only what others owe the school."""
+
+
+def _contact_name(party):
+    """ "Sacred Heart, Bury". Xero finds its contacts by name, so keep this form whatever pages show."""
+    return f"{party.plain_name}, {party.told_apart_by}" if is_member(party) and party.told_apart_by else str(party)
 
 
 def columns_for(school):

@@ -109,7 +109,7 @@ def _action(item, found, last_sentence, rows, day):
     by, what = BY.search(found["what"]), BY.sub("", found["what"])
     owner, called = _person_in(what, rows)
     name = re.escape(called).replace("'", "['’]")
-    rest = re.sub(rf"\b{name}\b", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
+    rest = re.sub(rf"\b{name}(?!\w)", "", what).strip(" ,.:–-()") if called else what.strip(" ,.")
     if len(rest.split()) > 1 and not (found["before"].strip() and WHO_AND_WHEN.fullmatch(rest)):
         text, has_the_words = BY.sub("", found["what"], count=1).strip(" ,."), True  # a second date stays in it
     else:
@@ -130,7 +130,8 @@ def _person_in(text, rows):
         for name in _beginnings(str(row.person)) | of_school:
             people[name].add(row.person)
     for name in sorted(people, key=lambda name: (text.lstrip().startswith(name), len(name)), reverse=True):
-        if len(people[name]) == 1 and re.search(rf"(?:^|[(\[,.:;–—-]|\b(?:by|Mrs?|Ms|Dr)) *{re.escape(name)}\b", text):
+        stands_apart = rf"(?:^|[(\[,.:;–—-]|\b(?:by|Mrs?|Ms|Dr)) *{re.escape(name)}(?!\w)"
+        if len(people[name]) == 1 and re.search(stands_apart, text):
             return people[name].pop(), name
     return None, ""
 

@@ -46,7 +46,7 @@ def test_forms_that_offer_schools_tell_those_of_one_name_apart(seven, sign_in):
     for page in ("meetings/new", "meetings/series", "contracts/new", "funding/new", "costs/new"):
         form = client.get(f"/groups/{seven.cluster.slug}/{page}/").context["form"]
         labels = [str(label) for field in form.fields.values() for _, label in getattr(field, "choices", [])]
-        assert any(label.endswith("Sacred Heart, Leigh") for label in labels)
+        assert any(label.endswith("Sacred Heart (Leigh)") for label in labels)
         assert not any(label.endswith("Sacred Heart") for label in labels)
 
 
@@ -54,15 +54,15 @@ def test_forms_that_offer_schools_tell_those_of_one_name_apart(seven, sign_in):
 def test_a_school_reads_which_of_one_name_it_pays(seven, sign_in, emails_to):
     invoice, school, head = seven.asked(), seven.schools[4], seven.heads[4]
     client, share = sign_in(head), invoice.shares.get(school=school)
-    assert "to Sacred Heart, Bury by journal" in words(client.get(reverse("ledger:agree", args=[share.pk])))
+    assert "to Sacred Heart (Bury) by journal" in words(client.get(reverse("ledger:agree", args=[share.pk])))
 
     invoice = seven.issued()
     recharge = invoice.recharges.get(debtor_school=school)
 
-    assert sum("to Sacred Heart, Bury by journal" in text_of(email.body) for email in emails_to(head)) == 2
+    assert sum("to Sacred Heart (Bury) by journal" in text_of(email.body) for email in emails_to(head)) == 2
     said = words(client.get(invoice.get_absolute_url()))
-    assert "Sacred Heart, Bury paid" in said
-    assert f"{school} to Sacred Heart, Bury" in said
+    assert "Sacred Heart (Bury) paid" in said
+    assert f"{school} to Sacred Heart (Bury)" in said
     assert "Payment to Sacred Heart Bury" in words(client.get(recharge.get_absolute_url()))
 
 
@@ -72,7 +72,7 @@ def test_a_school_has_its_town_where_its_namesake_isnt_named(seven, sign_in):
     client = sign_in(seven.heads[4])
 
     for url in ("/costs/", "/search/?q=sacred", seven.schools[0].get_absolute_url()):
-        assert "Sacred Heart, Bury" in words(client.get(url))
+        assert "Sacred Heart (Bury)" in words(client.get(url))
 
 
 @pytest.mark.usefixtures("namesakes")
@@ -81,7 +81,7 @@ def test_a_school_reads_which_of_one_name_has_paid(seven, sign_in):
         record(recharge, reference="J1", by=seven.organiser)
 
     for url in (reverse("ledger:to_confirm"), reverse("ledger:statement", args=[seven.schools[0].pk])):
-        assert "Sacred Heart, Leigh" in words(sign_in(seven.heads[0]).get(url))
+        assert "Sacred Heart (Leigh)" in words(sign_in(seven.heads[0]).get(url))
 
 
 @pytest.mark.usefixtures("namesakes")

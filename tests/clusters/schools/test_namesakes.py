@@ -29,11 +29,11 @@ def bury():
 @pytest.mark.parametrize(
     ("other", "name"),
     [
-        ({"town": "Leigh"}, "St Ann's, Bury"),
-        ({"name": "ST. ANN’S PRIMARY SCHOOL"}, "St Ann's, Bury"),
-        ({"name": "Oak Academy", "local_name": "St Ann's"}, "St Ann's, Bury"),
-        ({"town": "BURY"}, "St Ann's, Mill Lane"),
-        ({"town": "Bury", "street": "Mill Lane"}, "St Ann's, BL9 1AA"),
+        ({"town": "Leigh"}, "St Ann's (Bury)"),
+        ({"name": "ST. ANN’S PRIMARY SCHOOL"}, "St Ann's (Bury)"),
+        ({"name": "Oak Academy", "local_name": "St Ann's"}, "St Ann's (Bury)"),
+        ({"town": "BURY"}, "St Ann's (Mill Lane)"),
+        ({"town": "Bury", "street": "Mill Lane"}, "St Ann's (BL9 1AA)"),
         ({"name": "St Ann's High School"}, "St Ann's"),
         ({"postcode": "BL9 1AA"}, "St Ann's"),
         ({"status": "closed"}, "St Ann's"),
@@ -51,14 +51,14 @@ def test_a_namesake_in_another_authority_counts_once_it_joins_a_group_here(bury)
 
     factories.partnership("Alliance", leigh)
 
-    assert shown(bury, leigh) == ["St Ann's, Bury", "St Ann's, Leigh"]
+    assert shown(bury, leigh) == ["St Ann's (Bury)", "St Ann's (Leigh)"]
 
 
 def test_a_closed_namesake_counts_if_it_was_in_a_group(bury):
     leigh = factories.school(bury.name, town="Leigh", status="closed")
     factories.membership(factories.cluster(), leigh, ends_on="2025-09-01")
 
-    assert shown(bury, leigh) == ["St Ann's, Bury", "St Ann's, Leigh"]
+    assert shown(bury, leigh) == ["St Ann's (Bury)", "St Ann's (Leigh)"]
 
 
 def test_a_new_name_takes_the_town_off_both(bury):
@@ -92,7 +92,7 @@ def test_a_calendar_has_the_town_once(cast, bury):
 
 @pytest.fixture
 def victoria(cast):
-    """Moss Bank, once it is "St Ann's, Victoria Road North Estate" and Brook Lane is "St Ann's, Mill Lane"."""
+    """Moss Bank, once it is "St Ann's (Victoria Road North Estate)" and Brook Lane is "St Ann's (Mill Lane)"."""
     for school, street in ((cast.moss_bank, "Victoria Road North Estate"), (cast.brook_lane, "Mill Lane")):
         school.name, school.told_apart_by = "St Ann's Primary School", street
         school.save()
@@ -105,12 +105,20 @@ def test_a_name_that_is_pasted_as_shown_is_certain(cast, victoria):
     assert [line.school for line in read_lines(cast.ashworth, text)] == [victoria, victoria, victoria, None, None]
 
 
+def test_a_column_for_the_council_isnt_taken_for_the_town(cast, victoria):
+    School.objects.filter(pk=victoria.pk).update(told_apart_by="Ashworth")
+
+    [line] = read_lines(cast.ashworth, "St Ann's Primary School\tAshworth")
+
+    assert (line.school, line.candidates) == (None, [victoria, cast.brook_lane])
+
+
 def test_a_school_is_found_by_its_name_as_shown(cast, sign_in, victoria):
     client, asked = sign_in(cast.organiser), {"q": victoria.short_name}
 
     assert list(client.get("/find-a-school/", asked).context["page"]) == [victoria]
     assert Search(cast.organiser, victoria.short_name).numbers.keys() == {"Schools", "People"}
-    assert "Primary School, Victoria Road" in words(client.get("/search/", {"q": cast.member.name}))
+    assert "Primary School (Victoria Road" in words(client.get("/search/", {"q": cast.member.name}))
 
 
 def test_nobody_else_can_take_a_name_as_shown(cast, victoria):

@@ -269,8 +269,8 @@ def test_schools_of_one_name_are_told_apart_by_their_towns(seven, sign_in):
 
     for url in (reverse("ledger:owed"), invoice.get_absolute_url()):
         said = words(sign_in(seven.heads[0]).get(url))
-        assert "Sacred Heart, Bury" in said
-        assert "Sacred Heart, Leigh" in said
+        assert "Sacred Heart (Bury)" in said
+        assert "Sacred Heart (Leigh)" in said
 
 
 def test_others_do_not_read_a_schools_own_codes(seven, sign_in):

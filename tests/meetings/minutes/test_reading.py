@@ -242,7 +242,7 @@ def test_an_action_goes_to_the_namesake_whose_town_it_says(cast, begun):
     for school, town in ((cast.moss_bank, "Bury"), (cast.brook_lane, "Leigh")):
         school.name, school.told_apart_by = "St Ann’s Primary School", town
         school.save()
-    lines, items = ["Ask for quotes. Action: St Ann’s, Bury, by 15 January"], list(begun.agenda.accepted())
+    lines, items = ["Ask for quotes. Action: St Ann’s (Bury), by 15 January"], list(begun.agenda.accepted())
 
     (found,) = reading.read(lines, items, rows_of(begun), day=date(2027, 1, 14)).suggestions
 
