@@ -15,6 +15,7 @@ from common.guards import signed_in
 from common.money import pounds
 from common.pages import checksum, form_page, lost_files
 from common.pagination import newest_first
+from common.todo import AT_MOST
 from common.wording import listed
 from documents.views import download
 from ledger import actions, home
@@ -48,6 +49,7 @@ def list_(request):
     schools = list(schools.only("urn", "kind", "name", "local_name", "told_apart_by", "status"))
     owed, owes = Recharge.objects.left_for(schools)
     to_do = home.to_do_by_kind(request.user)
+    to_pay = [thing.to_pay_pence for things in to_do.values() for thing in things if thing.to_pay_pence]
     context = {
         "to_do_by_kind": to_do,
         "page": page,
@@ -56,7 +58,8 @@ def list_(request):
         "schools": schools,
         "owed": owed,
         "owes": owes,
-        "not_listed": owes - sum(thing.to_pay_pence for things in to_do.values() for thing in things),
+        "not_listed": owes - sum(to_pay),
+        "lists_all_due": len(to_pay) < AT_MOST,
     }
     return render(request, "ledger/list.html", context)
 

@@ -8,6 +8,7 @@ import openpyxl
 import pytest
 from django.urls import reverse
 
+from common.todo import AT_MOST
 from ledger import actions
 from ledger.payments.actions import record
 from tests import factories
@@ -110,7 +111,12 @@ def test_the_list_says_how_much_of_the_total_to_pay_it_leaves_out(seven, sign_in
 
     record(first.recharges.get(), reference="J1", by=seven.heads[1])
 
-    assert "£2,000.00 of the total to pay isn’t listed" in words(client.get(reverse("ledger:list")))
+    assert "£2,000.00 of the total to pay isn’t listed below: it’s waiting" in words(client.get(reverse("ledger:list")))
+
+    for _ in range(AT_MOST):
+        seven.issued(net_pence=1000_00, parts={seven.schools[1]: 1})
+
+    assert "£3,000.00 of the total to pay isn’t listed below. See" in words(client.get(reverse("ledger:list")))
 
 
 def test_home_and_costs_add_an_invoice_to_the_same_group(seven, sign_in):
