@@ -64,8 +64,7 @@ class CourseQuerySet(ScopedQuerySet):
     def for_listing(self):
         """With what a line of a list says."""
         own = ("title", "minimum", "maximum", "opened_at", "confirmed_at", "cancelled_at")
-        prices = ("net_pence", "vat_pence", "event__price")
-        return self.select_related("group", "event").only(*own, *prices, "group__name").with_numbers().with_paid()
+        return self.select_related("group").only(*own, "group__name").with_numbers()
 
     def with_numbers(self):
         """With `held` and `waiting`, the numbers of places, and `begins_at` and `ends_at` of its sessions."""
@@ -401,6 +400,8 @@ class Course(models.Model):
             return "Confirmed", "yes"
         if not self.opened_at:
             return "Being prepared", "none"
+        if self.begins_at and self.begins_at <= timezone.now():
+            return "Not confirmed yet", "none"
         return f"{count(self.left, 'place')} left" if self.left else "Full", "none"
 
     @property

@@ -435,7 +435,9 @@ def test_a_cancelled_course_no_longer_says_how_many_places_are_taken(cast, cours
     assert 'class="tally"' not in text(send(client, page("cancel", course), reason="Too few"))
 
 
-def test_the_list_says_what_a_place_costs_and_how_many_are_left(cast, course, sign_in):
-    Course.objects.update(net_pence=100_000, vat_pence=20_000, maximum=10)
+def test_the_list_says_how_many_places_are_left_until_the_course_begins(cast, course, sign_in, now):
+    assert "3 places left" in words(sign_in(cast.sbm).get("/training/"))
 
-    assert "£120.00 a place with VAT, if all are taken 10 places left" in words(sign_in(cast.sbm).get("/training/"))
+    now.move_to("2027-01-14T10:00Z")
+
+    assert "Not confirmed yet" in words(sign_in(cast.sbm).get("/training/"))
