@@ -267,9 +267,9 @@ def ask(content, title, url, when, small="", group="", schools=(), level=3, id="
 
 
 @register.simple_block_tag
-def rows(content, tight=False):
-    """A list, an `item` each."""
-    return format_html('<ul class="{}">{}</ul>', classes("rows", "tight" if tight else ""), content)
+def rows(content, tight=False, roomy=False):
+    """A list, an `item` each. `roomy` puts buttons below the words on a phone, and wins over `tight`."""
+    return format_html('<ul class="{}">{}</ul>', classes("rows", "act" if roomy else "tight" if tight else ""), content)
 
 
 @register.simple_block_tag

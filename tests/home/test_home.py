@@ -168,7 +168,7 @@ def test_an_officer_reads_first_what_keeps_a_group_from_meeting_well(cast, sign_
     factories.meeting(cast.governors, cast.officer, cast.moss_bank, day="2026-12-10")
 
     assert f"{cast.governors} has no clerk" in text(sign_in(cast.officer).get("/"))
-    assert "rows--act" in text(sign_in(cast.officer).get("/"))
+    assert "rows--act" in text(sign_in(cast.officer).get("/")).partition("Do these first")[2].partition("<li")[0]
     factories.post(cast.governor, cast.governors, Job.CLERK, accepted_at=None)
     assert f"{cast.governors} has no clerk" not in text(sign_in(cast.officer).get("/"))
     with time_machine.travel("2026-12-28T09:00Z"):
