@@ -261,12 +261,6 @@ class Preview:
             for school, posts in self.invited.posts.items()
         ]
 
-    @property
-    def who_gets_none(self):
-        """Why there are fewer invitations than schools, for beside the button; empty if every school gets one."""
-        missed = [guest for guest in self.guests if not guest.people]
-        return f"No email to {in_number(missed)}: not signed up yet" if missed else ""
-
     def _why_away(self, school):
         if school in self.free:
             return ""

@@ -125,7 +125,6 @@ def test_any_other_button_only_shows_what_would_happen(cast, sign_in, booking):
     assert "Send 2 invitations" in shown
     assert "Quiet Lane<small>Hasn’t signed up yet" in shown
     assert "Still Lane<small>Nobody represents it yet" in shown
-    assert "No email to 2 schools: not signed up yet" in shown.partition('id="sum-more"')[2]
     assert '<input type="text" name="title" value="Heads"' in shown
     assert not Meeting.objects.exists()
 
