@@ -100,8 +100,7 @@ WITH meeting AS MATERIALIZED (
     UNION ALL
     SELECT 'People', job.name, CASE WHEN s.id IS NULL THEN 'group' ELSE 'clusters:school' END,
         coalesce(s.id::text, g.slug), 'post' || p.id, u.name,
-        concat(job.name, ', ', coalesce(s.name, g.name), ' (' || nullif(s.told_apart_by, '') || ')', '.'),
-        NULL, NULL, u.id, 1,
+        concat_ws(', ', job.name, coalesce(s.name, g.name), nullif(s.told_apart_by, '')) || '.', NULL, NULL, u.id, 1,
         to_tsvector('english', concat_ws(' ', u.name, unaccented.name, job.name, s.name, s.told_apart_by, g.name))
     FROM clusters_post p JOIN accounts_user u ON u.id = p.user_id
     LEFT JOIN clusters_school s ON s.id = p.school_id

@@ -129,6 +129,21 @@ def test_each_page_at_any_width_and_by_keyboard(there, cast, open_page, sign_in_
         tab_to(page.get_by_role(role, name=name.format(**there)))
 
 
+def test_long_names_fit_the_narrowest_phone(cast, open_page, sign_in_page):
+    cast.member.name, cast.cluster.name = "Venkatanarasimharajuvaripeta", "Horwich, Blackrod and Westhoughton cluster"
+    cast.member.save()
+    cast.cluster.save()
+    page = sign_in_page(open_page(NARROWEST), cast.organiser)
+
+    page.goto(factories.meeting(cast.cluster, cast.organiser, cast.moss_bank).get_absolute_url())
+
+    look(page)
+    ends_at = page.locator(".kicker a").evaluate(
+        "it => { const text = new Range(); text.selectNodeContents(it); return text.getBoundingClientRect().bottom }"
+    )
+    assert ends_at <= page.locator("h1").bounding_box()["y"]
+
+
 def test_a_search_for_nothing_leads_back_to_its_box(page):
     page.goto("/find-a-school/")
 

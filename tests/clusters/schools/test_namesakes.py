@@ -118,7 +118,7 @@ def test_a_school_is_found_by_its_name_as_shown(cast, sign_in, victoria):
 
     assert list(client.get("/find-a-school/", asked).context["page"]) == [victoria]
     assert Search(cast.organiser, victoria.short_name).numbers.keys() == {"Schools", "People"}
-    assert "Primary School (Victoria Road" in words(client.get("/search/", {"q": cast.member.name}))
+    assert "Primary School, Victoria Road" in words(client.get("/search/", {"q": cast.member.name}))
 
 
 def test_nobody_else_can_take_a_name_as_shown(cast, victoria):
