@@ -53,9 +53,8 @@ class Division:
         else:
             self._add_successors()
             self._add_predecessors()
-        for school in schools.order_by("name", "urn").only(
-            "kind", "name", "local_name", "told_apart_by", "urn", "status"
-        ):
+        columns = ("kind", "name", "local_name", "told_apart_by", "urn", "status")
+        for school in schools.order_by("name", "urn").only(*columns):
             part = self._part_of[school.pk] = self._named.get(school.pk, self._rest)
             (part.its_partners if school.is_partner else part.its_schools).append(school)
         for part in self.parts:

@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from clusters import history
+from clusters.models import School
 from clusters.schools import namesakes
 from common import editing
 
@@ -19,8 +20,10 @@ def rename(school, *, seen, by):
     history.record(text, by=by, school=school)
 
 
+@transaction.atomic
 def tell_namesakes_apart():
-    """Bring every school's `told_apart_by` up to date. Each is saved alone, so that no lock is held while waiting for
-    another."""
-    for school in namesakes.outdated():
-        school.save(update_fields=["told_apart_by"])
+    """Bring every school's `told_apart_by` up to date. One that someone else has locked waits for the next time."""
+    outdated = {school.pk: school for school in namesakes.outdated()}
+    locked = School.objects.filter(pk__in=outdated).select_for_update(no_key=True, skip_locked=True)
+    schools = [outdated[pk] for pk in locked.values_list("pk", flat=True)]
+    School.objects.bulk_update(schools, ["told_apart_by"], batch_size=500)

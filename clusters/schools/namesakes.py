@@ -18,15 +18,16 @@ def outdated():
     areas = defaultdict(set, {school.pk: {school.authority_id} for school in schools})
     for pk, authority in Membership.objects.across_borders().values_list("school", "group__authority"):
         areas[pk].add(authority)
-    by_name = defaultdict(list)
+    names = {school.pk: comparable(short_school_name(school.plain_name.title())) for school in schools}
+    called = defaultdict(list)
     for school in schools:
-        by_name[comparable(short_school_name(school.plain_name.title()))].append(school)
-    for same in by_name.values():
-        for school in same:
-            detail = _detail(school, [other for other in same if areas[other.pk] & areas[school.pk]])
-            if detail != school.told_apart_by:
-                school.told_apart_by = detail
-                yield school
+        for area in areas[school.pk]:
+            called[names[school.pk], area].append(school)
+    for school in schools:
+        detail = _detail(school, [other for area in areas[school.pk] for other in called[names[school.pk], area]])
+        if detail != school.told_apart_by:
+            school.told_apart_by = detail
+            yield school
 
 
 def _detail(school, namesakes):

@@ -162,9 +162,7 @@ class CouncilForm(forms.Form):
         for school in self.schools:
             for name in {school.district, school.town, school.postcode.partition(" ")[0]} - {""}:
                 by_area[name.casefold()].append(school)
-        names = {
-            name.casefold() for school in self.schools for name in (school.name, short_school_name(school.plain_name))
-        }
+        names = {name.casefold() for each in self.schools for name in (each.name, short_school_name(each.plain_name))}
         urns = {f"{self.plan.authority.code}/{school.establishment_number}": school.number for school in self.schools}
         councils = SimpleLazyObject(self._council_names)
 

@@ -12,6 +12,7 @@ from home.search.results import Search
 from meetings.calendars.events import event_of
 from tests import factories
 from tests.pages import words
+from tests.together import overlapping
 
 pytestmark = pytest.mark.django_db
 
@@ -73,11 +74,22 @@ def test_a_new_name_takes_the_town_off_both(bury):
     assert shown(bury) == ["St Ann's"]
 
 
+@pytest.mark.django_db(transaction=True)
+def test_a_school_that_is_renamed_at_the_same_moment_gets_no_town(bury):
+    leigh, officer = factories.school(bury.name, town="Leigh"), factories.person()
+    leigh.local_name = "Leigh St Ann's"
+
+    done = overlapping(lambda: actions.rename(leigh, seen=leigh.version, by=officer), actions.tell_namesakes_apart)
+
+    assert list(done) == [None, None]
+    assert str(School.objects.get(pk=leigh.pk)) == "Leigh St Ann's"
+
+
 def test_nothing_is_written_while_nothing_changes(bury, django_assert_num_queries):
     factories.school(bury.name, town="Leigh")
     tasks.tell_namesakes_apart()
 
-    with django_assert_num_queries(2):
+    with django_assert_num_queries(4):  # two read, and two begin and end the transaction
         tasks.tell_namesakes_apart()
 
 
