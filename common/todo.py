@@ -33,6 +33,7 @@ class ToDo:
     label: str = ""
     """What screen readers hear after the button's word, if `text` doesn't say what it is about."""
     to_pay_pence: int = 0
+    """The amount, if it is a payment to make. The Costs page compares their sum with its total."""
 
     @property
     def due_in_words(self):

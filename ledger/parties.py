@@ -12,7 +12,7 @@ def is_member(party):
 
 
 def plain_name_of(party):
-    """As a bank or an envelope has it: without what tells a school from its namesakes."""
+    """The name of `party` without a school's `told_apart_by`, for bank lines and postal addresses."""
     return party.plain_name if is_member(party) else str(party)
 
 

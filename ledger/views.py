@@ -10,6 +10,7 @@ from clusters.models import Group, School
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
+from clusters.schools.models import NAME_COLUMNS
 from common import dates, exports
 from common.guards import signed_in
 from common.money import pounds
@@ -46,7 +47,7 @@ def list_(request):
     page = _newest(SharedInvoice.objects.where(request.user, may=Permission.INVOICE_VIEW), request, is_scattered=True)
     groups = list(Group.objects.where(request.user, may=Permission.ACCOUNTS_VIEW).active().own_first(request.user))
     schools = School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
-    schools = list(schools.only("urn", "kind", "name", "local_name", "told_apart_by", "status"))
+    schools = list(schools.only(*NAME_COLUMNS, "status"))
     owed, owes = Recharge.objects.left_for(schools)
     to_do = home.to_do_by_kind(request.user)
     to_pay = [thing.to_pay_pence for things in to_do.values() for thing in things if thing.to_pay_pence]

@@ -10,6 +10,7 @@ from clusters.models import Group, Membership, School
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
+from clusters.schools.models import NAME_COLUMNS
 from common import dates
 from common.facts import facts
 from common.guards import signed_in
@@ -56,9 +57,7 @@ def list_(request):
         "places": Place.objects.of_person(user).to_come(),
         "swaps": Swap.objects.where(user, may=Permission.PLACE_RESERVE).open().for_listing(),
         "qualifications": user.qualifications.not_replaced().select_related("certificate").order_by("renew_by", "pk"),
-        "schools": School.objects.where(user, may=Permission.QUALIFICATION_VIEW).only(
-            "name", "local_name", "told_apart_by", "authority"
-        )[:20],
+        "schools": School.objects.where(user, may=Permission.QUALIFICATION_VIEW).only(*NAME_COLUMNS, "authority")[:20],
         "helped": helped.for_listing(),
         "groups": list(Group.objects.where(user, may=Permission.COURSE_COMMISSION).active().only("name", "slug")[:7]),
     }

@@ -10,6 +10,7 @@ from clusters import members
 from clusters.models import Group, LocalAuthority, Post, School, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
+from clusters.schools.models import NAME_COLUMNS
 from common.guards import signed_in
 from common.pagination import page_of
 from outbox.models import Email, label_of
@@ -32,9 +33,7 @@ def areas(request):
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def area(request, authority):
     """The whole area on one page; long lists show their beginning and have a page of their own."""
-    schools = School.objects.of_authority(authority).only(
-        "urn", "register_number", "name", "local_name", "told_apart_by", "phase", "postcode"
-    )
+    schools = School.objects.of_authority(authority).only(*NAME_COLUMNS, "register_number", "phase", "postcode")
     groups = list(Group.objects.active().of_authority(authority).with_organisers().with_size())
     for group in groups:
         group.joined_organisers = sum(post.is_held and post.has_holder for post in group.organisers)

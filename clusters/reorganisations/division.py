@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from django.utils import timezone
 
 from clusters.models import Group, Membership, ReorganisationPart, School, Succession
+from clusters.schools.models import NAME_COLUMNS
 
 
 class Division:
@@ -53,8 +54,7 @@ class Division:
         else:
             self._add_successors()
             self._add_predecessors()
-        columns = ("kind", "name", "local_name", "told_apart_by", "urn", "status")
-        for school in schools.order_by("name", "urn").only(*columns):
+        for school in schools.order_by("name", "urn").only(*NAME_COLUMNS, "status"):
             part = self._part_of[school.pk] = self._named.get(school.pk, self._rest)
             (part.its_partners if school.is_partner else part.its_schools).append(school)
         for part in self.parts:

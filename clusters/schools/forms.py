@@ -5,6 +5,7 @@ from django.core.exceptions import ValidationError
 
 from clusters import members
 from clusters.models import LocalAuthority, School
+from clusters.schools.models import NAME_COLUMNS
 from clusters.schools.search import telling
 from common.editing import SharedForm
 from common.validators import refuse_account_numbers, refuse_invisible, refuse_links
@@ -21,7 +22,7 @@ def refuse_name_of_school(name, authority):
 
 def _passes_for(name, schools):
     """Whether pages would show `name` like that of one of `schools`, a queryset. Most leave "Primary School" out."""
-    schools = schools.only("name", "local_name", "told_apart_by")
+    schools = schools.only(*NAME_COLUMNS)
     names = {name for each in schools for name in (each.name, each.plain_name, each.display_name, each.short_name)}
     return _as_shown(name) in map(_as_shown, names)
 

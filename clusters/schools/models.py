@@ -170,7 +170,7 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def mentioned_in(self, typed):
         """Schools with the URN or the postcode; schools and partners with a name that holds every word that is `typed`,
-        but for words that thousands of schools share. All but the first may be of `told_apart_by`."""
+        but for words that thousands of schools share. Words after the first may match `told_apart_by` instead."""
         if typed.strip().replace("-", "").isdecimal() or postcode(typed):
             return self.search(typed)
         words = [word for word in words_to_find(typed).split() if len(word) > 2]
@@ -195,6 +195,8 @@ def current_clusters():
 
 
 CLOSED_LAST = Case(When(status="closed", then=1), default=0)
+NAME_COLUMNS = ("urn", "kind", "name", "local_name", "told_apart_by")
+"""The columns that name and draw a school. It has nearly forty."""
 
 
 def in_number(members):
@@ -204,9 +206,8 @@ def in_number(members):
 
 
 def school_names(*paths):
-    """For `only()`: the columns that name and draw the schools at `paths` of a query. They have nearly forty."""
-    columns = ["urn", "kind", "name", "local_name", "told_apart_by"]
-    return [f"{path}__{column}" for path in paths for column in columns]
+    """For `only()`: the NAME_COLUMNS of the schools at `paths` of a query."""
+    return [f"{path}__{column}" for path in paths for column in NAME_COLUMNS]
 
 
 class School(models.Model):
@@ -372,7 +373,7 @@ class School(models.Model):
 
     @property
     def name_and_address(self):
-        """In one line, by which a calendar finds the way."""
+        """On one line, for the location of a calendar entry."""
         return ", ".join(filter(None, [self.plain_name, self.street, self.town, self.postcode]))
 
     @property
