@@ -11,6 +11,7 @@ from clusters.permissions.table import Role
 from common import dates
 from common.facts import facts
 from common.links import absolute
+from common.wording import cut
 from meetings.terms import closures
 from outbox import actions as outbox
 from outbox.models import Email, Text
@@ -34,7 +35,7 @@ def asked(cover, schools, *, is_again=False, by):
     """Ask `schools` for someone. `is_again`: the school that had accepted can't send anyone after all."""
     people, link = members.budget_holders(schools), partial(answer_link, cover)
     _send("asked", cover, to=people, by=by, is_again=is_again, each=lambda reader: {"answer_url": link(reader)})
-    _text(f"{cover.school.short_name} needs cover: {cover}. Can you send someone?", cover, to=people, link=link)
+    _text(f"{_name(cover.school)} needs cover: {cover}. Can you send someone?", cover, to=people, link=link)
 
 
 def accepted(cover, *, by):
@@ -44,8 +45,8 @@ def accepted(cover, *, by):
     _send("accepted", cover, to=told, by=by)
     _send("taken", cover, to=Email.objects.about(cover).readers().filter(pk__in=others), by=by)
     asker = [person for person in told if person == cover.asked_by]  # unless they have left the school
-    _text(f"{cover.lender.short_name} is sending someone: {cover}.", cover, to=asker, link=_page(cover))
-    thanks = f"{cover.school.short_name} has found someone, so nobody else is needed. Thank you. It was for {cover}."
+    _text(f"{_name(cover.lender)} is sending someone: {cover}.", cover, to=asker, link=_page(cover))
+    thanks = f"{_name(cover.school)} has found someone, so nobody else is needed. Thank you. It was for {cover}."
     _text(thanks, cover, to=Text.objects.about(cover).readers().filter(pk__in=others))
 
 
@@ -54,7 +55,7 @@ def withdrawn(cover, *, reason, by):
     told = who_is_told(cover)
     _send("withdrawn", cover, to=told, by=by, reason=reason, each=lambda reader: {"is_freed": reader == cover.person})
     again = "" if cover.group.is_closed else " The request is open again."
-    body = f"{cover.lender.short_name} can’t send anyone after all: {cover}.{again}"
+    body = f"{_name(cover.lender)} can’t send anyone after all: {cover}.{again}"
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
 
 
@@ -73,7 +74,7 @@ def cancelled(cover, *, by):
     ends because the group closes."""
     told = who_is_told(cover)
     _send("cancelled", cover, to=told, by=by, without_link=not cover.lender)
-    _text(f"{cover.school.short_name} no longer needs cover: {cover}.", cover, to=[each for each in told if each != by])
+    _text(f"{_name(cover.school)} no longer needs cover: {cover}.", cover, to=[each for each in told if each != by])
 
 
 def cancelled_with_group(cover, *, by):
@@ -100,6 +101,11 @@ def _text(body, cover, *, to, link=None):
     is_soon = cover.starts_at < timezone.now() + timedelta(days=1)
     if is_soon or cover.first_day <= closures.next_school_day(cover.school):
         texts.send(body, to=to, about=cover, needed_at=cover.starts_at, expires_at=cover.ends_at, link=link)
+
+
+def _name(school):
+    """Short enough to leave room in a text for the message."""
+    return cut(school.short_name, 80)
 
 
 def _page(cover):

@@ -203,3 +203,14 @@ def test_a_school_accepts_from_the_link(cast, third, tomorrow, client):
 
 def test_the_page_behind_a_link_names_nobody_who_is_certified(request_, site_manager, cast):
     assert answer_link(request_, cast.lender).endswith(f"/cover/{request_.pk}/accept/")
+
+
+def test_the_longest_name_leaves_room_in_a_text_for_the_question_and_the_link(cast, texted, request):
+    cast.moss_bank.name, cast.moss_bank.told_apart_by = "N" * 200, "S" * 150
+    cast.moss_bank.save()
+    with_mobiles(cast.lender)
+
+    request.getfixturevalue("tomorrow")
+
+    assert Text.objects.get().answer_url
+    assert texted()[cast.lender].endswith("Can you send someone?")
