@@ -64,7 +64,7 @@ def withdraw(resource, *, reason, by):
 def withdraw_with_school(resource):
     """Stop sharing what belongs to a school that has closed. A second run does nothing."""
     if not Resource.objects.locked(resource).withdrawn_at:
-        withdraw(resource, reason=f"{resource.owner} has closed", by=None)
+        withdraw(resource, reason=f"{resource.owner.plain_name} has closed", by=None)
 
 
 @transaction.atomic

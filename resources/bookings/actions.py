@@ -117,7 +117,7 @@ def cancel(booking, *, reason, later_too=False, by):
 def cancel_with_school(booking):
     """Cancel what a school that has closed had booked, with the following weeks. A second run does nothing."""
     if Booking.objects.live().filter(pk=booking.pk).exists():
-        cancel(booking, reason=f"{booking.school} has closed", later_too=True, by=None)
+        cancel(booking, reason=f"{booking.school.plain_name} has closed", later_too=True, by=None)
 
 
 @transaction.atomic

@@ -69,6 +69,7 @@ def test_when_it_is_no_longer_shared_its_bookings_are_cancelled(cast, booking, d
 
 
 def test_what_a_closed_school_lent_is_withdrawn_with_its_bookings(cast, booking, emails_to):
+    School.objects.filter(pk=cast.brook_lane.pk).update(name="N" * 200, told_apart_by="S" * 150)  # the longest
     School.objects.filter(pk=cast.brook_lane.pk).update(status="closed", closes_on="2026-10-31")
 
     for _ in range(2):
