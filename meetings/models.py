@@ -277,9 +277,14 @@ class Meeting(models.Model):
         return ", ".join(filter(None, [self.place, str(self.host_school or "")]))
 
     @property
+    def where_before_postcode(self):
+        """`where` without the postcode that may tell its host from a namesake."""
+        return self.where.removesuffix(f" ({self.host_school.postcode})") if self.host_school else self.where
+
+    @property
     def where_with_postcode(self):
         """ "Hall, Brook Lane Primary School, BL6 5DJ"."""
-        return ", ".join(filter(None, [self.where, self.host_school and self.host_school.postcode]))
+        return ", ".join(filter(None, [self.where_before_postcode, self.host_school and self.host_school.postcode]))
 
     @property
     def answers_url(self):

@@ -102,6 +102,17 @@ def test_a_calendar_has_the_town_once(cast, bury):
     assert event["LOCATION"] == r":Hall\, St Ann's Primary School\, Mill Lane\, Bury\, BL9 1AA"
 
 
+def test_a_meetings_place_has_the_postcode_once(cast, bury, sign_in):
+    bury.told_apart_by = bury.postcode
+    bury.save()
+    meeting = factories.meeting(cast.cluster, cast.organiser, bury, place="Hall")
+
+    shown = words(sign_in(cast.organiser).get(meeting.get_absolute_url()))
+
+    assert meeting.where_with_postcode == "Hall, St Ann's Primary School, BL9 1AA"
+    assert "Primary School, BL9 1AA" in shown
+
+
 @pytest.fixture
 def victoria(cast):
     """Moss Bank, once it is "St Ann's (Victoria Road North Estate)" and Brook Lane is "St Ann's (Mill Lane)"."""
