@@ -9,7 +9,7 @@ from clusters.models import Post, School
 from clusters.permissions.table import GOVERNORS
 from common import dates
 from common.forms import DateField, Details, FormLayout, IfAsked, TimeField
-from common.hours import may_be_early, read_hours
+from common.hours import may_be_early, read_working_hours
 from common.validators import refuse_unlikely
 from resources.cover.forms import STANDARD_RATED
 from resources.cover.models import Weekday
@@ -157,7 +157,7 @@ class WeeklyTimeForm(forms.ModelForm):
         cleaned = super().clean()
         if cleaned.get("starts") and cleaned.get("ends"):
             typed = self["starts"].data, self["ends"].data
-            cleaned["starts"], cleaned["ends"] = read_hours(*typed)
+            cleaned["starts"], cleaned["ends"] = read_working_hours(*typed)
             if may_be_early(*typed):
                 self.add_error("starts", "Add am or pm to the start time")
         if cleaned.get("schools") and not cleaned.get("place"):

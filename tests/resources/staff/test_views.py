@@ -80,6 +80,9 @@ def test_hours_that_could_be_before_or_after_school_need_am_or_pm(cast, sign_in,
     assert "Add am or pm" in text(send(client, url, starts="6:30", ends="8:30", **typed))
     assert not WeeklyTime.objects.exists()
     assert "6:30am to 8:30am" in text(send(client, url, starts="6:30am", ends="8:30", **typed))
+    for weekday, ends, hour in ((1, "8:30am", 6), (2, "15:00", 6), (3, "8:30pm", 18)):
+        send(client, url, starts="6:30", ends=ends, **typed | {"weekday": weekday})
+        assert WeeklyTime.objects.get(weekday=weekday).starts.hour == hour
 
 
 def test_each_school_reads_its_own_cost_and_everyones_timetable(cast, add, agree, therapist, sign_in, now):
