@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import QuerySet
 from django.http import HttpResponse
@@ -112,6 +113,8 @@ def _tabs(request, tabs, recharges, url, own=(), group=None):
     here = f"{url}?show={tab.name}" + (f"&page={page.number}" if page.has_previous() else "")
     if "remind" in request.POST:
         press(request, lambda: _remind(chosen, by=request.user), _who_is_reminded)
+        if "recharge" in request.POST or request.POST.get("reference"):
+            messages.warning(request, "Nothing was marked as paid. Fill that in again, then press “Mark as paid”.")
         return redirect(here)
     may_act, ticks_all = _may_record(request.user, page), request.GET.get("all") == str(page.number)
     at_first = [str(row.pk) for row in may_act if ticks_all or row.invoice_id == invoice]

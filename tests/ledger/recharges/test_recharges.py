@@ -76,6 +76,9 @@ def test_a_second_press_of_remind_is_answered_like_the_first(seven, sign_in):
     said = [words(client.post(reverse("ledger:owed"), sent, follow=True)) for _ in range(2)]
 
     assert ["We’re reminding School 102." in page for page in said] == [True, True]
+    assert "Nothing was marked as paid" not in said[0]
+    ticked = client.post(reverse("ledger:owed"), sent | {"recharge": late.pk, "reference": "J1"}, follow=True)
+    assert "Nothing was marked as paid" in words(ticked)
 
 
 def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emails_to, time_machine):
