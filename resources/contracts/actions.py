@@ -63,6 +63,8 @@ def change(contract, *, seen, lowers_prices=False, by):
         emails.ends_earlier(contract, before, by=by)
         for member in leavers:
             emails.owes_less(member, by=by)
+    for member in contract.leavers_paying_another(before):
+        emails.pays_another(member, before, by=by)
     if lowers_prices:
         _lower_prices(contract, by=by)
     return contract

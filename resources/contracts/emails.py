@@ -78,6 +78,21 @@ def terms_changed(contract, before, news, *, by):
     outbox.tell(f"{by} changed it: {news}", to=[*_everyone_in(contract), *payers], about=contract, must_act=True, by=by)
 
 
+def pays_another(member, before, *, by):
+    """Those who were told what the school of `member` owed for leaving, and the new payer."""
+    to = [*_told_of_leaving(member), *_payers(before)]
+    outbox.tell(who_is_owed_now(member, before), to=to, about=member.contract, must_act=True, by=by)
+
+
+def who_is_owed_now(member, before):
+    """Who gets what `member` owes for leaving, now that the payer isn't that of the contract `before`."""
+    to = "the supplier" if member.pays_supplier else member.contract.payer
+    line = f"What {member.school} owes for leaving early ({pounds(member.owed_for_leaving)}) now goes to {to}"
+    if before.is_paid_for(member):
+        return f"{line}. If it was invoiced for that, an organiser corrects the invoice"
+    return f"{line}. Unless it has paid the supplier, an organiser adds a shared invoice for it"
+
+
 def price_lowered(member, text, *, by):
     """Also the school that pays the supplier, which would bear a difference."""
     payers = members.budget_holders(filter(None, [member.contract.payer]))

@@ -210,6 +210,20 @@ class Contract(Dated, models.Model):
         leavers = [each for each in self.members.for_listing() if each.owed_for_leaving and not each.pays_supplier]
         return [each for each in leavers if (each.comes_back_on or self.ends_on) > ends_on]
 
+    def leavers_paying_another(self, before):
+        """Its members that owe for leaving early, and owed that to someone else in the contract as it was `before`."""
+        if self.payer_id == before.payer_id:
+            return []
+        leavers = list(self.members.for_listing())
+        for each in leavers:
+            each.contract = self  # prefetched members know the contract as it was
+        leavers = [each for each in leavers if each.owed_for_leaving]
+        return [each for each in leavers if self.is_paid_for(each) or before.is_paid_for(each)]
+
+    def is_paid_for(self, member):
+        """Whether another school pays the supplier for `member`."""
+        return self.payer_id not in (None, member.school_id)
+
     def year_of(self, day):
         """(first day, day after the last) of the year of the contract that `day` is in. Years count from the first day,
         and anew from the renewal day."""
@@ -314,7 +328,7 @@ class ContractMember(Dated, models.Model):
     @property
     def pays_supplier(self):
         """Whether the school pays its price to the supplier, and not to another school. Needs the contract."""
-        return self.is_payer or not self.contract.payer_id
+        return not self.contract.is_paid_for(self)
 
     def owed_after(self, last_day, *, comes_back_on=None):
         """Pence that the school still owes if it leaves after `last_day`, because the group has signed until the end:

@@ -18,7 +18,7 @@ from common.pagination import page_of
 from ledger.models import SharedInvoice
 from outbox.models import label_of
 from resources.contracts import actions
-from resources.contracts.emails import OWES_LESS
+from resources.contracts.emails import OWES_LESS, who_is_owed_now
 from resources.contracts.forms import ChangeForm, JoinForm, LeaveForm, RecordForm, TrainedUserForm
 from resources.models import Contract, ContractMember, TrainedUser
 from resources.schools import own_schools, schools_that_could_join
@@ -143,6 +143,9 @@ def change_contract(request, contract):
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
             happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]
+        if leavers := new.leavers_paying_another(contract):
+            rows.append(("Who pays the supplier", new.payer or "Each school itself"))
+            happens += [who_is_owed_now(each, contract) for each in leavers]
         dearer = contract.members.paying_more_than(new.together_pence).starting_before(new.ends_on)
         if form.cleaned_data["lowers_prices"] and not new.is_over and dearer:
             price = pounds(new.together_pence)

@@ -189,3 +189,24 @@ def test_a_leaver_owes_less_once_the_contract_is_cut_short(cast, contract, membe
 
     assert "31 December 2027" not in words(saved)
     assert any("now owes less for leaving early" in line for line in news_to(cast.sbm))
+
+
+@pytest.mark.parametrize(
+    ("was", "payer", "news"),
+    [
+        ("moss_bank", "brook_lane", "to Brook Lane Primary School. Unless it has paid the supplier, an organiser adds"),
+        ("brook_lane", "ferndale", "to Ferndale Primary School. If it was invoiced for that, an organiser corrects"),
+        ("brook_lane", "moss_bank", "to the supplier. If it was invoiced for that, an organiser corrects"),
+    ],
+)
+def test_another_payer_changes_whom_a_leaver_owes(cast, contract, member, now, sign_in, news_to, was, payer, news):
+    Contract.objects.update(payer=getattr(cast, was))
+    actions.leave(member, last_day=date(2026, 12, 31), by=cast.sbm)
+    now.move_to("2027-01-04T09:00Z")
+    organiser = sign_in(cast.organiser)
+
+    checked = submit(organiser, "resources:change_contract", contract.pk, payer=getattr(cast, payer).pk)
+    assert f"(£399.45) now goes {news}" in words(checked)
+    confirm(organiser, checked)
+
+    assert news in news_to(cast.member)[-1]
