@@ -1,7 +1,6 @@
 """How long each scheduled task takes on what the database holds."""
 
 import time
-from itertools import islice
 
 import time_machine
 from celery.signals import before_task_publish
@@ -11,7 +10,7 @@ from config.celery import app
 from outbox.models import Email
 
 MOST_SECONDS = 10
-MOST_BATCHES = 6
+STOP_AFTER_SECONDS = 30
 """What the nation copied from the demo falls due in every cluster at once. A few batches show how long one takes."""
 SENDING = {"outbox.delivery.deliver"}
 """They send for as long as there is something to send: see bench/outbox.py."""
@@ -25,23 +24,24 @@ def run():
     with time_machine.travel(max(now, now.replace(hour=7, minute=0))):  # at night, many would do nothing
         for name in sorted({entry["task"] for entry in app.conf.beat_schedule.values()} - SENDING):
             newest = Email.objects.latest("pk")
-            seconds = list(islice(_batches(name), MOST_BATCHES))
+            seconds, is_done = _batches(name)
             verdict = "" if max(seconds) <= MOST_SECONDS else "  NOT met"
-            verdict += "  not run further" if len(seconds) == MOST_BATCHES else ""
+            verdict += "" if is_done else "  not run further"
             times = f"{max(seconds):>12.1f} s{len(seconds):>9}{sum(seconds):>8.1f} s"
             print(f"{name:45}{times}{Email.objects.filter(pk__gt=newest.pk).count():>9,}{verdict}", flush=True)
 
 
 def _batches(name):
-    """The seconds that the task takes, and each batch that it queues."""
-    queued = [{}]
+    """The seconds that the task takes, and each batch that it queues; and whether those were all."""
+    queued, seconds = [{}], []
 
     @before_task_publish.connect(sender=name)
     def remember(body, **_):
         _, arguments, _ = body
         queued.append(arguments)
 
-    for arguments in queued:
+    while queued and sum(seconds) < STOP_AFTER_SECONDS:
         begun = time.perf_counter()
-        app.tasks[name].apply(kwargs=arguments, throw=True)
-        yield time.perf_counter() - begun
+        app.tasks[name].apply(kwargs=queued.pop(), throw=True)
+        seconds.append(time.perf_counter() - begun)
+    return seconds, not queued

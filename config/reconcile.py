@@ -6,9 +6,10 @@ is a difference.
 
 import logging
 from datetime import timedelta
+from functools import partial
 
 from django.core.files.storage import default_storage
-from django.db import connection
+from django.db import connection, transaction
 from django.utils import timezone
 
 import ledger.reconcile
@@ -34,18 +35,25 @@ UPLOADED_BY_NOW = timedelta(hours=1)
 
 def reconcile():
     """Every difference, as a list of sentences."""
-    differences = [*_in_the_database(), *_between_files_and_rows()]
-    for difference in differences:
-        logger.error("Reconcile: %s", difference)
+    differences = [difference for step in STEPS for difference in logged(step())]
     notices.reconciled(len(differences))
     return differences
 
 
-def _in_the_database():
-    with connection.cursor() as cursor:
-        for sentence, sql in CHECKS.items():
-            cursor.execute(sql)
-            yield from (sentence.format(*row) for row in cursor.fetchall())
+def logged(differences):
+    """`differences` as a list, after logging each as an error."""
+    differences = list(differences)
+    for difference in differences:
+        logger.error("Reconcile: %s", difference)
+    return differences
+
+
+def in_the_database(sentence, sql):
+    """`sentence` for each row that `sql` finds, however long that takes."""
+    with transaction.atomic(), connection.cursor() as cursor:
+        cursor.execute("SET LOCAL statement_timeout = 0")  # behind pgbouncer, workers have the same limit as pages
+        cursor.execute(sql)
+        return [sentence.format(*row) for row in cursor.fetchall()]
 
 
 def _between_files_and_rows():
@@ -55,3 +63,7 @@ def _between_files_and_rows():
     for name in sorted(stored - named):
         if default_storage.get_modified_time(name) < timezone.now() - UPLOADED_BY_NOW:
             yield f"Nothing names the file {name}: it can be deleted."
+
+
+STEPS = [*(partial(in_the_database, sentence, sql) for sentence, sql in CHECKS.items()), _between_files_and_rows]
+"""Functions that each return the differences of one kind."""

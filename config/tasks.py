@@ -4,14 +4,20 @@ from celery import shared_task
 
 from clusters.models import Reorganisation
 from common import tasks
-from config.reconcile import reconcile as look
+from config import notices
+from config.reconcile import STEPS, logged
 from home.reorganising.actions import take_effect
 
 
 @shared_task(expires=3600)
-def reconcile():
-    """Look every night for what doesn't add up. /readyz says so, and the log names each difference."""
-    look()
+def reconcile(step=0, found=0):
+    """Look every night for what doesn't add up. /readyz says so, and the log names each difference. Each step reads
+    whole tables, so it queues the next one and lets other tasks in between."""
+    found += len(logged(STEPS[step]()))
+    if step + 1 < len(STEPS):
+        reconcile.delay(step=step + 1, found=found)
+    else:
+        notices.reconciled(found)
 
 
 @shared_task(expires=60)

@@ -12,8 +12,9 @@ from django.core.management import CommandError, call_command
 from django.db import connection
 from django.utils import timezone
 
-from config import notices
-from config.reconcile import reconcile
+from config import notices, tasks
+from config.celery import app
+from config.reconcile import in_the_database, reconcile
 from tests import factories
 from tests.ledger.conftest import assemble
 
@@ -86,6 +87,26 @@ def test_a_difference_ends_the_command_with_an_error_and_is_named_by_readyz(clie
 
     assert response.status_code == 200
     assert "1 thing didn’t add up" in response.json()["notices"]["differences"]
+
+
+def test_the_nightly_task_counts_the_differences_of_all_its_steps(cast, without_rules, monkeypatch, caplog):
+    monkeypatch.setitem(app.conf, "task_always_eager", True)
+    file = factories.document(cast.cluster, cast.organiser).versions.get().file
+    default_storage.delete(file.name)
+    without_rules("ALTER TABLE ledger_share DISABLE TRIGGER share_adds_up")
+
+    tasks.reconcile()
+
+    assert "2 things didn’t add up" in notices.notices()["differences"]
+    assert "The trigger share_adds_up" in caplog.text
+    assert f"The file {file.name} is missing" in caplog.text
+
+
+def test_a_check_may_take_longer_than_a_page(db):
+    with connection.cursor() as cursor:
+        cursor.execute("SET LOCAL statement_timeout = 200")
+
+    assert in_the_database("Found {}.", "SELECT 7 FROM pg_sleep(0.3)") == ["Found 7."]
 
 
 def test_backups_that_never_worked_are_named_after_a_night(db):
