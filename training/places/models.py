@@ -77,7 +77,7 @@ class PlaceQuerySet(ScopedQuerySet):
         named = self.held().filter(person__isnull=False, course__event=None, course__cancelled_at=None)
         now = timezone.now()
         ahead = named.filter(course__sessions__starts_at__gt=now).exclude(session__starts_at__lte=now)
-        return self.alias(day=day).filter(~Exists(posts), Exists(goes_on), pk__in=ahead.values("pk"))
+        return ahead.alias(day=day).filter(~Exists(posts), Exists(goes_on)).distinct()
 
     def of_person(self, user):
         return self.filter(person=user)
