@@ -251,6 +251,8 @@ def test_the_price_of_a_place_counts_those_cancelled_too_late(cast, course, rese
 
     for address in (course.get_absolute_url(), page("confirm", course)):
         assert "as things stand today £500.00" in words(sign_in(cast.organiser).get(address))
+    now.move_to(datetime(2027, 6, 1, 9, tzinfo=UTC))
+    assert "at the expected price £500.00" in words(sign_in(cast.organiser).get(course.get_absolute_url()))
 
 
 def test_a_day_that_filled_up_meanwhile_is_not_replaced_by_the_other(cast, opened, on, sign_in):
