@@ -9,7 +9,7 @@ from accounts.models import User
 from clusters.models import HistoryLine, LocalAuthority, Post
 from clusters.people import actions as posts
 from common.admin import ReadOnlyAdmin
-from outbox.models import Text
+from outbox.models import Email, Text
 from tests import factories
 
 MODELS = [model for model, each in admin.site._registry.items() if isinstance(each, ReadOnlyAdmin)]
@@ -35,6 +35,20 @@ def test_each_list_opens_and_finds(support, django_assert_max_num_queries):
             assert support.get(address("changelist", model)).status_code == 200
         if admin.site._registry[model].search_fields:
             assert support.get(address("changelist", model), {"q": "north"}).status_code == 200
+
+
+def test_an_email_is_found_by_its_address_its_message_id_or_what_it_is_about(support):
+    one, other = (
+        Email.objects.create(address=f"{name}@far.example", about=about, expires_at=timezone.now())
+        for name, about in (("ann", "meetings.meeting:12"), ("bob", "meetings.meeting:123"))
+    )
+
+    def found(term):
+        return set(support.get(address("changelist", Email), {"q": term}).context["cl"].result_list)
+
+    assert found("@FAR") == {one, other}
+    assert found(f"Message-ID: <{other.message_id}@portal.example>") == {other}
+    assert found("meetings.meeting:12 ") == {one}
 
 
 def test_what_has_consequences_is_changed_elsewhere(support):
