@@ -116,6 +116,15 @@ def areas_of(user):
     return [Area(authority, user) for authority in found]
 
 
+def governor_groups_in_short(areas):
+    """ "10 governor groups. 7 are ready to meet.", which takes a clerk and a date. Empty if `areas` have none."""
+    groups = [group for area in areas for group in area.governor_groups]
+    if not groups:
+        return ""
+    ready = sum(bool(group.has_help and group.meets_at) for group in groups)
+    return f"{count(len(groups), 'governor group')}. {ready or 'None'} {'are' if ready > 1 else 'is'} ready to meet."
+
+
 def health_of(authority, *, at_most=None):
     """The governor groups and clusters of `authority`, `at_most` so many of each, as `_with_health` gives them, with
     their `school_count` and `vacancies`, the number of schools that nobody represents."""

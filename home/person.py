@@ -52,6 +52,7 @@ def _officer(user, areas):
         "areas": areas,
         "starts": starts,
         "is_free": is_free,
+        "summary": area.governor_groups_in_short(areas),
     }
 
 

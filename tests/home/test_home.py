@@ -164,6 +164,14 @@ def test_an_officer_is_asked_for_term_dates_before_they_run_out(cast, sign_in, l
     assert ("Add the term dates" in text(sign_in(cast.officer).get("/"))) == is_asked
 
 
+def test_an_officer_is_greeted_with_how_many_governor_groups_have_a_clerk_and_a_date(cast, sign_in):
+    factories.post(cast.governor, cast.governors, Job.CLERK)
+    assert "1 governor group. None is ready to meet." in text(sign_in(cast.officer).get("/"))
+
+    factories.meeting(cast.governors, cast.officer, cast.moss_bank, day="2026-12-10")
+    assert "1 governor group. 1 is ready to meet." in text(sign_in(cast.officer).get("/"))
+
+
 def test_an_officer_reads_first_what_keeps_a_group_from_meeting_well(cast, sign_in):
     factories.meeting(cast.governors, cast.officer, cast.moss_bank, day="2026-12-10")
 
