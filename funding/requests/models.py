@@ -94,7 +94,9 @@ class FundingRequestQuerySet(ScopedQuerySet):
     def about_pupils_before(self, moment):
         """Those of budgets that ended before `moment` which still say what pupils need."""
         old = self.filter(budget__last_day__lt=moment)
-        return old.exclude(difficulty="", tried="", plan="", worked_if="", case_reference="", years="", answers=[])
+        empty = Q(difficulty="", tried="", plan="", worked_if="", case_reference="", years="", answers=[], not_names=[])
+        lines = CostLine.objects.filter(request=OuterRef("pk")).exclude(what=CostLine.FORGOTTEN)
+        return old.filter(~empty | Exists(lines))
 
     def to_review(self):
         """Those of which the school should say by now what came of them, and hasn't. It can't say if the pupil moved
@@ -314,6 +316,9 @@ class FundingRequest(models.Model):
 
 class CostLine(models.Model):
     """What one thing costs in one term."""
+
+    FORGOTTEN = "Support"
+    """Replaces `what` once it has been kept long enough."""
 
     request = models.ForeignKey(FundingRequest, on_delete=models.CASCADE, related_name="lines")
     what = models.CharField(max_length=100, validators=[refuse_identifiers])

@@ -41,9 +41,9 @@ def forget(request):
     """Keep of an old request what it was for and what it came to, and nothing of what was written about pupils."""
     request.difficulty = request.tried = request.plan = request.worked_if = ""
     request.case_reference = request.panel_asks = request.reason = request.years = ""
-    request.answers = []
+    request.answers, request.not_names = [], []
     request.save()
-    request.lines.update(what="Support")
+    request.lines.update(what=CostLine.FORGOTTEN)
     request.votes.exclude(interest="").update(interest="Declared an interest")
     request.remarks.all().delete()
     Disagreement.objects.filter(request=request).delete()

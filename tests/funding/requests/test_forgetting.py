@@ -1,10 +1,14 @@
 """Two years after a budget ended, nothing is left of what schools wrote about pupils."""
 
+from decimal import Decimal
 from io import StringIO
 
 import time_machine
 from django.core.management import call_command
+from django.utils import timezone
 
+from funding.models import CostLine, FundingRequest
+from funding.requests import actions
 from tests.pages import words
 
 
@@ -38,3 +42,24 @@ def test_retention_forgets_the_plan_for_one_pupil(money, cast):
         call_command("retention", "--apply", stdout=StringIO())
     request.refresh_from_db()
     assert (request.plan, request.worked_if) == ("", "")
+
+
+def test_retention_forgets_words_that_looked_like_names(money):
+    request = money.request(plan="Callum gets more time with an adult.", not_names=["Callum"])
+
+    with time_machine.travel("2030-09-01T03:00Z"):
+        call_command("retention", "--apply", stdout=StringIO())
+
+    request.refresh_from_db()
+    assert request.not_names == []
+
+
+def test_retention_forgets_a_draft_that_only_has_costs(money, cast):
+    line = CostLine(what="An adult for his seizures", number=Decimal(1), each_pence=100)
+    draft = actions.save(FundingRequest(budget=money.budget, school=cast.moss_bank), lines=[line], by=cast.member)
+
+    with time_machine.travel("2030-09-01T03:00Z"):
+        call_command("retention", "--apply", stdout=StringIO())
+        assert not FundingRequest.objects.about_pupils_before(timezone.now())
+
+    assert draft.lines.get().what == "Support"
