@@ -46,5 +46,5 @@ def test_the_page_says_for_how_long_they_are_saved(client, db, settings):
 
     ends = cookies_on_the_page(client)
 
-    assert ends["session"].startswith("30 minutes after you last opened a page, 8 hours after you sign in")
+    assert ends["session"].startswith("About 30 minutes after you last opened a page, 8 hours after you sign in")
     assert ends["csrf"].startswith("2 weeks after")

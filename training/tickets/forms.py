@@ -18,7 +18,7 @@ class TicketForm(forms.Form):
         label="Dietary or access needs",
         required=False,
         max_length=300,
-        help_text="Only the organisers see this. We delete it the day after",
+        help_text="Only the organisers and governance officers see this. We delete it the day after",
     )
 
     def __init__(self, *args, event, ticket=None, **kwargs):
