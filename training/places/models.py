@@ -1,5 +1,6 @@
 """The places on a course: a school's, for a person who may be named later."""
 
+from django.apps import apps
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeOperators
@@ -57,9 +58,12 @@ class PlaceQuerySet(ScopedQuerySet):
         return self.filter(school=school)
 
     def of_deserted_schools(self):
-        """Those, also on the waiting list, of closed schools where nobody is left, unless their session has begun."""
+        """Those, also on the waiting list, of closed schools where nobody is left, unless their session has begun
+        or their course is over."""
         deserted = School.objects.deserted().filter(pk=OuterRef("school"))
         places = self.not_cancelled().filter(Exists(deserted), course__cancelled_at=None)
+        sessions = apps.get_model("training", "Session").objects.not_cancelled().filter(course=OuterRef("course"))
+        places = places.filter(Exists(sessions.open()) | ~Exists(sessions))
         return places.exclude(session__starts_at__lte=timezone.now())
 
     def that_may_come_to(self, session):

@@ -455,6 +455,12 @@ def test_a_closed_school_keeps_its_places_on_a_course_that_is_over(cast, course,
     clear_places()
 
     assert course.places.held().count() == 1
+    assert not Place.objects.of_deserted_schools().exists()
+
+    course.sessions.update(cancelled_at=timezone.now(), cancel_reason="The trainer was ill")
+    clear_places()
+
+    assert not course.places.held().exists()  # it waits for a new date, so it isn't over
 
 
 def test_a_school_that_reserves_again_what_it_cancelled_too_late_pays_for_one_place(
