@@ -6,6 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from clusters.actions import close
 from clusters.models import HistoryLine, School
 from common.editing import Overtaken
 from ledger.models import SharedInvoice
@@ -140,6 +141,15 @@ def test_people_are_reminded_90_and_30_days_before_notice_and_on_the_renewal_day
     everything = [NOTICE, NOTICE, "Renews on Wednesday 1 September 2027"]
     assert reminders(cast.organiser, "2027-09-01", "2027-09-02") == everything
     assert reminders(third) == reminders(cast.outsider) == reminders(cast.governor) == []
+
+
+def test_a_closed_group_is_not_said_to_add_the_next_contract(cast, member, reminders, emails_to):
+    close(cast.cluster, reason="Merged", by=cast.officer)
+
+    reminders(cast.sbm, "2027-09-01")
+
+    assert "The group has closed" in emails_to(cast.sbm)[-1].text
+    assert "its organiser adds it" not in emails_to(cast.sbm)[-1].text
 
 
 def test_days_that_move_are_told_anew(cast, contract, reminders):
