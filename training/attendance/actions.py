@@ -11,7 +11,7 @@ from common import constraints, dates
 from common.wording import count
 from outbox import actions as outbox
 from training.helpers.emails import who_books
-from training.models import Course, Session
+from training.models import Course, Feedback, Session
 from training.places.models import Place
 from training.qualifications import actions as qualifications
 
@@ -53,6 +53,7 @@ def record_stand_in(place, *, name, by):
         record_attendance(place.session, {place: (Place.Attendance.ATTENDED, "")}, by=by)
         return
     record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
+    Feedback.objects.filter(place=place).delete()  # or the stand-in could read it, and would know who wrote it
     with constraints.checked(Place):
         course.places.filter(pk=place.pk).update(person=_person_called(name, place), typed_name="", job="")
     record_attendance(place.session, {place: (Place.Attendance.ATTENDED, name)}, by=by)

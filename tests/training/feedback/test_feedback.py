@@ -13,6 +13,7 @@ from tests.pages import press, text
 from tests.training.changing import name
 from tests.training.events.typed import publish
 from training import actions, tasks
+from training.attendance.actions import record_stand_in
 from training.models import Feedback
 from training.tickets import actions as tickets
 
@@ -121,3 +122,19 @@ def test_someone_who_has_left_is_not_asked_what_has_changed(cast, asked):
     cast.sbm.posts.update(ends_on=event.session.ends_at.date() + timedelta(days=30))
 
     assert list(asked(event.session.ends_at + timedelta(days=92))) == [cast.member.email]
+
+
+def test_a_stand_in_does_not_get_the_feedback_of_the_person_who_was_booked(
+    cast, course, session, reserve, asked, client
+):
+    (place,) = reserve(cast.moss_bank, 1)
+    name(place, person=cast.site_manager, by=cast.sbm)
+    actions.confirm(course, by=cast.organiser)
+    emails = asked(session.ends_at + timedelta(hours=18))
+    press(client, client.get(link_in(emails[cast.site_manager.email])), better="A trainer who listens")
+
+    record_stand_in(place, name=cast.site_manager.name, by=cast.organiser)
+    assert "feedback" in data_of(cast.site_manager)
+    record_stand_in(place, name=cast.member.name, by=cast.organiser)
+
+    assert data_of(cast.member).get("feedback") is None
