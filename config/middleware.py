@@ -33,9 +33,10 @@ class KeepPrivate:
 
     def __call__(self, request):
         response = self.get_response(request)
-        if request.method == "POST" or request.user.is_authenticated:
+        has_secret = request.resolver_match and "token" in request.resolver_match.kwargs
+        if has_secret or request.method == "POST" or request.user.is_authenticated:
             response.headers.setdefault("Cache-Control", "private, no-store")
-        if request.resolver_match and "token" in request.resolver_match.kwargs:
+        if has_secret:
             response.headers.setdefault("Referrer-Policy", "origin")
         return response
 

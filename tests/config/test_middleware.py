@@ -3,9 +3,22 @@
 import pytest
 from django.test import Client
 
+from outbox.texts.actions import IS_IT_YOURS
+from outbox.texts.models import Mobile
+from outbox.tokens import token_for
+
 
 def test_a_signed_in_persons_page_is_not_stored(cast, sign_in):
     assert sign_in(cast.member).get("/privacy/").headers["Cache-Control"] == "private, no-store"
+
+
+def test_a_page_behind_a_secret_link_is_not_stored(cast, client):
+    mobile = Mobile.objects.create(user=cast.member, number="+447700900123")
+
+    page = client.get(f"/emails/mobile/{token_for(cast.member, mobile.number, purpose=IS_IT_YOURS)}/")
+
+    assert "07700 900123" in page.text
+    assert page.get("Cache-Control") == "private, no-store"
 
 
 def test_a_public_page_may_be_stored(client, db):
