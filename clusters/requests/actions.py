@@ -51,7 +51,7 @@ def decline(asked, *, reason, by):
     asked = _locked(asked)
     asked.reason = reason
     _decide(asked, by=by)
-    text = f"declined a governor group for {asked.cluster}: {reason}"
+    text = f"declined a governor group for {asked.cluster}"  # not why: that is for the asker and the officers
     history.record(text, by=by, group=asked.cluster, about=asked)
 
 

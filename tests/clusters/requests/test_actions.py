@@ -5,7 +5,7 @@ from django.core.exceptions import ValidationError
 
 from clusters import actions as groups
 from clusters import members
-from clusters.models import Group, GroupRequest
+from clusters.models import Group, GroupRequest, HistoryLine
 from clusters.permissions.table import GOVERNORS
 from clusters.requests import actions
 from outbox.models import Email
@@ -106,3 +106,9 @@ def test_whoever_asked_hears_what_happens_next(cast, ask, group):
     groups.establish(group, with_schools=True, asked=ask(), by=cast.officer)
 
     assert "set up South governors. They’ll invite" in last_email_to("parent@home.example").text
+
+
+def test_the_history_of_the_cluster_does_not_say_why_a_request_was_declined(cast, ask, south):
+    actions.decline(ask(), reason="Your complaint is still open", by=cast.officer)
+
+    assert HistoryLine.objects.filter(group=south).latest("pk").text == "declined a governor group for South cluster"
