@@ -41,6 +41,7 @@ def test_invite_keeps_only_the_hash_of_the_token(inviter):
     invitation = the_invitation()
     assert invitation.token_hash == actions.hash_of(token)
     assert token not in str(vars(invitation))
+    assert len(token) * 6 >= 128  # bits, in Base64
     assert (invitation.purpose, invitation.invited_by, invitation.email) == (HEAD, inviter, "new@moss.example")
     assert invitation.expires_at == invitation.sent_at + timedelta(days=14)
 

@@ -226,3 +226,13 @@ def test_an_invitation_is_not_sent_again_to_an_address_that_support_corrected(ca
     sign_in(support).post(page_of(post.user), {"email": "new@brooklane.example", "name": "New head"})
 
     assert not Email.objects.failed().exists()
+
+
+@pytest.mark.parametrize("is_staff", [True, False])
+def test_support_signs_out_anyone_but_a_colleague(sign_in, support, head, client, is_staff):
+    User.objects.filter(pk=head.pk).update(is_staff=is_staff)
+    client.post("/account/login/", {"login": head.email, "password": PASSWORD})
+
+    sign_in(support).post("/admin/accounts/user/", {"action": "sign_out_everywhere", "_selected_action": [head.pk]})
+
+    assert client.get("/account/settings/").status_code == (200 if is_staff else 302)

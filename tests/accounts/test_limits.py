@@ -163,3 +163,15 @@ def test_a_person_without_an_account_is_counted_like_one_with(head):
         try_to_sign_in("nobody@mossbank.example", "wrong password")
 
     assert TOO_MANY in try_to_sign_in("nobody@mossbank.example", "wrong password").content.decode()
+
+
+def test_an_address_that_a_visitor_claims_does_not_count(head, settings):
+    def through_proxy(addresses):
+        return Client(headers={"X-Forwarded-For": addresses})
+
+    settings.ALLAUTH_TRUSTED_PROXY_COUNT = 1
+    for number in range(10):
+        try_to_sign_in(head.email, "wrong password", through_proxy(f"192.0.2.{number}, 203.0.113.1"))
+
+    assert TOO_MANY in try_to_sign_in(head.email, PASSWORD, through_proxy("203.0.113.1")).text
+    assert try_to_sign_in(head.email, PASSWORD, through_proxy("203.0.113.2")).status_code == 302

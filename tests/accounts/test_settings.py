@@ -59,3 +59,13 @@ def test_an_organisation_appears_once_configured():
 
     assert "Northmoor Council account" in shown["page"]
     assert "form-action 'self' https://login.example/;" in shown["policy"] + ";"
+
+
+def test_the_policy_allows_only_our_own_files_and_no_frames(with_https):
+    assert set(with_https["policy"].split("; ")) == {
+        "default-src 'self'",
+        "object-src 'none'",
+        "base-uri 'none'",
+        "frame-ancestors 'none'",
+        "form-action 'self'",
+    }

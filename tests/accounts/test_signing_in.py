@@ -206,11 +206,15 @@ def test_changing_the_password_signs_out_everywhere_else(client, head):
 
 def test_signing_out_ends_the_session(client, head):
     sign_in_by_password(client)
+    thief = Client()
+    thief.cookies["session"] = client.cookies["session"].value
+    assert is_signed_in(thief)
 
     response = client.post("/account/logout/")
 
     assert response.url == "/"
     assert not is_signed_in(client)
+    assert not is_signed_in(thief)
 
 
 def test_a_person_sees_their_sessions_and_ends_the_others(client, head):
@@ -457,3 +461,18 @@ def test_each_refused_sign_in_is_logged(client, head, caplog, why):
         sign_in_by_password(client)
 
     assert f"{why}: person {head.pk}" in caplog.text
+
+
+@pytest.mark.parametrize(("wrong", "signs_in"), [(2, True), (3, False)])
+def test_a_code_by_email_is_for_one_browser_and_three_tries(client, head, wrong, signs_in):
+    elsewhere = Client()
+    for browser in (elsewhere, client):
+        browser.post("/account/login/code/", {"email": head.email})
+    code = code_in_the_email()
+
+    elsewhere.post("/account/login/code/confirm/", {"code": code})
+    for typed in ["WRONG1"] * wrong + [code]:
+        client.post("/account/login/code/confirm/", {"code": typed})
+
+    assert not is_signed_in(elsewhere)
+    assert is_signed_in(client) == signs_in

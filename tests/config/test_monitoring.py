@@ -78,6 +78,7 @@ def test_each_request_writes_a_line_with_its_id_and_without_its_address(client, 
     (line,) = [line for line in log if line["logger"] == "config.monitoring"]
     assert re.fullmatch(r"GET clusters:find 200 in \d+ ms", line["message"])
     assert line["request_id"] == response["X-Request-ID"] == "0123456789abcdef0123456789abcdef"
+    assert line["time"].endswith("+00:00")
 
 
 def test_the_log_holds_no_email_address_and_no_secret(log):

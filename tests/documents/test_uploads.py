@@ -189,6 +189,8 @@ def test_a_file_that_is_what_it_is_called_is_taken(name, content, content_type):
     [
         ("setup.exe", EXE, uploads.UNKNOWN),
         ("page.html", b"<script>alert(1)</script>", uploads.UNKNOWN),
+        ("logo.svg", b"<svg/>", uploads.UNKNOWN),
+        ("logo.png", b"<svg/>", disguised("png")),
         ("constitution", PDF, uploads.UNKNOWN),
         ("minutes.docm", docx(), uploads.UNKNOWN),
         ("empty.pdf", b"", uploads.EMPTY),

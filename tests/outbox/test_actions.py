@@ -233,3 +233,9 @@ def test_a_later_line_of_a_summary_keeps_its_own_link(reader, cast, is_wanted):
 
     said = Email.objects.get().text
     assert (said.count("/bookings/1/"), said.count("/bookings/2/")) == (1, 1)
+
+
+def test_a_typed_line_break_starts_no_header(template, reader):
+    outbox.send(template("{{ typed }}\n\nBody"), to=[reader], about=reader, typed="Hello\r\nBcc: thief@evil.example")
+
+    assert Email.objects.get().subject == "Hello Bcc: thief@evil.example"

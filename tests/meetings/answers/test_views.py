@@ -15,6 +15,7 @@ from meetings.answers.actions import answer
 from meetings.models import Answer, Meeting
 from outbox.models import Email
 from outbox.rendering import text_of
+from outbox.tokens import token_for
 from tests import factories
 from tests.meetings.changing import move
 from tests.pages import confirm, day_in, hidden, send, text, words
@@ -339,3 +340,12 @@ def test_the_link_says_it_is_over_when_the_group_closes_while_one_answers(cast, 
     monkeypatch.setattr("meetings.answers.actions.answer", too_late)
 
     assert client.post(link, {"answer": "coming"}).status_code == 410
+
+
+def test_a_link_signed_for_another_purpose_or_with_another_key_is_gone(cast, client, meeting, link, settings):
+    other = token_for(cast.member, [meeting.pk, cast.moss_bank.pk], purpose="another")
+
+    assert client.get(link).status_code == 200
+    assert client.get(f"/answer/{other}/").status_code == 410
+    settings.SECRET_KEY = "another"
+    assert client.get(link).status_code == 410
