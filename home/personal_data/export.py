@@ -68,7 +68,7 @@ def data_of(user):
     if messages := written.select_related("request__cluster"):
         found["request message: author"] = [_values(each, but=SECRET) for each in messages]
     for name, rows in [
-        ("feedback", Feedback.objects.filter(place__person=user).select_related("place")),
+        ("feedback", Feedback.objects.written_by(user).select_related("place")),
         ("choice at an event", Choice.objects.filter(ticket__user=user).select_related("ticket", "item")),
         ("weekly time", WeeklyTime.objects.filter(shared__person=user).select_related("shared", "place")),
         ("days away", Absence.objects.filter(shared__person=user).select_related("shared", "school")),

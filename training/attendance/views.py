@@ -71,7 +71,6 @@ def stand_in(request, session):
         happens=[
             "They are recorded as having attended",
             *(awards if session.course.award else []),
-            "Any feedback from the person who was booked is deleted",
             "The school sees this in its daily summary",
         ],
         refusal=_why_no_attendance(session, places),

@@ -15,6 +15,10 @@ class FeedbackQuerySet(models.QuerySet):
         """Those that say anything, the newest first."""
         return self.filter(place__course=course).exclude(worth="", useful="", better="", changed="").order_by("-pk")
 
+    def written_by(self, user):
+        """Those of the places of `user`, unless someone else had the place when it was written."""
+        return self.filter(place__person=user, place_passed_on_at=None)
+
     def what_changed(self):
         """What people say three months later, the newest first, of courses with enough people that it can be quoted."""
         came = Place.objects.attended().filter(course=OuterRef("place__course")).order_by().values("course")
@@ -37,6 +41,8 @@ class Feedback(models.Model):
     better = models.TextField("what should be better next time?", max_length=2000, blank=True)
     changed = models.TextField("what has changed?", max_length=2000, blank=True)
     said_at = models.DateTimeField(default=timezone.now, editable=False)
+    place_passed_on_at = models.DateTimeField(null=True, blank=True, editable=False)
+    """When a stand-in got its place. It isn't deleted then: the gap would show organisers who wrote it."""
 
     objects = FeedbackQuerySet.as_manager()
 

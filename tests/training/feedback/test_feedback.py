@@ -138,3 +138,4 @@ def test_a_stand_in_does_not_get_the_feedback_of_the_person_who_was_booked(
     record_stand_in(place, name=cast.member.name, by=cast.organiser)
 
     assert data_of(cast.member).get("feedback") is None
+    assert Feedback.objects.of_course(course).get().better == "A trainer who listens"
