@@ -71,7 +71,7 @@ def _story(priority, needs, sessions, user):
     """(what, more) of each step from the need to the measure that should improve."""
     need, everyone = needs.met_by(priority), in_number(needs.schools)
     if need.among_first:
-        yield f"{need.among_first} of {everyone} asked for it", "In their top three needs"
+        yield f"{need.among_first} of the {needs.counted} who answered asked for it", "In their top three needs"
     if need.in_plans:
         yield f"{need.in_plans} of {everyone} have it in their own plan", priority.reason
     over = [session for session in sessions if session.came]

@@ -45,8 +45,8 @@ class NeedsAuditQuerySet(ScopedQuerySet):
         return self.exclude(closed_at=None, closes_on__gte=timezone.localdate())
 
     def with_result(self):
-        """Closed ones whose result everyone in the group may see."""
-        return self.closed().alias(given=Count("answers")).filter(given__gte=ENOUGH_ANSWERS)
+        """Closed ones whose result everyone in the group may see, with their `answer_count`, the newest first."""
+        return self.closed().for_listing().filter(answer_count__gte=ENOUGH_ANSWERS)
 
     def run_out(self):
         """Audits of open groups past their last day that nobody has closed yet."""

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from django.db.models import Count, Q
 
 from clusters import members
-from clusters.models import Succession
 from common.wording import comparable
 from partnerships.models import NeedsAudit, PlanItem
 
@@ -27,23 +26,24 @@ class Need:
 
 
 class Needs:
-    """What the schools of `group` need in one school year, the most wanted first. Five queries."""
+    """What the schools of `group` need in one school year, the most wanted first. `among_first` is out of `counted`,
+    the schools that answered the audit of need. Five queries."""
 
     def __init__(self, group, year):
         self.group = group
         self.schools = list(members.member_schools(group))
         audit = NeedsAudit.objects.with_result().filter(group=group, year=year).first()
+        self.counted = audit.answer_count if audit else len(self.schools)
         self.priorities = list(group.priorities.of_year(year).in_order().select_related("measure"))
         self._found = {}
 
         for priority in self.priorities:
             self.met_by(priority).priority = priority
         if audit:
-            former = Succession.objects.confirmed().filter(successor__in=self.schools).values("predecessor")
-            inside = Q(rankings__answer__school__in=self.schools) | Q(rankings__answer__school__in=former)
-            first = Count("rankings", filter=Q(inside, rankings__place__lte=FIRST))
+            # Also of schools that have left since: otherwise the difference would show what they answered.
+            first = Count("rankings", filter=Q(rankings__place__lte=FIRST))
             for text, number in audit.themes.annotate(number=first).values_list("text", "number"):
-                self.called(text).among_first = min(number, len(self.schools))  # schools may have merged
+                self.called(text).among_first = number
         items = PlanItem.objects.filter(school__in=self.schools, year=year)
         for text, number in items.values_list("text").annotate(Count("school")).order_by("text"):
             self.called(text).in_plans += number

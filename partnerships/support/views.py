@@ -256,7 +256,7 @@ def _side_of(user, offer):
 
 def _themes_of(group):
     """What the group works on: this year's priorities, then what its schools need most."""
-    audit = NeedsAudit.objects.of_group(group).with_result().order_by("-year").first()
+    audit = NeedsAudit.objects.of_group(group).with_result().first()
     needs = audit.themes.ranked().values_list("text", flat=True)[:6] if audit else []
     priorities = group.priorities.of_year(year_of()).in_order().values_list("title", flat=True)
     return list(dict.fromkeys(text[:80] for text in [*priorities[:6], *needs]))[:6] or USUAL

@@ -169,7 +169,7 @@ def follow_the_line(page, home):
     page.goto(f"{home}plan/")
 
     main = page.get_by_role("main")
-    expect(main).to_contain_text("3 of 3 schools asked for it")
+    expect(main).to_contain_text("3 of the 3 who answered asked for it")
     expect(main).to_contain_text("1 person came to 1 event")
     page.evaluate("print = () => (document.title = 'Printed')")
     stay_and_click(page.get_by_role("button", name="Print or save as PDF"))

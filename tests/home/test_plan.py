@@ -9,9 +9,8 @@ from django.utils import timezone
 from outbox.models import label_of
 from partnerships import years
 from partnerships.models import Measure, NeedsAudit, Priority
-from partnerships.plans.needs import Needs
 from tests.ledger.conftest import assemble
-from tests.pages import follow, press, queries, text
+from tests.pages import follow, press, queries, text, words
 from training.models import Course, Feedback
 
 
@@ -115,14 +114,17 @@ def test_the_plan_takes_the_same_queries_for_few_priorities_and_many(cast, sign_
     assert queries(client, page) == 9
 
 
-def test_a_school_that_has_left_is_not_counted_among_those_that_asked(cast):
+def test_the_plan_does_not_give_away_what_a_school_answered_when_it_leaves(cast, sign_in, page, priority):
     audit = NeedsAudit.objects.create(group=cast.cluster, year=2026, closes_on="2026-10-01", opened_by=cast.organiser)
     theme = audit.themes.create(text="Attendance", position=1)
     for school in (cast.moss_bank, cast.brook_lane, cast.ferndale):
         audit.answers.create(school=school, given_by=cast.organiser).rankings.create(theme=theme, place=1)
     cast.ferndale.memberships.update(ends_on="2026-11-01")
 
-    assert Needs(cast.cluster, 2026).called("Attendance").among_first == 2
+    shown = words(sign_in(cast.member).get(page))
+
+    assert "Attendance 3 of 3" in shown
+    assert "3 of the 3 who answered asked for it" in shown
 
 
 @pytest.mark.parametrize("is_new", [True, False])
