@@ -195,6 +195,7 @@ def remove(item, *, by):
     AgendaItem.objects.filter(pk=item.pk).delete()
     _number(meeting.agenda.accepted())
     _record(f"removed “{item}” from the agenda of “{meeting}”", meeting, by=by)
+    _tell_who_brought(item, f"“{item}” won’t be on the agenda", by=by)
 
 
 def _suggestion(item):

@@ -53,6 +53,15 @@ def test_members_suggest_and_organisers_accept(cast, meeting):
     assert News.objects.get(reader=cast.member).line == "“Buses” is on the agenda"
 
 
+def test_whoever_suggested_an_item_hears_that_it_was_removed(cast, meeting):
+    item = suggest(meeting, "Buses", by=cast.member)
+    actions.accept(item, by=cast.organiser)
+
+    actions.remove(item, by=cast.organiser)
+
+    assert News.objects.filter(reader=cast.member).latest("pk").line == "“Buses” won’t be on the agenda"
+
+
 def test_what_an_organiser_adds_is_on_the_agenda(cast, meeting):
     suggest(meeting, "Buses", by=cast.organiser)
 
