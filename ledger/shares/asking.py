@@ -6,7 +6,7 @@ These are steps of the actions in ledger/actions.py, which have locked the invoi
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from clusters import members
+from clusters import history, members
 from clusters.models import Post, School
 from common import wording
 from common.money import pounds
@@ -39,6 +39,9 @@ def agree_own(shares, *, by):
     others = to_ask(shares, by=by)
     own = [share for share in shares if share not in others]
     Agreement.objects.bulk_create(Agreement(share=share, agreed_at=timezone.now(), given_by=by) for share in own)
+    for share in own:
+        text = f"agreed {wording.possessive(share.school)} share of “{share.invoice}”"
+        history.record(text, by=by, about=share.invoice)
     return others
 
 

@@ -380,6 +380,16 @@ def test_an_old_schools_statement_is_told_from_that_of_its_academy_of_the_same_n
     assert ">School 102</a>" in shown
 
 
+def test_the_trail_says_who_agreed_their_own_share_by_asking_or_changing(seven, sign_in):
+    invoice = actions.ask(seven.drafted(), by=seven.heads[1])
+    actions.redraft(invoice, parts=seven.parts | {seven.schools[2]: 3}, payers=seven.payers, by=seven.heads[2])
+
+    shown = words(sign_in(seven.organiser).get(reverse("ledger:trail", args=[invoice.pk])))
+
+    assert f"{seven.heads[1]} agreed School 102’s share" in shown
+    assert f"{seven.heads[2]} agreed School 103’s share" in shown
+
+
 def test_the_trail_says_what_was_backdated_and_that_only_a_correction_was_cancelled(seven, sign_in):
     invoice = seven.agreed(parts={seven.schools[1]: 1})
     invoice = actions.issue(invoice, posting_on=timezone.localdate() - timedelta(days=3), by=seven.organiser)
