@@ -79,6 +79,9 @@ class Vote(models.Model):
     """What one member of the panel says to one request, from wherever they are: for or against it, or why they take no
     part in deciding about it. Those who work at a school that asks never do."""
 
+    FORGOTTEN = "Declared an interest"
+    """Replaces `interest` once it has been kept long enough."""
+
     request = models.ForeignKey("funding.FundingRequest", on_delete=models.CASCADE, related_name="votes")
     person = models.ForeignKey(PERSON, on_delete=models.PROTECT, related_name="+")
     is_for = models.BooleanField(null=True, blank=True)

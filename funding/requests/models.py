@@ -17,6 +17,7 @@ from common.money import pounds, short_pounds
 from common.ordering import LAST
 from common.pages import checksum
 from common.wording import count, listed
+from funding.panel.models import Remark, Vote
 from funding.requests.names import refuse_identifiers
 
 PERSON = settings.AUTH_USER_MODEL
@@ -92,11 +93,14 @@ class FundingRequestQuerySet(ScopedQuerySet):
         return self.filter(Q(sent_at=None) & ~Q(panel_asks="") | Q(pk__in=self.to_review().values("pk")))
 
     def about_pupils_before(self, moment):
-        """Those of budgets that ended before `moment` which still say what pupils need."""
+        """Those of budgets that ended before `moment` which still say what pupils need, or what others wrote of it."""
         old = self.filter(budget__last_day__lt=moment)
         empty = Q(difficulty="", tried="", plan="", worked_if="", case_reference="", years="", answers=[], not_names=[])
+        empty &= Q(panel_asks="", reason="", disagreement=None)
         lines = CostLine.objects.filter(request=OuterRef("pk")).exclude(what=CostLine.FORGOTTEN)
-        return old.filter(~empty | Exists(lines))
+        remarks = Remark.objects.filter(request=OuterRef("pk"))
+        interests = Vote.objects.filter(request=OuterRef("pk")).exclude(interest__in=["", Vote.FORGOTTEN])
+        return old.filter(~empty | Exists(lines) | Exists(remarks) | Exists(interests))
 
     def to_review(self):
         """Those of which the school should say by now what came of them, and hasn't. It can't say if the pupil moved

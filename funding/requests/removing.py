@@ -44,6 +44,6 @@ def forget(request):
     request.answers, request.not_names = [], []
     request.save()
     request.lines.update(what=CostLine.FORGOTTEN)
-    request.votes.exclude(interest="").update(interest="Declared an interest")
+    request.votes.exclude(interest="").update(interest=Vote.FORGOTTEN)
     request.remarks.all().delete()
     Disagreement.objects.filter(request=request).delete()

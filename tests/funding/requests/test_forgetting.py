@@ -8,6 +8,7 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from funding.models import CostLine, FundingRequest
+from funding.panel import actions as panel
 from funding.requests import actions
 from tests.pages import words
 
@@ -63,3 +64,17 @@ def test_retention_forgets_a_draft_that_only_has_costs(money, cast):
         assert not FundingRequest.objects.about_pupils_before(timezone.now())
 
     assert draft.lines.get().what == "Support"
+
+
+def test_retention_forgets_what_is_added_to_a_request_that_it_has_already_emptied(money, cast):
+    discussed, refused = money.request(), money.request()
+
+    with time_machine.travel("2030-09-01T03:00Z"):
+        call_command("retention", "--apply", stdout=StringIO())
+        panel.remark(discussed, text="Does he still have seizures?", by=cast.organiser)
+        money.award(refused, outcome="no", reason="He has been excluded.", by=cast.organiser)
+        call_command("retention", "--apply", stdout=StringIO())
+        assert not FundingRequest.objects.about_pupils_before(timezone.now())
+
+    refused.refresh_from_db()
+    assert (refused.reason, discussed.remarks.count()) == ("", 0)
