@@ -38,7 +38,7 @@ def erase(user):
     _refuse_while_in_post(user)  # they may have accepted one meanwhile
     if _offers_to(user) - before:
         raise ValidationError(f"{user} has just been invited back, so nothing was erased.")
-    typed = {label_of(post): post.name for post in user.posts.exclude(name="")}
+    names_in_history = _names_in_history(user)
     user.posts.not_ended().delete()
     # What someone did for groups ends with their job at the school, which says more.
     last = user.posts.exclude(accepted_at=None).order_by("ends_on", F("school").asc(nulls_first=True)).last()
@@ -54,8 +54,8 @@ def erase(user):
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
-    for post, name in typed.items():  # as whoever invited them typed it, which elsewhere may mean anyone
-        lines = HistoryLine.objects.filter(about=post)
+    for about, name in names_in_history:
+        lines = HistoryLine.objects.filter(about=about).exclude(actor=user)
         number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
     number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
     user.posts.update(name="")
@@ -75,6 +75,15 @@ def _refuse_while_in_post(user):
 def _offers_to(user):
     """The posts and grants of `user` that haven't ended, to notice new ones and invitations that are sent again."""
     return {*user.posts.not_ended().values_list("pk", "offered_at"), *user.grants_received.not_ended()}
+
+
+def _names_in_history(user):
+    """[(label of a post or qualification of `user`, a name that means them in its history)]: their own, and the one
+    that was typed to invite them. The longest comes first, or replacing "Ann" would leave the rest of "Ann Lee"."""
+    posts = user.posts.all()
+    typed = {(label_of(post), post.name) for post in posts if post.name}
+    own = {(label_of(row), user.name) for row in [*posts, *user.qualifications.all()] if user.name}
+    return sorted(typed | own, key=lambda pair: -len(pair[1]))
 
 
 def _fields_with_names(model):

@@ -11,7 +11,9 @@ from django.utils import timezone
 from accounts.models import User
 from clusters import history
 from clusters.models import HistoryLine, Qualification
+from clusters.people import actions as people
 from clusters.permissions.table import Job
+from clusters.qualifications import actions as qualifications
 from home.personal_data.actions import erase
 from meetings import actions as meetings
 from meetings.models import Meeting
@@ -137,3 +139,18 @@ def test_a_name_goes_from_the_typed_job_of_someone_else(cast):
     erase(leaver)
     row.refresh_from_db()
     assert "Quibble" not in row.job
+
+
+@pytest.mark.parametrize(("typed", "colleague"), [("Zelda", "Bob Ray"), ("Mrs Quibble", "Zelda Quibble")])
+def test_the_whole_name_goes_from_the_history_of_their_own_roles_and_qualifications(cast, typed, colleague):
+    factories.person(name=colleague)
+    leaver = factories.person(name="Zelda Quibble")
+    post = people.offer(cast.moss_bank, job=Job.GOVERNOR, email=leaver.email, name=typed, by=cast.member)
+    people.accept(post, by=leaver)
+    first_aid = Qualification(user=leaver, title="First aid", awarded_on="2025-01-01")
+    qualifications.record(first_aid, school=cast.moss_bank, by=cast.member)
+    people.end(post, by=cast.member)
+
+    erase(leaver)
+
+    assert not list(HistoryLine.objects.filter(text__regex="Zelda|Quibble").values_list("text"))
