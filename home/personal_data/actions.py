@@ -3,6 +3,8 @@
 import re
 
 from django.apps import apps
+from django.contrib.admin.models import LogEntry
+from django.contrib.contenttypes.models import ContentType
 from django.core.exceptions import ValidationError
 from django.db import connection, models, transaction
 from django.db.models import F, Q
@@ -58,6 +60,8 @@ def erase(user):
         lines = HistoryLine.objects.filter(about=about).exclude(actor=user)
         number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
     number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
+    corrections = LogEntry.objects.filter(content_type=ContentType.objects.get_for_model(User), object_id=user.pk)
+    number += corrections.update(object_repr=new_name)
     user.posts.update(name="")
     number += sum(_replace(rows, user, instead, means_others=means_others) for rows in found if rows.exists())
     user.name, user.email, user.is_active = new_name, new_email, False

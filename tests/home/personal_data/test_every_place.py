@@ -4,6 +4,7 @@ from datetime import timedelta
 from io import StringIO
 
 import pytest
+from django.contrib.admin.models import CHANGE, LogEntry
 from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
@@ -154,3 +155,12 @@ def test_the_whole_name_goes_from_the_history_of_their_own_roles_and_qualificati
     erase(leaver)
 
     assert not list(HistoryLine.objects.filter(text__regex="Zelda|Quibble").values_list("text"))
+
+
+def test_the_log_of_support_forgets_someone_who_never_signed_up(cast):
+    post = people.offer(cast.moss_bank, job=Job.TEACHER, email="zq@x.example", name="Zelda Quibble", by=cast.member)
+    LogEntry.objects.log_actions(cast.officer.pk, [post.user, cast.member], CHANGE)
+
+    erase(post.user)
+
+    assert {entry.object_repr for entry in LogEntry.objects.all()} == {"Someone who has left", cast.member.name}
