@@ -47,9 +47,10 @@ def _left(moment):
     has_or_is_offered = Q(accepted_at__isnull=False) | Q(offered_at__gte=moment)
     jobs = Post.objects.not_ended().filter(has_or_is_offered, user=OuterRef("pk"))
     people = User.objects.filter(is_staff=False).exclude(email__endswith=ERASED)
-    people = people.annotate(
-        has_job=Exists(jobs), left_on=Greatest(Max("posts__ends_on"), Max("grants_received__ends_on"))
-    )
+    last_job = Max("posts__ends_on", filter=Q(posts__accepted_at__isnull=False))
+    last_offer = Max("posts__offered_at__date", filter=Q(posts__accepted_at=None))
+    left_on = Greatest(last_job, last_offer, Max("grants_received__ends_on"))
+    people = people.annotate(has_job=Exists(jobs), left_on=left_on)
     reads = Grant.objects.not_ended().filter(to_person=OuterRef("pk"))
     gone = people.filter(~Exists(reads), has_job=False, joined_at__isnull=False, left_on__lt=moment)
     never_came = (

@@ -4,6 +4,7 @@ from datetime import timedelta
 from io import StringIO
 
 import pytest
+import time_machine
 from django.contrib.admin.models import CHANGE, LogEntry
 from django.core.management import call_command
 from django.urls import reverse
@@ -164,3 +165,14 @@ def test_the_log_of_support_forgets_someone_who_never_signed_up(cast):
     erase(post.user)
 
     assert {entry.object_repr for entry in LogEntry.objects.all()} == {"Someone who has left", cast.member.name}
+
+
+@pytest.mark.parametrize(("days", "is_kept"), [(729, True), (732, False)])
+def test_an_unanswered_invitation_counts_from_when_it_was_sent_not_from_the_end_of_its_term(cast, days, is_kept):
+    leaver, ends_on = left(cast, "Zelda Quibble"), timezone.localdate() + timedelta(days=4 * 365)
+    people.offer(cast.moss_bank, job=Job.GOVERNOR, email=leaver.email, name="", ends_on=ends_on, by=cast.member)
+
+    with time_machine.travel(timezone.now() + timedelta(days=days)):
+        night()
+
+    assert User.objects.filter(email=leaver.email).exists() is is_kept
