@@ -71,7 +71,7 @@ def disagree(request, *, text, by):
 
 @transaction.atomic
 def answer(disagreement, *, text, is_decided_again, by):
-    """Answer a school that disagrees: the decision stands, or the next panel decides again. Until then what was
+    """Answer a school that disagrees: the decision stands, or the request is decided again. Until then what was
     promised stays promised."""
     request = FundingRequest.objects.locked(disagreement.request)
     disagreement = Disagreement.objects.get(pk=disagreement.pk)

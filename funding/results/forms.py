@@ -33,11 +33,15 @@ class DisagreeForm(forms.Form):
 class AnswerForm(forms.Form):
     is_decided_again = forms.TypedChoiceField(
         label="What happens?",
-        choices=[("no", "The decision stands"), ("yes", "The next panel decides again")],
         coerce=lambda choice: choice == "yes",
         widget=forms.RadioSelect,
     )
     text = ReasonField(label="Why?", max_length=2000, missing="Say why. The school reads this")
+
+    def __init__(self, *args, request, **kwargs):
+        super().__init__(*args, **kwargs)
+        who = "Whoever awards from the reserve" if request.is_urgent else "The next panel"
+        self.fields["is_decided_again"].choices = [("no", "The decision stands"), ("yes", f"{who} decides again")]
 
 
 class SearchForm(forms.Form):

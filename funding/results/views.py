@@ -64,7 +64,7 @@ def answer_disagreement(request, asks):
     answered = f"Answered on {dates.day(disagreement.answered_at)}." if disagreement.answered_at else ""
     return form_page(
         request,
-        AnswerForm(request.POST or None),
+        AnswerForm(request.POST or None, request=asks),
         lambda form: actions.answer(disagreement, **form.cleaned_data, by=request.user),
         title=f"{asks.school.short_name} disagrees",
         lead=f"“{disagreement.text}”",

@@ -178,9 +178,13 @@ def test_whoever_awards_the_reserve_is_asked_to_decide_again(money, cast, sign_i
     press(head, head.get(at("disagree", request)), text="We need it.")
     told()
 
-    press(officer, officer.get(at("answer_disagreement", request)), text="They do.", is_decided_again="yes")
+    form = officer.get(at("answer_disagreement", request))
+    press(officer, form, text="They do.", is_decided_again="yes")
 
-    assert told()[cast.organiser.email] == ["Moss Bank asks for £1,000.00, which can’t wait"]
+    subjects = told()
+    assert "Whoever awards from the reserve decides again" in text(form)
+    assert subjects[cast.member.email] == ["Your disagreement: the request will be decided again"]
+    assert subjects[cast.organiser.email] == ["Moss Bank asks for £1,000.00, which can’t wait"]
 
 
 def test_only_those_who_can_answer_a_disagreement_are_offered_to(money, cast, sign_in):
