@@ -20,6 +20,7 @@ from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
 from meetings.invited import invited_to, seated_since
+from meetings.minutes import emails as minutes_emails
 from meetings.models import Meeting, Minutes, Reminder
 from meetings.series import emails as series_emails
 from outbox import actions as outbox
@@ -99,6 +100,7 @@ def change(meeting, *, seen, by):
     meeting.schedule_version = meeting.sequence if is_asked_again else before.schedule_version
     meeting.full_clean()
     meeting.save()
+    notes_request = is_asked_again and minutes_emails.unsent_request(meeting)
     if is_asked_again:
         meeting.reminders.waiting().delete()
         _plan_reminders(meeting)
@@ -106,6 +108,8 @@ def change(meeting, *, seen, by):
         _count_in(meeting, by)
     _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
     emails.changed(meeting, changed, by=by)
+    if notes_request:  # withdrawn above, with all that may name the old time
+        minutes_emails.take_notes(meeting, by=notes_request.sender or by)
     return changed
 
 

@@ -5,12 +5,21 @@ from collections import defaultdict
 from clusters.permissions.table import Permission
 from meetings.invited import invited_to, who_may_see, who_runs
 from outbox import actions as outbox
+from outbox.models import Email
+
+TAKE_NOTES = "meetings/minutes/emails/take_notes"
 
 
 def take_notes(meeting, *, by):
     """Ask whoever is to take the notes, who may have to do it today."""
-    outbox.send("meetings/minutes/emails/take_notes", to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
+    outbox.send(TAKE_NOTES, to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
     outbox.take_back(_no_notes(meeting.note_taker), about=meeting)
+
+
+def unsent_request(meeting):
+    """The Email that asks its note taker, if that hasn't gone out and they haven't left; otherwise None."""
+    to = who_may_see(meeting, [meeting.note_taker])
+    return Email.objects.about(meeting).not_sent().filter(template=TAKE_NOTES, recipient__in=to).last()
 
 
 def no_longer_takes_notes(meeting, *, by):

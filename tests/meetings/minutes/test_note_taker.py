@@ -11,7 +11,9 @@ from accounts.models import User
 from meetings import home
 from meetings.minutes.actions import accept_correction, name_note_taker, send, suggest_correction, write
 from meetings.models import Meeting, Minutes
+from outbox.models import Email
 from tests import factories
+from tests.meetings.changing import change
 from tests.pages import press, queries, submit, text
 
 
@@ -163,3 +165,15 @@ def test_whoever_is_replaced_is_told_unless_their_school_has_left(cast, meeting,
     name_note_taker(meeting, None, by=cast.organiser)
 
     assert len(news_to(cast.member)) == lines
+
+
+def test_a_move_replaces_the_request_only_if_it_had_not_gone_out(cast, meeting):
+    name_note_taker(meeting, cast.member, by=cast.organiser)
+    waiting = Email.objects.not_sent().filter(subject__startswith="Can you take the notes?")
+
+    change(meeting, place="Library", by=cast.officer)
+    assert [(email.recipient, email.sender) for email in waiting] == [(cast.member, cast.organiser)]
+
+    waiting.update(state=Email.State.SENT, sent_at=timezone.now())
+    change(meeting, place="Hall", by=cast.officer)
+    assert not waiting.exists()
