@@ -28,7 +28,8 @@ from funding.requests.names import question_about
 
 SENT = FundingRequest.objects.sent().for_guard()
 
-DECIDED = "This has already been decided. If that was a mistake, ask the school to disagree within 10 school days."
+DECIDED = "This has already been decided."
+IF_MISTAKEN = "If that was a mistake, ask the school to disagree within 10 school days."
 
 
 @requires(Permission.FUNDING_VIEW, on=FundingRequest)
@@ -101,14 +102,17 @@ def decide(request, asks):
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
         return {"title": "Check the amount", "rows": rows} | (names or {})
 
+    can_disagree, decided = "can disagree once", f"{DECIDED} {IF_MISTAKEN}"
+    if hasattr(asks, "disagreement"):
+        can_disagree, decided = "can’t disagree again", DECIDED
     return form_page(
         request,
         DecideForm(request.POST or None, request=asks),
         act,
         title=str(asks),
         lead=f"{asks.asks}.",
-        refusal=DECIDED if asks.decided_at else why_not_decided_by(request.user, asks),
-        happens=["You can’t change a yes or a no afterwards. The school can disagree once"],
+        refusal=decided if asks.decided_at else why_not_decided_by(request.user, asks),
+        happens=[f"You can’t change a yes or a no afterwards. The school {can_disagree}"],
         check=check,
         button="Save the decision",
         done=lambda _: _what_was_decided(asks),

@@ -270,8 +270,10 @@ def test_sending_back_what_is_decided_again_announces_no_award(money, cast, sign
     asks = money.award(joint, outcome="part", pence=5_000, by=cast.organiser)
     submit(sign_in(cast.member), "funding:disagree", asks.pk, text="It isn’t enough")
     results.answer(Disagreement.objects.get(), text="We’ll look again", is_decided_again=True, by=cast.of_cluster.chair)
+    organiser, form = sign_in(cast.organiser), at("decide", asks)
+    assert "The school can’t disagree again" in text(organiser.get(form))
 
-    done = submit(sign_in(cast.organiser), "funding:decide", asks.pk, outcome="back", reason="How many hours?")
+    done = submit(organiser, "funding:decide", asks.pk, outcome="back", reason="How many hours?")
 
     assert "Saved. Moss Bank will get an email." in text(done)
 
