@@ -99,7 +99,7 @@ def decline_request(request, asked):
         title=f"Decline {asked.name}’s request",
         happens=[
             f"{asked.name} gets an email with your reason, and can ask again later",
-            f"The reason goes into the history of {asked.cluster}",
+            f"The history of {asked.cluster} says that you declined, but not why",
         ],
         button="Decline the request",
         stops=True,

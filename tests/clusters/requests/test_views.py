@@ -106,6 +106,7 @@ def test_an_officer_writes_and_the_member_answers_on_the_page(cast, sign_in, ask
 def test_an_officer_declines_with_a_reason(cast, sign_in, ask):
     browser, asked = sign_in(cast.officer), ask()
 
+    assert "says that you declined, but not why" in text(browser.get(at("decline_request", asked)))
     assert "Enter why the request is declined" in text(send(browser, at("decline_request", asked)))
     declined = text(send(browser, at("decline_request", asked), reason="Too few schools"))
 
