@@ -33,6 +33,8 @@ def followup(request, followup):
             actions.accept(followup, by=request.user)
             return f"{owner} does it."
         actions.pass_on(followup, owner=owner, by=request.user)
+        if owner == request.user:
+            return "You’ve taken it on."
         return f"We’ll ask {owner} to do it in their next daily summary."
 
     group = followup.meeting.group

@@ -156,3 +156,10 @@ def test_who_has_left_is_not_told_of_a_corrected_action(cast, begun, news_to):
     actions.change(followup, text="Quotes under £9,000", owner=cast.third, due_on=due, by=cast.organiser)
 
     assert news_to(cast.member) == []
+
+
+def test_whoever_takes_it_on_themselves_is_not_asked(cast, sign_in, followup, news_to):
+    done = send(sign_in(cast.organiser), page("followup", followup), owner=cast.organiser.pk)
+
+    assert not news_to(cast.organiser)
+    assert "You’ve taken it on." in text(done)
