@@ -203,19 +203,22 @@ def _refuse_unless_may_change(request, post):
 def hand_over(request, post):
     """Offer what someone does in a group to someone else; while nobody has answered, withdraw that."""
     group = post.group
+    last_day = post.ends_on and dates.day(post.last_day)
     if offered := post.successors.offered().for_guard().first():
+        stays = f"{post.user}’s last day is still {last_day}" if last_day else f"{post.user} carries on"
         return form_page(
             request,
             None,
             lambda _: actions.withdraw(offered, by=request.user),
             title=f"Withdraw the offer to {offered.user}?",
             lead=f"{offered.user} was asked on {dates.day(offered.offered_at)} to become {post.title}.",
-            happens=[f"{post.user} carries on", f"{offered.user} will be told"],
+            happens=[stays, f"{offered.user} will be told"],
             button="Withdraw the offer",
             stops=True,
             done="The offer has been withdrawn.",
             back=group,
         )
+    at_most = f", but not after {last_day}" if last_day else ""
     invitations_lapse = (
         f"After the handover, {post.user}’s open invitations to run the group or lead one of its organisations may "
         "stop working. A governance officer can send them again"
@@ -230,7 +233,7 @@ def hand_over(request, post):
             for each in Post.objects.current().accepted().of_parts(group, user=post.user)
         ],
         happens=[
-            f"{post.user} stays {post.job_in_text} until the other person accepts",
+            f"{post.user} stays {post.job_in_text} until the other person accepts{at_most}",
             "Until then you can withdraw the offer here",
             *([invitations_lapse] if post.job in {Job.ORGANISER, Job.CHAIR} else []),
         ],

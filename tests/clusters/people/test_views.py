@@ -201,6 +201,15 @@ def test_a_post_is_handed_over_and_withdrawn_on_one_page(cast, sign_in, organisi
     assert not Post.objects.offered().exists()
 
 
+def test_a_handover_does_not_keep_someone_beyond_their_last_day(cast, sign_in, organising):
+    Post.objects.filter(pk=organising.pk).update(ends_on="2026-12-01")
+    browser, page = sign_in(cast.organiser), at("hand_over", organising)
+
+    assert "accepts, but not after Monday 30 November 2026" in text(browser.get(page))
+    send(browser, page, to=cast.member.pk)
+    assert "last day is still Monday 30 November 2026" in text(browser.get(page))
+
+
 def test_who_hands_over_a_partnership_is_reminded_of_its_working_parties(cast, sign_in):
     post, party = cast.lead.posts.get(), factories.working_party(cast.partnership)
     factories.post(cast.lead, party)
