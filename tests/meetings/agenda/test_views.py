@@ -292,3 +292,11 @@ def test_an_item_kept_for_next_time_by_mistake_can_be_put_on_the_agenda(cast, me
     item.refresh_from_db()
     assert item.is_accepted
     assert not item.put_off_at
+
+
+def test_a_suggestion_is_not_promised_to_a_booker_who_has_left(cast, sign_in, meeting):
+    cast.cluster.meetings.update(booked_by=cast.outsider)
+
+    form = sign_in(cast.member).get(page("add_item", meeting))
+
+    assert "Whoever runs the meeting puts it on the agenda" in text(form)
