@@ -57,7 +57,7 @@ def erase(user):
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
     for about, name in names_in_history:
-        lines = HistoryLine.objects.filter(about=about).exclude(actor=user)
+        lines = HistoryLine.objects.filter(about=about)
         number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
     number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
     corrections = LogEntry.objects.filter(content_type=ContentType.objects.get_for_model(User), object_id=user.pk)

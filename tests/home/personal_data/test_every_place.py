@@ -176,3 +176,15 @@ def test_an_unanswered_invitation_counts_from_when_it_was_sent_not_from_the_end_
         night()
 
     assert User.objects.filter(email=leaver.email).exists() is is_kept
+
+
+def test_the_typed_name_goes_from_an_invitation_that_they_withdrew_themselves(cast, sign_in):
+    head, client = cast.member, sign_in(cast.member)
+    post = people.offer(cast.moss_bank, job=Job.GOVERNOR, email=head.email, name="Mrs Quibble", by=cast.officer)
+    press(client, client.get(reverse("end_post", args=[post.pk])))
+    assert HistoryLine.objects.filter(actor=head, text__contains="Quibble")
+    head.posts.update(**LONG_AGO)
+
+    erase(head)
+
+    assert not HistoryLine.objects.filter(text__contains="Quibble")
