@@ -56,8 +56,7 @@ def erase(user):
     guarded = _tables_with_triggers()
     _set_triggers("DISABLE", guarded)
     number = _delete_what_is_theirs(user)
-    for about, name in names_in_history:
-        lines = HistoryLine.objects.filter(about=about)
+    for lines, name in names_in_history:
         number += _replace_in(lines, HistoryLine._meta.get_field("text"), name, new_name)
     number += HistoryLine.objects.filter(actor=user).update(actor_name=new_name)  # also under a former name
     corrections = LogEntry.objects.filter(content_type=ContentType.objects.get_for_model(User), object_id=user.pk)
@@ -82,12 +81,14 @@ def _offers_to(user):
 
 
 def _names_in_history(user):
-    """[(label of a post or qualification of `user`, a name that means them in its history)]: their own, and the one
+    """[(history of posts or qualifications of `user`, a name that means them there)]: their own, and the one
     that was typed to invite them. The longest comes first, or replacing "Ann" would leave the rest of "Ann Lee"."""
     posts = user.posts.all()
-    typed = {(label_of(post), post.name) for post in posts if post.name}
-    own = {(label_of(row), user.name) for row in [*posts, *user.qualifications.all()] if user.name}
-    return sorted(typed | own, key=lambda pair: -len(pair[1]))
+    names = [(HistoryLine.objects.filter(about=label_of(post)), post.name) for post in posts if post.name]
+    if not _may_mean_a_thing(user):
+        theirs = [label_of(row) for row in [*posts, *user.qualifications.all()]]
+        names.append((HistoryLine.objects.filter(about__in=theirs, text__contains=user.name), user.name))
+    return sorted(names, key=lambda pair: -len(pair[1]))
 
 
 def _fields_with_names(model):
@@ -130,15 +131,23 @@ def _delete_what_is_theirs(user):
 
 
 def _may_mean_others(user):
-    """Whether the person's name may also stand for something else, such as "May", "Head teacher" or a school that is
-    named after someone. They typed it themselves; unless they joined, whoever invited them did."""
+    """Whether the person's name may also stand for someone or something else. They typed it themselves; unless they
+    joined, whoever invited them did."""
+    return not user.has_joined or _may_mean_a_thing(user) or _any_called(user.name, User.objects.exclude(pk=user.pk))
+
+
+def _may_mean_a_thing(user):
+    """Whether their name may stand for a thing, such as "May", "Head teacher" or a school named after someone."""
     words = user.name.split()
-    if not user.has_joined or len(words) < 2 or words[0].islower() or words[-1].islower():
+    if len(words) < 2 or words[0].islower() or words[-1].islower():
         return True
     if any(user.name.lower() in job.label.lower() for job in Job):
         return True
-    named = (User.objects.exclude(pk=user.pk), School.objects, Group.objects, LocalAuthority.objects)
-    return any(rows.filter(name__icontains=user.name, name__regex=by_itself(user.name)).exists() for rows in named)
+    return any(_any_called(user.name, model.objects) for model in (School, Group, LocalAuthority))
+
+
+def _any_called(name, rows):
+    return rows.filter(name__icontains=name, name__regex=by_itself(name)).exists()
 
 
 def _rows_of_namesakes(user):

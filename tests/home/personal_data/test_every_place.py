@@ -178,6 +178,19 @@ def test_an_unanswered_invitation_counts_from_when_it_was_sent_not_from_the_end_
     assert User.objects.filter(email=leaver.email).exists() is is_kept
 
 
+@pytest.mark.parametrize("name", ["November", "Moss Bank", "Removed Zelda Quibble As Governor"])
+def test_a_name_that_someone_chose_does_not_rewrite_what_others_did_about_their_role(cast, name):
+    leaver = factories.person(name="Zelda Quibble")
+    people.end(factories.post(leaver, cast.moss_bank, Job.GOVERNOR), by=cast.member)
+    line = HistoryLine.objects.latest("pk")
+    leaver.name = name
+    leaver.save()
+
+    erase(leaver)
+
+    assert HistoryLine.objects.get(pk=line.pk).text == line.text
+
+
 def test_the_typed_name_goes_from_an_invitation_that_they_withdrew_themselves(cast, sign_in):
     head, client = cast.member, sign_in(cast.member)
     post = people.offer(cast.moss_bank, job=Job.GOVERNOR, email=head.email, name="Mrs Quibble", by=cast.officer)
