@@ -193,8 +193,8 @@ def ask(invoice, *, by, answer_by=None):
     asking.keep_what_is_asked(shares, recharges)
     invoice.asked_at, invoice.answer_by = timezone.now(), answer_by or earliest
     invoice.save(update_fields=["asked_at", "answer_by"])
-    others = asking.agree_own(invoice.shares.needing_agreement().by_member(), by=by)
     _record(f"asked the schools to agree “{invoice}”", invoice, by=by)
+    others = asking.agree_own(invoice.shares.needing_agreement().by_member(), by=by)
     asking.send_question(invoice, others, recharges, by=by)
     if not people_with(MONEY_MANAGERS, on=invoice).exists():
         emails.nobody_issues(invoice)

@@ -388,6 +388,7 @@ def test_the_trail_says_who_agreed_their_own_share_by_asking_or_changing(seven, 
 
     assert f"{seven.heads[1]} agreed School 102’s share" in shown
     assert f"{seven.heads[2]} agreed School 103’s share" in shown
+    assert shown.index("asked the schools to agree") < shown.index("agreed School 102’s share")
 
 
 def test_the_trail_says_what_was_backdated_and_that_only_a_correction_was_cancelled(seven, sign_in):
