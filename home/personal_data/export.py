@@ -75,6 +75,8 @@ def data_of(user):
     ]:
         if rows:
             found[name] = [_values(each, but=SECRET) for each in rows]
+    if later := Feedback.objects.continued_by(user).select_related("place"):
+        found["feedback as a stand-in"] = [{"place": str(each.place), "changed": each.changed} for each in later]
     if certificates := Certificate.objects.filter(qualification__user=user).order_by("pk"):
         found["certificate files"] = [{"name": each.file_name, "address": each.link} for each in certificates]
     return found

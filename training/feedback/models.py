@@ -1,7 +1,7 @@
 """What people say of a course or an event: the day after, and three months later."""
 
 from django.db import models
-from django.db.models import Count, Exists, OuterRef, Q
+from django.db.models import Count, Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from training.places.models import Place
@@ -18,6 +18,11 @@ class FeedbackQuerySet(models.QuerySet):
     def written_by(self, user):
         """Those of the places of `user`, unless someone else had the place when it was written."""
         return self.filter(place__person=user, place_passed_on_at=None)
+
+    def continued_by(self, user):
+        """Those of which `user` wrote only what has `changed`: they got the place before that was asked."""
+        theirs = self.filter(place__person=user, place_passed_on_at__lt=F("place__session__change_asked_at"))
+        return theirs.exclude(changed="")
 
     def what_changed(self):
         """What people say three months later, the newest first, of courses with enough people that it can be quoted."""

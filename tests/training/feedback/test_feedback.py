@@ -139,3 +139,13 @@ def test_a_stand_in_does_not_get_the_feedback_of_the_person_who_was_booked(
 
     assert data_of(cast.member).get("feedback") is None
     assert Feedback.objects.of_course(course).get().better == "A trainer who listens"
+
+    emails = asked(session.ends_at + timedelta(days=92))
+    press(client, client.get(link_in(emails[cast.member.email])), changed="We check the ladders")
+    theirs = str(data_of(cast.member))
+    assert "We check the ladders" in theirs
+    assert "A trainer who listens" not in theirs
+
+    asked(session.ends_at + timedelta(days=93))
+    record_stand_in(place, name=cast.sbm.name, by=cast.organiser)
+    assert "We check the ladders" not in str(data_of(cast.sbm))
