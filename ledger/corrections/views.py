@@ -8,6 +8,7 @@ from common.pages import form_page, typed
 from ledger.corrections import actions
 from ledger.corrections.forms import CorrectionForm
 from ledger.models import SharedInvoice
+from ledger.parties import speaks_for
 from ledger.vat import cost_of
 
 
@@ -29,7 +30,7 @@ def correct(request, invoice):
         title=f"Correct {invoice}",
         lead="" if refusal else "For a wrong amount, a supplier’s credit note, or a school that joined late or left.",
         refusal=refusal,
-        check=_differences_to_check,
+        check=lambda form: _differences_to_check(form, request.user),
         done="The correction is saved.",
         back=invoice,
         template="ledger/corrections/form.html",
@@ -37,13 +38,14 @@ def correct(request, invoice):
     )
 
 
-def _differences_to_check(form):
+def _differences_to_check(form, user):
     """The second page. Raises ValidationError if no share would change."""
     lines = actions.differences(form.instance, form.totals, form.parts, form.before)
     lines.sort(key=lambda line: (line.school.is_partner, line.school.name))
     before = {line.school: form.before.get(line.school, actions.ShareNow(line.school)).cost for line in lines}
     net, vat = form.totals
     pay_more = [line.school for line in lines if cost_of(line) > 0]
+    own = [line for line in lines if line.school in pay_more and speaks_for(line.school, user)]
     return {
         "title": "Check each difference",
         "lead": "",
@@ -57,6 +59,7 @@ def _differences_to_check(form):
         "happens": [
             "Each school pays or gets back only the difference",
             "Schools that would pay more are asked to agree. The others are told when you issue the correction",
+            *(f"By saving, you agree that {line.school} pays {pounds(cost_of(line))} more" for line in own),
             "Until then you can withdraw it",
             *members.not_signed_up(members.budget_holders_by_school(pay_more)),
         ],

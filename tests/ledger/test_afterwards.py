@@ -50,6 +50,18 @@ def test_cancelling_ends_what_a_fund_has_not_paid_yet(seven, sign_in):
     assert not Recharge.objects.unpaid().exists()
 
 
+def test_whoever_corrects_reads_that_they_agree_their_own_higher_share(seven, sign_in):
+    invoice, client = seven.issued(payers={seven.schools[1]: (125_000, 25_000)}), sign_in(seven.organiser)
+    assert "you agree" not in words(submit(client, "ledger:correct", invoice.pk, net="1249", reason="Discount"))
+
+    checked = submit(client, "ledger:correct", invoice.pk, net="1320", reason="Lunch")
+    confirm(client, checked)
+
+    assert f"By saving, you agree that {seven.schools[0]} pays £10.00 more" in words(checked)
+    assert words(checked).count("you agree") == 1
+    assert invoice.corrections.get().shares.get(school=seven.schools[0]).answer.is_agreed
+
+
 def test_vat_can_be_corrected_where_only_one_of_two_payers_paid_any(seven, sign_in):
     a, b = seven.schools[:2]
     invoice = seven.issued(vat_pence=20_000, payers={a: (100_000, 20_000), b: (25_000, 0)})
