@@ -249,7 +249,7 @@ def confirm(request, course):
         about="training/_numbers.html",
         happens=[
             "Each school is told which places it has, and says who’s going",
-            "Each person named gets an email with the session for their calendar",
+            "Each person named who has an account gets an email with the session for their calendar",
         ]
         if course.sessions.not_over().exists()
         else ["It has taken place, so the schools only see this in their daily summary"],

@@ -145,7 +145,9 @@ def test_places_without_a_name_are_counted_and_the_price_reckons_with_enough_peo
 
     assert "2 places, nobody named yet" in shown
     assert "a place with VAT, if all are taken" in shown
-    assert "It is 1 person short of the minimum of 3." in text(client.get(page("confirm", course)))
+    confirming = text(client.get(page("confirm", course)))
+    assert "It is 1 person short of the minimum of 3." in confirming
+    assert "Each person named who has an account gets an email" in confirming
 
 
 def test_a_further_session_starts_from_the_place_and_hours_of_the_last(cast, course, session, sign_in):
