@@ -30,7 +30,8 @@ def attendance(request, session):
     if course.pass_mark:
         awards = f"Anyone who scores at least {course.pass_mark}% gets a qualification, once you enter the results"
     else:
-        awards = f"Everyone who attended gets a qualification: {course.award}. They and their schools are told"
+        awards = f"Everyone who attended gets a qualification: {course.award}. "
+        awards += "Their schools are told, and so are they if they have an account"
     return form_page(
         request,
         AttendanceForm(request.POST or None, session=session, places=places, by=request.user),

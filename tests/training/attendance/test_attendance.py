@@ -51,7 +51,9 @@ def test_a_correction_takes_the_qualification_back(cast, held, record):
     assert (fresh(held[0]).attendance, fresh(held[0]).marked_by) == (ABSENT, cast.organiser)
 
 
-def test_someone_without_an_account_is_qualified_under_the_name_that_is_entered(cast, held, record):
+def test_someone_without_an_account_is_qualified_under_the_name_that_is_entered(cast, session, held, record, sign_in):
+    page = sign_in(cast.organiser).get(reverse("training:attendance", args=[session.pk]))
+    assert "Their schools are told, and so are they if they have an account" in text(page)
     with pytest.raises(ValidationError, match="Enter who came for Moss Bank Primary School"):
         record(held[1], ATTENDED)
 
