@@ -95,11 +95,14 @@ def close_help_request(request, asked):
         None,
         lambda _: actions.close(asked, by=request.user),
         title=f"Stop asking for help with {asked.topic}?",
-        happens=["Schools can’t offer any more", "Any help you’ve accepted will continue"],
+        happens=[
+            "Schools can’t offer any more, and you can’t accept offers that are still waiting",
+            "Any help you’ve accepted will continue",
+        ],
         button="Stop asking",
         stops=True,
         refusal="You’ve stopped asking for help with this." if asked.closed_at else "",
-        done="We’re telling the schools that haven’t answered.",
+        done="You’ve stopped asking. We’re telling any school whose offer was waiting, or that hasn’t answered.",
         back=asked,
         may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, asked.group),
     )

@@ -108,7 +108,9 @@ def test_a_school_that_changes_the_text_asks_the_other_again(cast, offer, sign_i
 
 
 def test_who_no_longer_asks_gets_no_more_offers(cast, offer, sign_in):
-    press(sign_in(cast.member), sign_in(cast.member).get(at("close_help_request", HelpRequest.objects.get())))
+    asked = sign_in(cast.member).get(at("close_help_request", HelpRequest.objects.get()))
+    assert "you can’t accept offers that are still waiting" in text(asked)
+    assert "any school whose offer was waiting" in text(press(sign_in(cast.member), asked))
 
     page = sign_in(cast.organiser).get(at("help_offer", offer))
     assert f"{cast.moss_bank} no longer needs help with this." in text(page)
