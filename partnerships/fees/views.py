@@ -83,7 +83,7 @@ def _check(partnership, form):
         "The people above are asked to agree their own share, and can see what the others pay",
         "If you lead one of these schools, collecting the fee agrees its share",
         "The money counts in the partnership’s fund once the recharges are issued",
-        "To undo it, cancel the invoice",
+        "To undo it, withdraw the invoice before the recharges are issued",
     ]
     happens += [f"{each}: nobody’s fee is issued until they agree" for each in members.not_signed_up(told.items())]
     if bill.left_out:

@@ -36,6 +36,7 @@ def test_the_fee_is_collected_after_a_check_of_each_amount_and_who_is_told(cast,
         "£455.00",
         "Head teacher, Moss Bank",
         "Invoice it for £300.00 yourself",
+        "To undo it, withdraw the invoice",
     ):
         assert words in text(checked)
     assert not Email.objects.exists()
