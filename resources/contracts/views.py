@@ -220,17 +220,22 @@ def leave_contract(request, member):
 
     def check(form):
         last_day = form.cleaned_data["last_day"]
+        owed = actions.owed(member, last_day)
+        if not owed:
+            follows = "The group’s organisers will see this in their daily summary"
+        elif member.pays_supplier:
+            follows = "Your school pays the supplier what’s still owed. The group’s organisers are told"
+        else:
+            follows = "The group’s organisers are told what’s still owed, and add a shared invoice for it"
         return {
             "title": "Check before you leave",
             "rows": [
                 ("Your school’s last day", dates.day(last_day)),
-                ("Still owed for days not yet invoiced", pounds(actions.owed(member, last_day))),
+                ("Still owed for days not yet invoiced", pounds(owed)),
             ],
             "happens": [
                 "Invoices that your school has already been sent stay as they are",
-                "Your school pays the supplier what’s still owed. The group’s organisers are told"
-                if member.pays_supplier
-                else "The group’s organisers are told what’s still owed, and add a shared invoice for it",
+                follows,
                 *([STILL_PAYS] if member.is_payer else []),
             ],
             "button": "Leave the contract",

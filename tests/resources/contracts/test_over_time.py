@@ -14,6 +14,16 @@ from tests.pages import confirm, day_in, press, submit, words
 from tests.resources.helpers import page
 
 
+def test_a_leaver_that_owes_nothing_is_promised_no_invoice(cast, contract, member, sign_in):
+    Contract.objects.update(payer=cast.brook_lane)
+    contract.members.update(invoiced_until=contract.ends_on)
+
+    checked = submit(sign_in(cast.sbm), "resources:leave_contract", member.pk, **day_in("last_day", date(2026, 12, 31)))
+
+    assert "£0.00" in words(checked)
+    assert "add a shared invoice" not in words(checked)
+
+
 def test_a_school_that_comes_back_is_not_invoiced_twice(cast, draft, join, now, sign_in, in_batches):
     contract = actions.record(draft(payer=cast.brook_lane), schools=[], by=cast.organiser)
     member = join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on, together_pence=60_000)
