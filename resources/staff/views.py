@@ -250,7 +250,7 @@ def leave_shared_person(request, sharing):
         title=f"Stop sharing {shared.name}",
         rows=[("Last day", _last_day_of_notice(shared))],
         happens=[
-            "You pay for the times until then",
+            "You keep your times until then" if shared.is_free else "You pay for the times until then",
             f"{shared.employer} will see this in its daily summary",
             "You can’t undo this",
         ],

@@ -78,6 +78,17 @@ def test_they_are_at_work_during_cover_that_begins_before_they_are_shared(cast, 
     assert is_at_work(therapist.person, datetime(2026, 12, 14, 8, tzinfo=UTC), at(29, 15))
 
 
+def test_visits_during_notice_cost_nothing_if_the_person_is_shared_for_free(cast, therapist, add, agree, sign_in):
+    actions.change_price(therapist, rate_pence=None, vat_percent=therapist.vat_percent, by=cast.lender)
+    add(cast.moss_bank)
+    agree()
+
+    shown = text(sign_in(cast.sbm).get(page("leave_shared_person", therapist.schools.get())))
+
+    assert "You keep your times until then" in shown
+    assert "You pay" not in shown
+
+
 def test_a_missed_last_visit_can_be_entered_until_it_is_charged(cast, therapist, add, agree, now, sign_in):
     add(cast.moss_bank, weekday=2)
     agree()
