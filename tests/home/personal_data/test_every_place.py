@@ -178,7 +178,7 @@ def test_an_unanswered_invitation_counts_from_when_it_was_sent_not_from_the_end_
     assert User.objects.filter(email=leaver.email).exists() is is_kept
 
 
-@pytest.mark.parametrize("name", ["November", "Moss Bank", "Removed Zelda Quibble As Governor"])
+@pytest.mark.parametrize("name", ["November", "November 2026", "Moss Bank", "Removed Zelda Quibble As Governor"])
 def test_a_name_that_someone_chose_does_not_rewrite_what_others_did_about_their_role(cast, name):
     leaver = factories.person(name="Zelda Quibble")
     people.end(factories.post(leaver, cast.moss_bank, Job.GOVERNOR), by=cast.member)
