@@ -96,7 +96,7 @@ def _answer(request, poll, school, person, *, url):
         title=f"Which dates suit {school.short_name}?",
         check=lambda form: _check_day(poll, form.starts_at),
         refusal=poll.why_closed,
-        done=f"{poll.asked_by} can now offer your date to everyone.",
+        done="Whoever is arranging the meeting can now offer your date to everyone.",
         back=url,
         template="meetings/polls/answer.html",
         question=question,

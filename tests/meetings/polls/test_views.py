@@ -95,7 +95,8 @@ def test_another_date_is_suggested_from_the_email(client, poll, link):
 
     shown = press(client, client.get(link), **typed)
 
-    assert "can now offer your date to everyone" in text(shown)
+    assert f"{poll.asked_by} then chooses" not in text(shown)  # they may have left
+    assert "Whoever is arranging the meeting can now offer your date to everyone" in text(shown)
     assert str(poll.dates.only_suggested().get()) == "Thursday 21 January, 9am"
 
 
