@@ -215,7 +215,7 @@ def school_invitation(request, invitation):
         instead=(
             "Decline",
             lambda _: actions.decline(invitation, by=request.user),
-            f"{school} won’t join. {invitation.invited_by} will be told.",
+            f"{school} won’t join {group}.",
         ),
         done=f"{school} is joining {group}.",
         back="home",

@@ -224,8 +224,9 @@ def test_whoever_may_answer_for_the_school_finds_the_invitation_and_accepts(cast
 
 
 def test_declining_tells_whoever_invited(cast, invitation, sign_in, news_to):
-    send(sign_in(cast.outsider), invitation.get_absolute_url(), instead="yes")
+    page = send(sign_in(cast.outsider), invitation.get_absolute_url(), instead="yes")
 
+    assert "Far Away Primary School won’t join North cluster." in text(page)
     assert not Membership.objects.filter(school=cast.far_away, group=cast.cluster).exists()
     assert news_to(cast.officer) == ["North cluster: Far Away Primary School won’t join"]
 
