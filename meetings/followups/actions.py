@@ -47,7 +47,8 @@ def change(followup, *, text, owner=None, due_on=None, by):
     if meeting.minutes.sent_at:
         _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)
         told = who_may_see(meeting, concerned)
-        outbox.tell(f"{by} corrected the minutes: {followup.in_minutes}", to=told, about=followup, by=by)
+        line = f"{by} corrected the minutes: {followup.in_minutes}"
+        outbox.tell(line, to=told, about=followup, must_act=followup.is_open, by=by)
     return followup
 
 
@@ -93,7 +94,7 @@ def pass_on(followup, *, owner, by):
     followup.passed_on_by, followup.first_owner = by, followup.named_owner
     _save(followup, text=followup.text, owner=owner, due_on=followup.due_on, by=by)
     _record(f"passed “{followup}” on to {owner}", followup, by=by)
-    outbox.tell(f"{by} asks you: {followup}", to=[owner], about=followup, by=by)
+    outbox.tell(f"{by} asks you: {followup}", to=[owner], about=followup, must_act=True, by=by)
 
 
 @transaction.atomic
@@ -146,7 +147,7 @@ def _open(followup):
 
 def _tell_owner(line, followup, *, by):
     if followup.owner != by and who_may_see(followup.meeting, [followup.owner]):
-        outbox.tell(line, to=[followup.owner], about=followup, by=by)
+        outbox.tell(line, to=[followup.owner], about=followup, must_act=True, by=by)
 
 
 def _record(text, followup, *, by):

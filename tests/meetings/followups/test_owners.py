@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from meetings.followups import actions
 from meetings.models import Minutes
+from outbox.actions import choose_summary
 from outbox.models import News
 from tests.pages import pages_in, press, send, text
 
@@ -163,3 +164,15 @@ def test_whoever_takes_it_on_themselves_is_not_asked(cast, sign_in, followup, ne
 
     assert not news_to(cast.organiser)
     assert "You’ve taken it on." in text(done)
+
+
+def test_whoever_stopped_the_summary_hears_whether_an_action_is_theirs_to_do(cast, followup, news_to):
+    choose_summary(cast.third.pk, is_wanted=False)
+
+    actions.pass_on(followup, owner=cast.third, by=cast.member)
+    actions.drop(followup, reason="We have one", by=cast.organiser)
+    actions.reopen(followup, by=cast.organiser)
+    actions.change(followup, text="Get four quotes", owner=cast.third, due_on=followup.due_on, by=cast.organiser)
+
+    for said in ("asks you", "dropped this action", "reopened this action", "corrected the minutes"):
+        assert said in str(news_to(cast.third))
