@@ -10,7 +10,7 @@ from outbox import actions as outbox
 def group_established(group, people, *, by):
     """The people of the cluster hear that it has a governor group."""
     line = f"{by} set up this governor group for the schools of {group.matched_cluster}. Say who represents yours"
-    outbox.tell(line, to=people, about=group, by=by)
+    outbox.tell(line, to=people, about=group, must_act=True, by=by)
 
 
 def group_closed(group, *, reason, by):

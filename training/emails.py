@@ -115,7 +115,8 @@ def decision_due(course):
 def session_added(session, *, by):
     """Schools whose places are in no session yet, in their summary."""
     to = _who_books_for(session.course.places.held().without_session())
-    outbox.tell(f"New session: {session}. Choose a session for your places", to=to, about=session.course, by=by)
+    line = f"New session: {session}. Choose a session for your places"
+    outbox.tell(line, to=to, about=session.course, must_act=True, by=by)
 
 
 def session_changed(session, changes, *, dropped=(), free_until=None, by):

@@ -32,6 +32,5 @@ def _ask_who_sits_in(group, schools, *, by):
     in their invitation."""
     missing = [school for school, posts in members.seated_posts(group, schools=schools).items() if not posts]
     heads = Post.objects.current().accepted().filter(school__in=missing, job=Job.HEAD).select_related("user")
-    outbox.tell(
-        f"Say who the {group.seats_in_text} at your school is", to=[post.user for post in heads], about=group, by=by
-    )
+    line = f"Say who the {group.seats_in_text} at your school is"
+    outbox.tell(line, to=[post.user for post in heads], about=group, must_act=True, by=by)

@@ -30,7 +30,7 @@ def vote_again(request, people, *, by):
     """Whoever voted on the earlier version and is still on the panel. `people` are their ids."""
     to = people_of(request.budget.panel.still_there().filter(person__in=people))
     line = f"{request.school.short_name} changed its request. Please vote again"
-    outbox.tell(line, to=to, about=request, title=request.title_for_news, by=by)
+    outbox.tell(line, to=to, about=request, title=request.title_for_news, must_act=True, by=by)
 
 
 def sent_back(request, *, was_urgent, by):

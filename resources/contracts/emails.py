@@ -114,7 +114,8 @@ def invoiced(shared, managers):
 
 def not_asked(shared, managers, *, why):
     """It stays a draft until one of them has dealt with the reason."""
-    outbox.tell(f"Added for this year, but the schools haven’t been asked. {why}", to=managers, about=shared)
+    line = f"Added for this year, but the schools haven’t been asked. {why}"
+    outbox.tell(line, to=managers, about=shared, must_act=True)
 
 
 def reminder(contract, *, renews):

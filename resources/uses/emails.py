@@ -8,7 +8,7 @@ def stated(row, school, *, by):
     """The leaders of the other school read what `school` said in their daily summary, and find it on their home page
     if they have to confirm it."""
     line = f"{school} confirmed {_figure(row)}" if row.agreed_at else _question(row)
-    outbox.tell(line, to=members.budget_holders([row.other_side(school)]), about=row, by=by)
+    outbox.tell(line, to=members.budget_holders([row.other_side(school)]), about=row, must_act=not row.agreed_at, by=by)
 
 
 def stop_asking(row):

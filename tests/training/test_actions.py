@@ -9,6 +9,7 @@ from django.utils import timezone
 from clusters.models import HistoryLine
 from common.editing import Overtaken
 from home.actions import close_group
+from outbox.actions import choose_summary
 from outbox.models import Email, label_of
 from resources import actions as resources
 from resources.models import Booking, Resource
@@ -323,6 +324,7 @@ def test_a_cancelled_session_leaves_the_places_which_go_into_another(cast, cours
 
     actions.add_session(on(21, course=course), by=cast.organiser)
 
+    choose_summary(cast.member.pk, is_wanted=False)
     another = ["New session: Thursday 21 January 2027, 9am to 4pm. Choose a session for your places"]
     assert told() == {HEAD: another, SBM: another}
 

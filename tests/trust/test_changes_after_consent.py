@@ -17,6 +17,7 @@ from ledger.shares import actions as shares
 from meetings.agenda import actions as agenda
 from meetings.attendance import actions as attendance
 from meetings.minutes import actions as minutes
+from outbox.actions import choose_summary
 from partnerships.models import Story
 from partnerships.stories import actions as stories
 from resources.bookings import actions as bookings
@@ -139,6 +140,7 @@ def test_a_request_for_more_money_is_announced_again(cast, sign_in, news_to):
 
     submit(sign_in(cast.member), "funding:write", request.pk, step="save", **typed)
 
+    choose_summary(cast.third.pk, is_wanted=False)
     assert news_to(cast.third)[-1].endswith("Please vote again")
     assert "£8,000.00. If your school doesn’t take part" in news_to(cast.organiser)[-1]
     assert HistoryLine.objects.latest("pk").text.startswith("changed a request")

@@ -41,6 +41,7 @@ def test_an_officer_brings_the_schools_along(cast, sign_in):
     assert network.memberships.current().count() == 2
     news = News.objects.get(reader=cast.member)
     assert news.line == "Say who the designated safeguarding lead at your school is"
+    assert news.must_act
     said = text(sign_in(cast.member).get(news.url))
     assert "No designated safeguarding lead yet" in said
     assert f"/schools/{cast.moss_bank.pk}/people/new/?job=safeguarding" in said

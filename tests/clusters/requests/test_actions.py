@@ -8,6 +8,7 @@ from clusters import members
 from clusters.models import Group, GroupRequest, HistoryLine
 from clusters.permissions.table import GOVERNORS
 from clusters.requests import actions
+from outbox.actions import choose_summary
 from outbox.models import Email
 from tests.together import at_once
 
@@ -63,6 +64,7 @@ def test_the_new_group_answers_everyone_who_asked_and_the_members_hear_of_it(cas
     for address in ("parent@home.example", cast.member.email):
         assert last_email_to(address).subject == "Established: South governors"
     line = "South governors: Governance officer, Ashworth set up this governor group for the schools of South cluster"
+    choose_summary(cast.member.pk, is_wanted=False)
     assert news_to(cast.member) == news_to(cast.organiser) == [f"{line}. Say who represents yours"]
     assert list(members.member_schools(group)) == [cast.brook_lane, cast.moss_bank]
     assert not GroupRequest.objects.waiting().exists()

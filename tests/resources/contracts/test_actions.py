@@ -10,6 +10,7 @@ from clusters.actions import close
 from clusters.models import HistoryLine, School
 from common.editing import Overtaken
 from ledger.models import SharedInvoice
+from outbox.actions import choose_summary
 from outbox.models import Email
 from resources import tasks
 from resources.contracts import actions
@@ -290,6 +291,7 @@ def test_an_invoice_that_a_partner_cannot_agree_stays_a_draft_and_its_managers_a
     (invoice,) = invoices("2026-11-23")
 
     assert not invoice.is_asked
+    choose_summary(cast.organiser.pk, is_wanted=False)
     assert "the schools haven’t been asked" in news_to(cast.organiser)[-1]
 
 

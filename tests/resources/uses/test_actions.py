@@ -11,6 +11,7 @@ from ledger.actions import cancel
 from ledger.models import Recharge, SharedInvoice
 from ledger.statements.statement import Statement, Year
 from ledger.trail import trail
+from outbox.actions import choose_summary
 from resources import tasks
 from resources.bookings import actions as bookings
 from resources.cover import actions as cover
@@ -33,6 +34,7 @@ def agree(row, quantity, *people):
 def test_it_counts_once_the_other_school_says_the_same(cast, used, news_to):
     assert agree(used, 2, cast.lender, cast.lender).agreed_at is None
     assert len(news_to(cast.sbm)) == 1
+    choose_summary(cast.sbm.pk, is_wanted=False)
     assert "says it was 2 hours for £24.00. Please confirm it" in news_to(cast.sbm)[0]
 
     assert agree(used, 2, cast.sbm).agreed_by == cast.sbm
