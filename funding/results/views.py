@@ -52,7 +52,7 @@ def disagree(request, asks):
         button="Send",
         happens=["Someone who didn’t record the decision answers within 10 school days", "That answer is final here"],
         refusal=actions.why_no_disagreement(asks),
-        done="They have been told.",
+        done="Your disagreement is saved. You’ll get an email when it’s answered.",
         back=asks,
     )
 

@@ -190,7 +190,8 @@ def test_whoever_awards_the_reserve_is_asked_to_decide_again(money, cast, sign_i
 def test_only_those_who_can_answer_a_disagreement_are_offered_to(money, cast, sign_in):
     request = money.award(money.request(), outcome="no", by=cast.organiser)
     head = sign_in(cast.member)
-    press(head, head.get(at("disagree", request)), text="We need it.")
+    done = press(head, head.get(at("disagree", request)), text="We need it.")
 
+    assert "Your disagreement is saved." in text(done)
     assert "Answer by" in text(sign_in(cast.officer).get(request.get_absolute_url()))
     assert "Someone else must answer by" in text(sign_in(cast.organiser).get(request.get_absolute_url()))
