@@ -30,7 +30,8 @@ def add_partner(request, group):
         lambda form: actions.add(group, **form.settled, by=request.user),
         title="Add an organisation",
         happens=[
-            "Its leader gets an email and decides whether to join",
+            "If it already uses the portal, or you say who leads it, its leader decides whether to join",
+            "If there’s nobody to ask, it’s added straight away",
             "Until someone there signs up, it’s a member in name only: it can’t answer or agree a cost",
         ],
         refusal=group.why_closed,

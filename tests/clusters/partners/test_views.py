@@ -21,6 +21,7 @@ def test_an_organisation_is_added_by_name_or_from_the_list(cast, organiser):
     def add(**typed):
         return text(send(organiser, page, **{**today_in("starts_on"), **typed}))
 
+    assert "If there’s nobody to ask, it’s added straight away" in text(organiser.get(page))
     assert "Choose an organisation, or enter the name of another one" in add()
     assert "Choose what sort of organisation it is" in add(name="College")
     assert "Enter both the name and the email address" in add(name="College", kind="college", leader_name="Maya Patel")
