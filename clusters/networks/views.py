@@ -17,7 +17,7 @@ def start(request, cluster):
     if len(agreeing) == len(schools):
         joining = "Every school of the cluster is in it from today"
     else:
-        joining = "Each other school is invited by an email to its head teacher, or else to the governance officer"
+        joining = "Each other school is invited. Its head teacher answers, or else the governance officer"
     return form_page(
         request,
         NetworkForm(request.POST or None, cluster=cluster),

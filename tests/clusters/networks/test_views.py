@@ -15,6 +15,8 @@ def started(cast, browser, **typed):
 
 
 def test_sencos_of_a_cluster_meet_as_its_head_teachers_do(cast, sign_in):
+    form = sign_in(cast.organiser).get(reverse("clusters:start_network", args=[cast.cluster.slug]))
+    assert "Its head teacher answers, or else the governance officer" in text(form)
     page = started(cast, sign_in(cast.organiser), job="senco")
     network = Group.objects.get(kind="network")
     assert f"{network} has been set up, and you’re its organiser." in text(page)
