@@ -224,6 +224,9 @@ def issue(invoice, *, by, posting_on=None, is_automatic=False):
     _refuse(why_not_alone(invoice, shares, recharges, by=by))
     outbox.withdraw(about=invoice, news_url=invoice.get_absolute_url())
     _make_final(invoice, recharges, by=by, posting_on=posting_on)
+    for school in silent:
+        why = f"it didn’t answer by {dates.day(invoice.answer_by)}"
+        _record(f"counted {possessive(school)} share of “{invoice}” as agreed: {why}", invoice, by=None)
     by = None if is_automatic else by
     _record(f"issued the recharges for “{invoice}”{_if_backdated(invoice)}", invoice, by=by)
     emails.issued(invoice, shares, recharges, by=by)

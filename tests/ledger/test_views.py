@@ -407,6 +407,9 @@ def test_issuing_names_the_schools_whose_silence_counts_and_tells_whoever_paid_t
     cancelling = words(client.get(page("cancel", invoice)))
 
     assert "School 102 and School 103 didn’t answer by" in opened
+    trail = words(client.get(page("trail", invoice)))
+    for school in seven.schools[1:3]:
+        assert f"The portal counted {school}’s share of “{invoice}” as agreed: it didn’t answer by" in trail
     assert "The recharges have been issued." in words(issued)
     emails = Email.objects.filter(subject__startswith="Recharges issued").select_related("recipient")
     told = {str(email.recipient) for email in emails}
