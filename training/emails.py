@@ -97,6 +97,7 @@ def cancelled(course, *, by):
     """The schools with places or waiting, those who run the course, and the people who were to come."""
     places = course.places.not_cancelled().for_listing()
     to = [*_who_books_for(places), *_not_invited(course, places), *course.organisers()]
+    to += _who_books_for(course.places.filter(still_pays=True))  # they were told to expect a cost
     group = course.group
     if group.is_closed and course.commissioned_by in members.budget_holders(members.member_schools(group)):
         to.append(course.commissioned_by)  # they no longer run it, but may have booked the trainer

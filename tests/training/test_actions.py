@@ -176,6 +176,17 @@ def test_cancelling_tells_everyone_why_and_withdraws_what_has_not_gone_out(cast,
     assert emails_to(cast.sbm)[0].state == Email.State.WITHDRAWN
 
 
+def test_a_school_that_was_to_pay_for_cancelling_late_hears_that_the_course_is_off(cast, course, reserve, now, told):
+    (late,) = reserve(cast.moss_bank)
+    now.move_to(datetime(2026, 12, 20, 9, tzinfo=UTC))
+    places.cancel(late, by=cast.sbm)
+    told()
+
+    actions.cancel(course, reason="The trainer is ill.", by=cast.officer)
+
+    assert told().get(SBM) == [f"Cancelled: {CALLED}"]
+
+
 def test_a_confirmed_course_can_no_longer_be_cancelled_once_a_session_has_begun(cast, course, session, now):
     places.reserve(course, cast.moss_bank, by=cast.sbm)
     actions.confirm(course, by=cast.organiser)
