@@ -124,6 +124,7 @@ def test_the_plan_does_not_give_away_what_a_school_answered_when_it_leaves(cast,
     shown = words(sign_in(cast.member).get(page))
 
     assert "Attendance 3 of 3" in shown
+    assert "out of the 3 who answered" in shown
     assert "3 of the 3 who answered asked for it" in shown
 
 
