@@ -352,7 +352,8 @@ def pips(number, of):
     dots = [(7 + 16 * place, "on" if place < number else "off") for place in range(of)]
     circles = format_html_join("", '<circle cx="{}" cy="7" r="6" class="{}"/>', dots)
     return format_html(
-        '<p class="dots"><svg class="pips" viewBox="0 0 {} 14" aria-hidden="true" focusable="false">{}</svg>'
+        '<p class="dots"><svg class="pips" viewBox="0 0 {} 14" preserveAspectRatio="xMinYMid" '
+        'aria-hidden="true" focusable="false">{}</svg>'
         '<span>{}<span class="hide"> of {}</span></span></p>',
         16 * of,
         circles,
