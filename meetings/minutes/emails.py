@@ -2,8 +2,6 @@
 
 from collections import defaultdict
 
-from django.utils import timezone
-
 from clusters.permissions.table import Permission
 from meetings.invited import invited_to, who_may_see, who_runs
 from outbox import actions as outbox
@@ -14,7 +12,7 @@ TAKE_NOTES = "meetings/minutes/emails/take_notes"
 
 def take_notes(meeting, *, by):
     """Ask whoever is to take the notes, who may have to do it today."""
-    outbox.send(TAKE_NOTES, to=[meeting.note_taker], about=meeting, by=by, may_repeat=True, meeting=meeting)
+    outbox.send(TAKE_NOTES, to=[meeting.note_taker], about=meeting, by=by, meeting=meeting)
     outbox.take_back(_no_notes(meeting.note_taker), about=meeting)
 
 
@@ -25,11 +23,11 @@ def unsent_request(meeting):
 
 
 def no_longer_takes_notes(meeting, *, by):
-    """The note taker who is about to be replaced, unless they have left. A request that hasn't gone out never does."""
+    """The note taker who is about to be replaced, in their summary, unless they have left. A request that hasn't
+    gone out never does."""
     Email.objects.about(meeting).filter(template=TAKE_NOTES).withdraw()
     line, to = _no_notes(meeting.note_taker), who_may_see(meeting, [meeting.note_taker])
-    day = None if meeting.is_over else timezone.localdate(meeting.starts_at)
-    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=by)
+    outbox.tell(line, to=to, about=meeting, must_act=True, by=by)
 
 
 def _no_notes(person):

@@ -179,16 +179,8 @@ def test_a_move_replaces_the_request_only_if_it_had_not_gone_out(cast, meeting):
     assert not waiting.exists()
 
 
-@pytest.mark.parametrize(("hours_later", "emails", "lines"), [(-1, 1, 0), (24, 0, 1)])
-def test_whoever_is_replaced_is_no_longer_asked_and_hears_in_time(
-    cast, meeting, now, news_to, hours_later, emails, lines
-):
-    now.move_to(meeting.starts_at + timedelta(hours=hours_later))
-    name_note_taker(meeting, cast.member, by=cast.organiser)
+def test_an_unsent_request_goes_only_to_whoever_takes_the_notes_now(cast, meeting):
+    for person in (cast.member, cast.third, cast.member):
+        name_note_taker(meeting, person, by=cast.organiser)
 
-    name_note_taker(meeting, cast.third, by=cast.organiser)
-
-    waiting = Email.objects.to(cast.member).not_sent()
-    assert not waiting.filter(subject__startswith="Can you take the notes?").exists()
-    assert waiting.filter(body__contains="no longer needs to take the notes").count() == emails
-    assert len(news_to(cast.member)) == lines
+        assert Email.objects.not_sent().get(subject__startswith="Can you take the notes?").recipient == person
