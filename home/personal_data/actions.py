@@ -139,7 +139,7 @@ def _may_mean_others(user):
 def _may_mean_a_thing(user):
     """Whether their name may stand for a thing, such as "May", "Head teacher" or a school named after someone."""
     words = user.name.split()
-    if len(words) < 2 or words[0].islower() or words[-1].islower() or re.search(r"\d", user.name):
+    if len(words) < 2 or words[0].islower() or words[-1].islower() or re.search(r"\b\d", user.name):
         return True
     if any(user.name.lower() in job.label.lower() for job in Job):
         return True
