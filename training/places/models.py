@@ -60,8 +60,9 @@ class PlaceQuerySet(ScopedQuerySet):
     def of_deserted_schools(self):
         """Those, also on the waiting list, of closed schools where nobody is left, unless their session has begun
         or their course is over."""
-        deserted = School.objects.deserted().filter(pk=OuterRef("school"))
-        places = self.not_cancelled().filter(Exists(deserted), course__cancelled_at=None)
+        # Ids first: with a subquery, PostgreSQL may read every place in the country.
+        deserted = list(School.objects.deserted().values_list("pk", flat=True))
+        places = self.not_cancelled().filter(school__in=deserted, course__cancelled_at=None)
         sessions = apps.get_model("training", "Session").objects.not_cancelled().filter(course=OuterRef("course"))
         places = places.filter(Exists(sessions.open()) | ~Exists(sessions))
         return places.exclude(session__starts_at__lte=timezone.now())
