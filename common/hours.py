@@ -25,18 +25,18 @@ def read_hours(typed_start, typed_end):
 def may_be_early(typed_start, typed_end):
     """Whether hours like "6:30" to "8:30", which are read as evening, could be someone's work before school."""
     ends_either = re.fullmatch(r"([1-9]|1[0-2])([:.]?\d\d)?", str(typed_end).strip())
-    return bool(_starts_either(typed_start) and ends_either)
+    return bool(_could_be_am_or_pm(typed_start) and ends_either)
 
 
 def read_working_hours(typed_start, typed_end):
     """Like `read_hours`, but work can begin before school: "6:30" to "8:30am" or "15:00" starts in the morning."""
     start, end = read_hours(typed_start, typed_end)
-    if _starts_either(typed_start) and end < start:
+    if _could_be_am_or_pm(typed_start) and end < start:
         return start.replace(hour=start.hour % 12), end
     return start, end
 
 
-def _starts_either(typed):
+def _could_be_am_or_pm(typed):
     return re.fullmatch(r"[56][\d:.]*", str(typed).strip())
 
 

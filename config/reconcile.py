@@ -35,14 +35,14 @@ UPLOADED_BY_NOW = timedelta(hours=1)
 
 def reconcile():
     """Every difference, as a list of sentences."""
-    differences = [difference for step in STEPS for difference in logged(step())]
+    differences = [difference for step in STEPS for difference in run_step(step)]
     notices.reconciled(len(differences))
     return differences
 
 
-def logged(differences):
-    """`differences` as a list, after logging each as an error."""
-    differences = list(differences)
+def run_step(step):
+    """Run one of STEPS, log each difference as an error, and return them."""
+    differences = list(step())
     for difference in differences:
         logger.error("Reconcile: %s", difference)
     return differences
@@ -50,8 +50,9 @@ def logged(differences):
 
 def in_the_database(sentence, sql):
     """`sentence` for each row that `sql` finds, however long that takes."""
+    # Behind pgbouncer, workers have the same time limit as pages. The transaction lifts it for this query alone.
     with transaction.atomic(), connection.cursor() as cursor:
-        cursor.execute("SET LOCAL statement_timeout = 0")  # behind pgbouncer, workers have the same limit as pages
+        cursor.execute("SET LOCAL statement_timeout = 0")
         cursor.execute(sql)
         return [sentence.format(*row) for row in cursor.fetchall()]
 

@@ -5,7 +5,7 @@ from celery import shared_task
 from clusters.models import Reorganisation
 from common import tasks
 from config import notices
-from config.reconcile import STEPS, logged
+from config.reconcile import STEPS, run_step
 from home.reorganising.actions import take_effect
 
 
@@ -13,7 +13,7 @@ from home.reorganising.actions import take_effect
 def reconcile(step=0, found=0):
     """Look every night for what doesn't add up. /readyz says so, and the log names each difference. Each step reads
     whole tables, so it queues the next one and lets other tasks in between."""
-    found += len(logged(STEPS[step]()))
+    found += len(run_step(STEPS[step]))
     if step + 1 < len(STEPS):
         reconcile.delay(step=step + 1, found=found)
     else:

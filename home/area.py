@@ -117,7 +117,7 @@ def areas_of(user):
 
 
 def governor_groups_in_short(areas):
-    """ "10 governor groups. 7 are ready to meet.", which takes a clerk and a date. Empty if `areas` have none."""
+    """ "10 governor groups. 7 are ready to meet." Ready ones have a clerk and a date. Empty without any groups."""
     groups = [group for area in areas for group in area.governor_groups]
     if not groups:
         return ""

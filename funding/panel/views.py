@@ -102,9 +102,9 @@ def decide(request, asks):
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
         return {"title": "Check the amount", "rows": rows} | (names or {})
 
-    can_disagree, decided = "can disagree once", f"{DECIDED} {IF_MISTAKEN}"
+    right_to_disagree, decided = "can disagree once", f"{DECIDED} {IF_MISTAKEN}"
     if hasattr(asks, "disagreement"):
-        can_disagree, decided = "can’t disagree again", DECIDED
+        right_to_disagree, decided = "can’t disagree again", DECIDED
     return form_page(
         request,
         DecideForm(request.POST or None, request=asks),
@@ -112,7 +112,7 @@ def decide(request, asks):
         title=str(asks),
         lead=f"{asks.asks}.",
         refusal=decided if asks.decided_at else why_not_decided_by(request.user, asks),
-        happens=[f"You can’t change a yes or a no afterwards. The school {can_disagree}"],
+        happens=[f"You can’t change a yes or a no afterwards. The school {right_to_disagree}"],
         check=check,
         button="Save the decision",
         done=lambda _: _what_was_decided(asks),

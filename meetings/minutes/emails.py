@@ -24,7 +24,7 @@ def unsent_request(meeting):
 
 def no_longer_takes_notes(meeting, *, by):
     """The note taker who is about to be replaced, in their summary, unless they have left. A request that hasn't
-    gone out never does."""
+    gone out is withdrawn."""
     Email.objects.about(meeting).filter(template=TAKE_NOTES).withdraw()
     line, to = _no_notes(meeting.note_taker), who_may_see(meeting, [meeting.note_taker])
     outbox.tell(line, to=to, about=meeting, must_act=True, by=by)

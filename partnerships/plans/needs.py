@@ -40,7 +40,7 @@ class Needs:
         for priority in self.priorities:
             self.met_by(priority).priority = priority
         if audit:
-            # Also of schools that have left since: otherwise the difference would show what they answered.
+            # Schools that have left still count: otherwise the difference would show what they answered.
             first = Count("rankings", filter=Q(rankings__place__lte=FIRST))
             for text, number in audit.themes.annotate(number=first).values_list("text", "number"):
                 self.called(text).among_first = number

@@ -16,11 +16,11 @@ class FeedbackQuerySet(models.QuerySet):
         return self.filter(place__course=course).exclude(worth="", useful="", better="", changed="").order_by("-pk")
 
     def written_by(self, user):
-        """Those of the places of `user`, unless someone else had the place when it was written."""
+        """Feedback for the places of `user`, unless someone else had the place when it was written."""
         return self.filter(place__person=user, place_passed_on_at=None)
 
     def continued_by(self, user):
-        """Those of which `user` wrote only what has `changed`: they got the place before that was asked."""
+        """Feedback that someone else began, and to which `user`, their stand-in, added what has `changed`."""
         theirs = self.filter(place__person=user, place_passed_on_at__lt=F("place__session__change_asked_at"))
         return theirs.exclude(changed="")
 
@@ -47,7 +47,7 @@ class Feedback(models.Model):
     changed = models.TextField("what has changed?", max_length=2000, blank=True)
     said_at = models.DateTimeField(default=timezone.now, editable=False)
     place_passed_on_at = models.DateTimeField(null=True, blank=True, editable=False)
-    """When a stand-in got its place. It isn't deleted then: the gap would show organisers who wrote it."""
+    """When a stand-in took the place. The feedback stays, because deleting it would show organisers who wrote it."""
 
     objects = FeedbackQuerySet.as_manager()
 
