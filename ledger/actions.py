@@ -12,25 +12,17 @@ from clusters import history
 from clusters.models import Group
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS
-from common import constraints, dates, editing, wording
+from common import constraints, dates, editing
 from common.wording import possessive
 from ledger import emails
 from ledger.allocation import allocate
 from ledger.funds.actions import move, promise
-from ledger.models import Agreement, Fund, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
-from ledger.parties import (
-    is_deserted,
-    is_member,
-    manages_for_others,
-    manages_money,
-    paid_supplier,
-    speaks_for,
-    works_at,
-)
+from ledger.models import Agreement, InvoiceFile, PaidLine, PaymentTerms, Share, SharedInvoice
 from ledger.recharges.actions import issue as issue_recharges
 from ledger.recharges.actions import lock_parties
 from ledger.recharges.calculation import new_recharges
 from ledger.recharges.models import PARTIES
+from ledger.refusals import why_ask_again, why_not_alone, why_not_cancelled, why_not_issued
 from ledger.shares import asking
 from ledger.shares.lines import new_shares, paid_lines, save_lines
 from ledger.shares.models import with_silence
@@ -249,42 +241,6 @@ def issue_agreed(invoice, *, parts, payers, agreed_by, by):
     return issue(invoice, by=by, is_automatic=True)
 
 
-def why_not_issued(invoice, shares):
-    """Why the recharges for `invoice` with its `shares` can't be issued; empty if they can."""
-    missing = [share for share in shares if share.needs_agreement and not share.is_agreed]
-    if invoice.why_closed or not missing:
-        return invoice.why_closed
-    if questions := [str(share.school) for share in missing if share.answer]:
-        return f"{wording.listed(questions)} asked a question and hasn’t agreed yet."
-    if not invoice.is_asked:
-        return "Ask the schools to agree first."
-    if closed := [share.school for share in missing if is_deserted(share.school)]:
-        return f"{closed[0]} has closed, so nobody there can agree. Change the shared invoice, and leave it out."
-    return f"Wait until {wording.listed(str(share.school) for share in missing)} agreed."
-
-
-def why_ask_again(invoice, shares, recharges):
-    """Why schools must be asked again before `recharges` are issued; empty if they needn't be."""
-    schools = [str(school) for school in asking.who_pays_more_than_asked(shares, recharges)]
-    if not schools:
-        return ""
-    why = f"{wording.listed(schools)} would now pay VAT, because a school’s council or type has changed."
-    if invoice.corrects_id:
-        return f"{why} Withdraw this correction, then make it again."
-    return f"{why} Go back and choose “Change the invoice”. There you can ask again without changing anything."
-
-
-def why_not_alone(invoice, shares, recharges, *, by):
-    """Why someone else than `by` must issue this: a fund would pay a school where they work, or forgive it a fee, and
-    no other school is asked about that. Empty if they can."""
-    gets = [each.payee for each in recharges if isinstance(each.payer, Fund) and works_at(each.payee, by)]
-    others = (share for share in shares if share.needs_agreement and not works_at(share.school, by))
-    if not gets or (any(others) and not invoice.corrects_id):  # of a correction, they agree only their own change
-        return ""
-    other = "Someone else who manages the group’s money must issue this. If there’s nobody, invite another organiser."
-    return f"{gets[0]} gets money from a fund. {other}"
-
-
 @transaction.atomic
 def cancel(invoice, *, reason, posting_on=None, by):
     """Cancel and credit `invoice`: issue its exact mirror on the day `posting_on` (today), and tell the schools the
@@ -319,62 +275,6 @@ def _mirrored(row, invoice, *kept):
     """A row like `row` for `invoice`, not saved, with its amounts negated and the fields `kept`."""
     same = {name: getattr(row, name) for name in kept}
     return type(row)(invoice=invoice, net_pence=-row.net_pence, vat_pence=-row.vat_pence, **same)
-
-
-def why_not_cancelled(invoice, recharges, *, by):
-    """Why `by` can't cancel `invoice` and so end its `recharges`; empty if they can.
-
-    The head teacher or business manager of the school that is paid can. Until it is paid, so can whoever manages the
-    group's money, unless they work at the school that would pay. They alone decide about a fund. Where nobody owes
-    anything, either can. Nobody lets only their own school off what it pays a fund.
-    """
-    if not invoice.is_issued:
-        return "The recharges haven’t been issued yet. Withdraw the shared invoice instead."
-    if invoice.is_credit_note:
-        return "This is a credit, which can’t be cancelled. Add the shared invoice again instead."
-    if invoice.is_cancelled:
-        return f"This has already been cancelled, by number {invoice.credit_note.number}."
-    if SharedInvoice.objects.correcting(invoice).not_cancelled().exists():
-        return "Its shares were changed later. Cancel or withdraw those changes first, starting with the latest."
-    if any(recharge.to_confirm_pence for recharge in recharges):
-        return "A payment hasn’t been confirmed yet. Confirm or undo it first."
-    others = [recharge for recharge in recharges if not _may_end(recharge, by)]
-    if any(is_deserted(recharge.payee) for recharge in others):
-        return "The school that was paid has closed. Ask someone who manages the group’s money and pays none of this."
-    paid = dict.fromkeys(each.payee for each in recharges if each.paid_pence and is_member(each.payee))
-    if others and paid and len({each.payee for each in recharges}) > 1:  # none of them can cancel alone
-        return f"{_who_returns_it(paid, by)}, so that the payments can be undone."
-    if schools := dict.fromkeys(str(recharge.payee) for recharge in others if not isinstance(recharge.payee, Fund)):
-        is_paid = any(recharge.paid_pence for recharge in others)
-        if len(schools) > 1 and not is_paid:
-            return (
-                "Other schools would lose money by this. Ask someone at another school who manages the group’s money."
-            )
-        instead = ", or to return the money so that the payments can be undone" if is_paid else ""
-        return f"Ask the business manager of {wording.listed(schools)} to cancel it{instead}."
-    if others or not (recharges or manages_money(invoice.group_id, by) or paid_supplier(invoice, by)):
-        return "Ask an organiser or the business manager of the group to cancel it."
-    let_off = [recharge.payer for recharge in recharges if isinstance(recharge.payee, Fund)]
-    if let_off and all(works_at(school, by) for school in let_off):
-        return f"You work at {let_off[0]}, which pays this. Ask an organiser at another school, or invite one."
-    return ""
-
-
-def _who_returns_it(paid, by):
-    """Nobody is told to ask their own school, if it is among those that were `paid`."""
-    others = [str(school) for school in paid if not speaks_for(school, by)]
-    if len(others) == len(paid):
-        return f"Ask {wording.listed(others)} to return the money first"
-    return "Return the money first" + (f", and ask {wording.listed(others)} to do the same" if others else "")
-
-
-def _may_end(recharge, by):
-    """Whether `by` may let `recharge` be cancelled or, once something is paid, paid back."""
-    payee = recharge.debtor if recharge.payable_pence < 0 else recharge.creditor
-    if isinstance(payee, Fund):
-        return manages_money(recharge.invoice.group_id, by)
-    is_paid = recharge.paid_pence or (recharge.included_in_id and recharge.paid_with.is_paid)
-    return speaks_for(payee, by) or ((not is_paid or is_deserted(payee)) and manages_for_others(recharge, by))
 
 
 def _make_final(invoice, recharges, *, by, posting_on=None):

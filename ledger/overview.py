@@ -154,7 +154,7 @@ class Overview:
     @property
     def may_cancel(self):
         """Whether the person may be among those who cancel it: they manage the group's money, or their school is paid
-        or paid the supplier. `actions.why_not_cancelled` decides."""
+        or paid the supplier. `refusals.why_not_cancelled` decides."""
         paid = (each.debtor if each.payable_pence < 0 else each.creditor for each in self.recharges)
         if manages_money(self.invoice.group_id, self.user) or any(speaks_for(each, self.user) for each in paid):
             return True

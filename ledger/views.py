@@ -19,7 +19,7 @@ from common.pagination import newest_first
 from common.todo import AT_MOST
 from common.wording import listed
 from documents.views import download
-from ledger import actions, home
+from ledger import actions, home, refusals
 from ledger import trail as trails
 from ledger.emails import schools_told
 from ledger.forms import AskForm, CancelForm, ChangeForm, InvoiceForm, IssueForm
@@ -298,12 +298,12 @@ def withdraw(request, invoice):
 def issue(request, invoice):
     """Issue the recharges."""
     shares = with_silence(invoice.shares.all())
-    refusal, lead, recharges = actions.why_not_issued(invoice, shares), "", []
+    refusal, lead, recharges = refusals.why_not_issued(invoice, shares), "", []
     if not refusal:
         recharges = new_recharges(invoice, shares)
-        refusal = actions.why_ask_again(invoice, shares, recharges)
+        refusal = refusals.why_ask_again(invoice, shares, recharges)
     if not refusal:
-        refusal, lead = actions.why_not_alone(invoice, shares, recharges, by=request.user), "Every school has agreed."
+        refusal, lead = refusals.why_not_alone(invoice, shares, recharges, by=request.user), "Every school has agreed."
         if silent := [str(share.school) for share in shares if share.needs_agreement and not share.answer]:
             day = dates.day(invoice.answer_by)
             lead = f"{listed(silent)} didn’t answer by {day}, which counts as agreement."
@@ -341,7 +341,7 @@ def cancel(request, invoice):
         ),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
         told=told,
-        refusal=actions.why_not_cancelled(invoice, recharges, by=request.user),
+        refusal=refusals.why_not_cancelled(invoice, recharges, by=request.user),
         stops=True,
         done="It’s been cancelled. We’re telling each school.",
         back=invoice,
