@@ -2,6 +2,7 @@
 
 import copy
 from dataclasses import replace
+from functools import partial
 
 from django.shortcuts import render
 
@@ -157,7 +158,7 @@ def draft(request, group):
     )
     groups = Group.objects.where(request.user, may=Permission.INVOICE_DRAFT).active()
     is_draft = "draft" in request.GET
-    done = "The draft is saved. Nobody has been told yet." if is_draft else "We’re asking the schools to agree."
+    done = "The draft is saved. Nobody has been told yet." if is_draft else partial(_after_asking, by=request.user)
     return _invoice_page(
         request,
         form,
@@ -264,7 +265,7 @@ def ask(request, invoice):
         refusal=invoice.why_closed or asking.who_cannot_agree(shares),
         check=check_day,
         button="Ask the schools",
-        done=members.NOBODY_TOLD if others and not told else "We’re asking the schools to agree.",
+        done=partial(_after_asking, by=request.user),
         back=invoice,
     )
 
@@ -373,6 +374,15 @@ def _cancelling(invoice):
         if invoice.is_payout or invoice.from_fund_id:
             happens.append("Those who manage the fund see this in their daily summary")
     return {"title": title, "happens": happens, "button": button}
+
+
+def _after_asking(invoice, *, by):
+    """What `by` reads once they have asked the schools to agree `invoice`."""
+    others = asking.to_ask(invoice.shares.needing_agreement().by_member(), by=by)
+    if not others:
+        return "It’s saved. No other school has to agree."
+    told, _ = _who_is_told(others)
+    return "We’re asking the schools to agree." if told else members.NOBODY_TOLD
 
 
 def _who_is_told(shares, recharges=()):

@@ -68,6 +68,17 @@ def test_in_a_large_group_all_ticks_are_taken_away_at_once(seven, sign_in, typed
     assert "There is a problem" not in words(shown)
 
 
+@pytest.mark.parametrize(("urn", "said"), [(101, "No other school has to agree"), (104, "Nobody was told")])
+def test_it_says_so_if_nobody_is_asked(seven, sign_in, typed, urn, said):
+    client, url = sign_in(seven.organiser), page("draft", seven.cluster)
+    seven.heads[3].posts.update(ends_on="2026-01-01")
+    only_one = {f"figure_school_{school.urn}": "0" for school in seven.schools if school.urn != urn}
+
+    saved = client.post(url, hidden(client.get(url)) | typed | only_one | {"step": "save"}, follow=True)
+
+    assert said in words(saved)
+
+
 def test_one_press_saves_it_and_asks_the_schools_and_a_second_does_nothing(seven, sign_in, typed):
     client = sign_in(seven.organiser)
     shown = hidden(client.get(page("draft", seven.cluster))) | typed | {"step": "save"}
