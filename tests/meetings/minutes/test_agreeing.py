@@ -133,6 +133,8 @@ def test_agreed_minutes_stay_as_they_are_but_for_dated_corrections(cast, sign_in
     for rows in (item.note, meeting.attendances.first(), meeting.minutes):
         with pytest.raises(IntegrityError, match="Agreed minutes are never changed"), transaction.atomic():
             rows.delete()
+    with pytest.raises(IntegrityError, match="Agreed minutes are never changed"), transaction.atomic():
+        meeting.decisions.create(text="We buy a bus.", recorded_by=cast.organiser)
     accept_correction(suggest_correction(minutes, "It was Tim.", by=cast.member), by=cast.organiser)
 
     page = text(sign_in(cast.member).get(reverse("meetings:minutes", args=[meeting.pk])))
