@@ -6,7 +6,7 @@ from crispy_forms.layout import Row
 from django import forms
 
 from common.forms import Choice, DateField, Details, FormLayout, IfAsked
-from common.hours import read_hours
+from common.hours import may_be_early, read_working_hours
 from meetings.terms import closures
 from resources.forms import RateField, TimeForm, ask_which_school
 from resources.models import CoverRequest, Work
@@ -66,9 +66,11 @@ class AskForm(TimeForm):
         cleaned = self.cleaned_data
         is_one_day = cleaned.get("last_day") in (None, cleaned.get("date"))  # otherwise "6pm" to "8" may be overnight
         typed = self["start"].data, self["end"].data
-        says_pm = any("p" in str(each).lower() for each in typed)  # "6:30" to "8:30" may be to open the school
-        if is_one_day and says_pm and cleaned.get("start") and cleaned.get("end"):
-            cleaned["start"], cleaned["end"] = read_hours(*typed)
+        if is_one_day and cleaned.get("start") and cleaned.get("end"):
+            if cleaned["end"] < cleaned["start"] and may_be_early(*typed):
+                self.add_error("start", "Add am or pm to the start time")
+            else:
+                cleaned["start"], cleaned["end"] = read_working_hours(*typed)
         cleaned = super().clean()
         if cleaned.get("date") and cleaned.get("last_day") and cleaned["last_day"] - cleaned["date"] > LONGEST:
             self.add_error("last_day", "You can ask for up to 6 months of cover. Check the year")

@@ -45,12 +45,21 @@ def test_cover_for_tomorrow_takes_one_page(cast, sign_in, third, emails_to):
 def test_an_evening_needs_one_pm_and_a_night_ends_in_the_morning(cast, sign_in, third, ask):
     client, typed = sign_in(cast.member), boxes("date", "14 1 2027") | {"work": "caretaker"}
 
-    assert "must be after the start" in text(press(client, client.get(ask), **typed, start="6:30", end="8:30"))
+    assert "Add am or pm" in text(press(client, client.get(ask), **typed, start="6:30", end="8:30"))
     press(client, client.get(ask), **typed, start="7", end="9pm")
     press(client, client.get(ask), **typed, start="10pm", end="8", **boxes("last_day", "15 1 2027"))
 
     asked = CoverRequest.objects.order_by("pk").values_list("starts_at", "ends_at")
     assert list(asked) == [(at(14, 19), at(14, 21)), (at(14, 22), at(15, 8))]
+
+
+@pytest.mark.parametrize(("start", "end", "hours"), [("6", "8am", (6, 8)), ("3", "7", (15, 19)), ("5", "6", (17, 18))])
+def test_one_time_shows_what_the_other_means(cast, sign_in, third, ask, start, end, hours):
+    client = sign_in(cast.member)
+
+    press(client, client.get(ask), **boxes("date", "14 1 2027"), work="caretaker", start=start, end=end)
+
+    assert CoverRequest.objects.values_list("starts_at", "ends_at").get() == tuple(at(14, hour) for hour in hours)
 
 
 def test_the_address_fills_in_when_someone_is_needed(cast, sign_in, third, ask):
