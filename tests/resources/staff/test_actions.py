@@ -207,7 +207,7 @@ def test_the_schools_of_those_days_learn_who_covers_or_where_to_ask(cast, therap
     add(cast.moss_bank)
     add(cast.ferndale, weekday=0)
     agree()
-    actions.be_away(away(therapist, cast.brook_lane, 14, 15), by=cast.lender)
+    actions.be_away(away(therapist, cast.brook_lane, 12, 15), by=cast.lender)
 
     email = emails_to(cast.sbm)[-1]
     assert email.subject == "Speech therapist is away: Thursday 14 January 2027"
@@ -306,7 +306,7 @@ def test_a_time_lasts(cast, add):
     assert "must be after the start" in refusal_of(add, cast.moss_bank, starts=12, ends=9)
 
 
-def test_nobody_pays_for_days_on_which_they_were_told_that_nobody_comes(cast, therapist, add, agree, now):
+def test_nobody_pays_for_days_on_which_they_were_told_that_nobody_comes(cast, therapist, add, agree, now, emails_to):
     """The therapist was to be away all January, and is back on the 19th. Thursdays are the 7th, 14th, 21st and 28th."""
     add(cast.moss_bank)
     agree()
@@ -314,6 +314,7 @@ def test_nobody_pays_for_days_on_which_they_were_told_that_nobody_comes(cast, th
     now.move_to(datetime(2027, 1, 19, 9, tzinfo=UTC))
     actions.come_after_all(absence, by=cast.lender)
 
+    assert emails_to(cast.sbm)[-1].subject == "Speech therapist is coming after all: Thursday 21 January 2027"
     assert charged_in(now, 2) == {"Moss Bank Primary School": 2 * 3 * 3800}
 
 
