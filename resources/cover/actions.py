@@ -131,7 +131,7 @@ def warn_of_qualification(cover):
 
 
 @transaction.atomic
-def cancel(cover, *, reason, by):
+def cancel(cover, *, reason, is_still_needed=False, by):
     """Cancel a request, and tell those who were asked, or the school that sends someone, why."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.can_be_cancelled:
@@ -139,7 +139,7 @@ def cancel(cover, *, reason, by):
     cover.cancelled_by, cover.cancelled_at, cover.reason = by, timezone.now(), reason
     _save(cover)
     _record(f"cancelled the request for cover: {cover}", cover, cover.school, by=by)
-    emails.cancelled(cover, by=by)
+    emails.cancelled(cover, is_still_needed=is_still_needed, by=by)
     return cover
 
 
@@ -148,7 +148,7 @@ def cancel_with_group(group, *, by):
     """Cancel the requests that nobody has accepted, because `group` closes. The schools that asked are told too."""
     waiting = CoverRequest.objects.of_group(group).open()
     for cover in waiting.select_for_update(no_key=True, of=["self"]).order_by("pk"):
-        emails.cancelled_with_group(cancel(cover, reason=f"{group} has closed", by=by), by=by)
+        emails.cancelled_with_group(cancel(cover, reason=f"{group} has closed", is_still_needed=True, by=by), by=by)
 
 
 def _save(cover):

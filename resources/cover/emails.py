@@ -69,12 +69,13 @@ def ends_early(cover, *, by):
     _send("ends_early", cover, to=who_is_told(cover), by=by)
 
 
-def cancelled(cover, *, by):
-    """Say that nobody is needed any more. Schools that were only asked get no link: they can't open the request if it
-    ends because the group closes."""
+def cancelled(cover, *, is_still_needed, by):
+    """Say that nobody is needed any more or, if someone `is_still_needed`, only that the request has ended. Schools
+    that were only asked get no link: they can't open the request if it ends because the group closes."""
     told = who_is_told(cover)
-    _send("cancelled", cover, to=told, by=by, without_link=not cover.lender)
-    _text(f"{_name(cover.school)} no longer needs cover: {cover}.", cover, to=[each for each in told if each != by])
+    _send("cancelled", cover, to=told, by=by, without_link=not cover.lender, is_still_needed=is_still_needed)
+    news = "can no longer ask this group for cover" if is_still_needed else "no longer needs cover"
+    _text(f"{_name(cover.school)} {news}: {cover}.", cover, to=[each for each in told if each != by])
 
 
 def cancelled_with_group(cover, *, by):

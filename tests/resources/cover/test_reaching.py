@@ -14,7 +14,7 @@ from resources.cover.links import answer_link
 from resources.models import CoverRequest
 from tests import factories
 from tests.leaving import person_leaves
-from tests.pages import press, queries, text
+from tests.pages import press, queries, submit, text
 from tests.resources.helpers import page
 
 
@@ -151,6 +151,16 @@ def test_texts_follow_a_request_for_tomorrow(cast, texted, third, need):
     assert texted()[cast.sbm].startswith("Brook Lane can’t send anyone after all: ")
     actions.cancel(cover, reason="The school is closed", by=cast.sbm)
     assert texted()[third].startswith("Moss Bank no longer needs cover: ")
+
+
+def test_closing_the_group_does_not_say_that_cover_is_not_needed(cast, texted, third, tomorrow, sign_in, emails_to):
+    with_mobiles(third)
+
+    submit(sign_in(cast.officer), "close_group", cast.cluster.slug, reason="It merges")
+
+    email = emails_to(third)[-1]
+    assert "no longer need" not in email.subject + email.text + texted()[third]
+    assert "may still need someone" in email.text
 
 
 def test_nobody_gets_more_than_a_few_texts_a_day(cast, texted, third, tomorrow):
