@@ -101,6 +101,8 @@ def what_stays_after(membership, *, reader):
     offices = [f"{each.user} stays {each.job_in_text} until that role is ended" for each in visible]
     following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
     return [
+        "After it leaves, what it lends is no longer shared with the group",
+        "It loses any seats on the group’s funding panels, and stops moving up waiting lists for its courses",
         *following,
         *offices,
         *(f"{school} stays in {part}" for part in members.parts_of(group).joined_by([school])),
