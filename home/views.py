@@ -281,6 +281,7 @@ def close_group(request, group):
             *[f"{possessive(each.school)} request for cover is cancelled: {each}" for each in cover],
             *[f"{part} stays open" for part in members.parts_of(group)],
             "Courses that have begun, shared staff and unpaid recharges carry on",
+            "Schools’ own bookings and accepted cover stay, but they can’t borrow things or ask for cover through it",
             "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",
             "Nobody can book its meetings, add schools or invite people to run it",
             "It’s removed from the map and the lists of groups, and its stories are no longer public",

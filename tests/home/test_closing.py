@@ -46,7 +46,9 @@ def test_meetings_that_have_not_begun_are_cancelled(cast, sign_in, book, page):
     Meeting.objects.filter(pk=begun.pk).update(starts_at=timezone.now() - timedelta(minutes=5))
     client = sign_in(cast.officer)
 
-    assert "is cancelled" in text(client.get(page))
+    shown = text(client.get(page))
+    assert "is cancelled" in shown
+    assert "Schools’ own bookings and accepted cover stay, but they can’t" in shown
     closed = send(client, page, reason="No longer needed")
 
     ahead.refresh_from_db()
