@@ -56,7 +56,7 @@ def withdraw_from_closed_schools():
 
 @shared_task(expires=3600)
 def withdraw_cover_of_leavers():
-    """Ask again for cover that was promised with someone who will have left by then."""
+    """Ask again for cover that was promised with someone who will have left by then, or warn both schools."""
     if tasks.is_daytime():
         tasks.for_each(CoverRequest.objects.whose_person_leaves(), cover.withdraw_with_person)
 

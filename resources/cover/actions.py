@@ -115,10 +115,14 @@ def withdraw_with_school(cover):
 
 @transaction.atomic
 def withdraw_with_person(cover):
-    """The same, because the person who was to come leaves."""
+    """The same, because the person who was to come leaves. Once it has begun or its group has closed, nobody else can
+    be asked, and both schools are only warned."""
     cover = CoverRequest.objects.locked(cover)
-    if CoverRequest.objects.whose_person_leaves().filter(pk=cover.pk).exists():
+    affected = CoverRequest.objects.whose_person_leaves().filter(pk=cover.pk)
+    if affected.still_needed().exists():
         withdraw(cover, reason=f"The person who was to come will have left {cover.lender}", by=None)
+    elif affected.exists():
+        emails.person_leaves(cover)
 
 
 @transaction.atomic

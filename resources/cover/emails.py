@@ -60,8 +60,11 @@ def withdrawn(cover, *, reason, by):
 
 
 def unqualified(cover):
-    """The leaders of both schools, once for each time that the request is accepted."""
-    _send("unqualified", cover, to=people_with(BOTH_SIDES, on=cover), by=None, once=f"accepted at {cover.accepted_at}")
+    _warn("unqualified", cover)
+
+
+def person_leaves(cover):
+    _warn("person_leaves", cover)
 
 
 def ends_early(cover, *, by):
@@ -81,6 +84,11 @@ def cancelled(cover, *, is_still_needed, by):
 def cancelled_with_group(cover, *, by):
     """The school that asked, which still needs someone."""
     _send("group_closed", cover, to=members.budget_holders([cover.school]), by=by)
+
+
+def _warn(template, cover):
+    """The leaders of both schools, once for each time that the request is accepted."""
+    _send(template, cover, to=people_with(BOTH_SIDES, on=cover), by=None, once=f"accepted at {cover.accepted_at}")
 
 
 def _send(template, cover, *, to, by, **context):

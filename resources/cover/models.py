@@ -91,22 +91,27 @@ class CoverRequestQuerySet(UsedQuerySet):
         """Those that a school may still accept, the first needed first."""
         return self.upcoming().filter(lender__isnull=True).exclude(school__status=School.Status.CLOSED)
 
+    def promised(self):
+        """Those that a school has accepted, and that are neither over nor said to be."""
+        return self.upcoming().filter(lender__isnull=False, stated_for=None)
+
     def lent_by_closed_schools(self):
         """Those that haven't begun, and to which a school that is gone was to send someone."""
         gone = School.objects.already_gone().filter(pk=OuterRef("lender"))
         return self.still_needed().filter(Exists(gone))
 
     def whose_person_leaves(self):
-        """Those whose person will have left the school that was to send them."""
+        """Those whose person will have left the school that sends them before they are over."""
         there = Post.objects.of_staff().on(OuterRef("last_day"))
         there = there.filter(user=OuterRef("person"), school=OuterRef("lender"))
-        return self.still_needed().alias(**DAYS).filter(~Exists(there), person__isnull=False)
+        promised = self.promised().exclude(school__status=School.Status.CLOSED)
+        return promised.alias(**DAYS).filter(~Exists(there), person__isnull=False)
 
     def whose_person_is_unqualified(self):
         """Those that aren't over, and whose person is no longer recorded as holding the qualification asked for."""
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
         by_name = held.filter(user=None, school=OuterRef("lender"), name__iexact=OuterRef("person_name"))
-        promised = self.upcoming().filter(lender__isnull=False, stated_for=None).exclude(qualification="")
+        promised = self.promised().exclude(qualification="")
         return promised.alias(**DAYS).filter(~Exists(held.filter(user=OuterRef("person"))), ~Exists(by_name))
 
     def still_needed(self):

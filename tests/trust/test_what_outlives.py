@@ -1,13 +1,14 @@
 """Invitations, roles and promises don't outlive the people and schools that they rest on."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from accounts import actions as accounts
 from clusters import tasks
-from clusters.models import Post, School, Succession
+from clusters.models import Group, Post, School, Succession
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.reorganisations import actions as reorganisations
@@ -16,6 +17,7 @@ from outbox.models import Email
 from resources import tasks as resource_tasks
 from resources.cover import actions as cover
 from tests import factories
+from tests.pages import text
 from tests.present import now
 from tests.resources.conftest import need, site_manager, third
 from tests.resources.helpers import certify
@@ -120,6 +122,29 @@ def test_cover_is_asked_for_again_if_its_person_will_have_left(
 
     asked.refresh_from_db()
     assert (asked.lender is None) == (cast.sbm.email in told()) == is_asked_again
+
+
+@pytest.mark.parametrize(("has_begun", "button"), [(True, "It has ended early"), (False, "Nobody can come after all")])
+def test_both_schools_are_warned_once_of_a_leaver_if_nobody_else_can_be_asked(
+    cast, need, site_manager, now, emails_to, sign_in, has_begun, button
+):
+    for_a_week = need()
+    for_a_week.ends_at += timedelta(days=7)
+    cover.ask(for_a_week, by=cast.sbm)
+    asked = cover.accept(for_a_week, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    if has_begun:
+        now.move_to(asked.starts_at + timedelta(hours=3))
+    else:
+        Group.objects.filter(pk=asked.group_id).update(closed_at=timezone.now())
+    people.end(site_manager.posts.get(), ends_on=date(2027, 1, 18), by=cast.organiser)
+
+    for _ in range(2):
+        resource_tasks.withdraw_cover_of_leavers()
+
+    for person in (cast.sbm, cast.lender):
+        (warning,) = [email for email in emails_to(person) if email.subject.startswith("Check who is covering")]
+        assert button in warning.text
+    assert button in text(sign_in(cast.lender).get(asked.get_absolute_url()))
 
 
 def test_an_employer_hears_that_it_has_promised_someone_twice(cast, need, therapist, add, agree, third, news_to):
