@@ -45,7 +45,7 @@ class FinanceForm(SharedForm, forms.ModelForm):
         found = {}
         for line in self.cleaned_data["codes"]:
             cfr, code, centre = ([part.strip() for part in line.split(",", 2)] + ["", ""])[:3]
-            cfr = cfr.capitalize()
+            cfr = next((each for each in CfrCode.values if each.lower() == cfr.lower()), cfr)  # E20A, but E28a
             if cfr not in CfrCode.values:
                 raise forms.ValidationError(
                     f"“{cfr}” isn’t a CFR code. Begin each line with one and a comma: E09, 4310"

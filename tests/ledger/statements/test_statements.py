@@ -100,9 +100,10 @@ def test_a_school_has_the_year_of_its_kind(kind, today, latest):
 
 
 def test_files_have_the_schools_own_columns_and_codes_and_no_formula(seven, sign_in):
-    seven.issued(title="=HYPERLINK()", cfr_code="E09")
+    seven.issued(title="=HYPERLINK()", cfr_code="E20A")
     client, school = sign_in(seven.heads[1]), seven.schools[1]
-    own = {"pay_to": "", "vat_number": "", "columns": ["what", "to_pay", "own", "centre"], "codes": "E09, 4310, Staff"}
+    codes = "E09, 4300\nE20A, 4310, Staff\ne28A, 4320"
+    own = {"pay_to": "", "vat_number": "", "columns": ["what", "to_pay", "own", "centre"], "codes": codes}
     assert "The settings are saved." in words(client.post(page("finance", school), own, follow=True))
 
     text = client.get(page("statement_csv", school)).content.decode("utf-8-sig")
