@@ -122,10 +122,10 @@ def next_steps(recharges, school):
 def _what_is_left(correction, school):
     """What is still to be paid of the earlier recharge off which `correction` was taken; empty if nothing is."""
     earlier, is_debtor = correction.included_in, correction.debtor == school
-    if not (earlier and earlier.left_pence):
+    if not (earlier and earlier.unrecorded_pence):
         return ""
     other, less = correction.creditor if is_debtor else correction.debtor, pounds(abs(correction.payable_pence))
-    left = pounds(abs(earlier.left_pence))
+    left = earlier.left
     says = f"Pay {left} to {other}" if is_debtor == (earlier.left_pence > 0) else f"{other} pays you {left}"
     says += f", {less} less than before."
     if correction.route == Recharge.Route.INVOICE and correction.payable_pence < 0:

@@ -9,6 +9,7 @@ from clusters.permissions.table import Job
 from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
+from ledger.payments.actions import record
 from ledger.shares.actions import agree, query
 from outbox.actions import choose_summary
 from outbox.models import Email
@@ -231,6 +232,7 @@ def test_a_correction_says_why_to_those_who_pay_more(seven, emails_to):
 
 def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, emails_to):
     invoice = seven.issued(vat_pence=0)
+    record(invoice.recharges.get(debtor_school=seven.schools[2]), pence=5_000, reference="J1", by=seven.heads[2])
     half = correct(invoice, totals=(62_500, 0), parts=seven.parts, reason="Half the course", by=seven.organiser)
 
     seven.issued(half)
@@ -239,6 +241,7 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
     assert email.subject == "Corrected: IOSH Managing Safely"
     assert "Pay £89.29 to School 101, £89.29 less than before." in email.text
     assert "School 102 pays you £89.29, £89.29 less than before." in emails_to(seven.heads[0])[-1].text
+    assert "Pay £39.29 to School 101, £89.28 less than before." in emails_to(seven.heads[2])[-1].text
 
 
 @pytest.mark.parametrize(("kind", "amount"), [("Community school", "£10.00"), ("Academy", "£10.00 plus £2.00 VAT")])
