@@ -244,6 +244,17 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
     assert "Pay £39.29 to School 101, £89.28 less than before." in emails_to(seven.heads[2])[-1].text
 
 
+def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_to):
+    invoice = seven.issued(net_pence=70_000, vat_pence=0)
+    more = seven.issued(correct(invoice, totals=(84_000, 0), parts=seven.parts, reason="Lunch", by=seven.organiser))
+
+    actions.cancel(more, reason="No lunch", by=seven.organiser)
+
+    text = emails_to(seven.heads[1])[-1].text
+    assert "School 102’s share had changed by £20.00" in text
+    assert "School 102 has nothing extra to pay or collect because of this." in text  # it still owes £100.00
+
+
 @pytest.mark.parametrize(("kind", "amount"), [("Community school", "£10.00"), ("Academy", "£10.00 plus £2.00 VAT")])
 def test_a_monthly_recharge_shows_vat_only_to_a_school_that_pays_it(seven, emails_to, kind, amount):
     (a, b), head = seven.schools[:2], seven.heads[1]
