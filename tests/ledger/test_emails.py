@@ -255,6 +255,18 @@ def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_t
     assert "School 102 has nothing extra to pay or collect because of this." in text  # it still owes £100.00
 
 
+def test_an_academy_that_a_correction_leaves_out_gets_a_credit_note(seven, emails_to):
+    academy, others = seven.schools[6], dict.fromkeys(seven.schools[:6], 2)
+    academy.type = "Academy converter"
+    academy.save()
+    invoice = seven.issued(net_pence=70_000, vat_pence=14_000)
+
+    seven.issued(correct(invoice, totals=(60_000, 12_000), parts=others, reason="It withdrew", by=seven.organiser))
+
+    assert "Send School 107 a credit note for £120.00. It’s deducted" in emails_to(seven.heads[0])[-1].text
+    assert "School 101 sends you a credit note for £120.00. It’s deducted" in emails_to(seven.heads[6])[-1].text
+
+
 @pytest.mark.parametrize(("kind", "amount"), [("Community school", "£10.00"), ("Academy", "£10.00 plus £2.00 VAT")])
 def test_a_monthly_recharge_shows_vat_only_to_a_school_that_pays_it(seven, emails_to, kind, amount):
     (a, b), head = seven.schools[:2], seven.heads[1]
