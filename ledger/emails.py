@@ -24,7 +24,7 @@ def asked(invoice, shares, recharges, *, only, by, before=None, why="", once="",
     told = {school: own for school, own in _by_school(shares, recharges).items() if school in asked}
     for school in told:
         told[school]["before"] = (before or {}).get(school)
-    _send("asked", invoice, told, by=by, once=once, why=why, but=but)
+    _send("asked", invoice, told, by=by, once=once, why=why, but=but, hides_vat=_nobody_pays_vat(invoice, recharges))
 
 
 def nobody_issues(invoice):
@@ -123,8 +123,8 @@ def cancelled(invoice, mirror, shares, recharges, *, by):
 
 
 def _nobody_pays_vat(invoice, recharges):
-    """Whether it's a monthly one, which has no supplier, and is paid by journal."""
-    return bool(invoice.items) and all(each.route == each.Route.JOURNAL for each in recharges)
+    """Whether it is or corrects a monthly one, which has no supplier, and is paid by journal."""
+    return bool((invoice.corrects or invoice).items) and all(each.route == each.Route.JOURNAL for each in recharges)
 
 
 def _fund_no_longer_pays(fund, invoice, credits, *, by):

@@ -278,6 +278,13 @@ def test_a_monthly_recharge_shows_vat_only_to_a_school_that_pays_it(seven, email
 
     actions.issue_agreed(invoice, **lines, agreed_by={b: head}, by=seven.organiser)
     assert {f"{b}’s share: {amount}", f"Total: {amount}"} <= set(emails_to(head)[-1].text.splitlines())
+    more = correct(invoice, totals=(2000, 400), parts={b: (2000, 400)}, reason="Two days", by=seven.organiser)
+    seven.agreed(more)
+    asked = emails_to(head)[-1]
+    actions.issue(more, by=seven.organiser)
+    for email in (asked, emails_to(head)[-1]):
+        assert {f"{b}’s share changes by {amount}", f"Total: {amount}"} <= set(email.text.splitlines())
+    actions.cancel(more, reason="One day", by=seven.organiser)
     actions.cancel(invoice, reason="Not used", by=seven.organiser)
     assert {f"{b}’s share was: {amount}", f"Total: {amount}"} <= set(emails_to(head)[-1].text.splitlines())
 
