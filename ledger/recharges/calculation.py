@@ -120,25 +120,23 @@ def next_steps(recharges, school):
 
 
 def _what_is_left(correction, school):
-    """What is still to be paid of the earlier recharge off which `correction` was taken, and who sends a credit note;
-    empty if there is nothing to do."""
+    """What is still to be paid of the earlier recharge off which `correction` was taken, and who sends a credit note
+    or an invoice for the difference; empty if there is nothing to do."""
     earlier, is_debtor = correction.included_in, correction.debtor == school
     if not earlier:
         return ""
     other, less = correction.creditor if is_debtor else correction.debtor, pounds(abs(correction.payable_pence))
-    is_credit_note = correction.route == Recharge.Route.INVOICE and correction.payable_pence < 0
-    if not earlier.unrecorded_pence:
-        # The email that cancels a whole shared invoice says this once, for all schools.
-        if not (is_credit_note and (correction.invoice.cancels or correction.invoice).corrects_id):
-            return ""
-        sends = f"{other} sends you" if is_debtor else f"Send {other}"
-        return f"{sends} a credit note for {less}. It’s deducted from what was unpaid."
-    left = earlier.left
-    says = f"Pay {left} to {other}" if is_debtor == (earlier.left_pence > 0) else f"{other} pays you {left}"
-    says += f", {less} less than before."
-    if is_credit_note:
-        says += f" {other} sends you a credit note for {less}." if is_debtor else f" Send a credit note for {less}."
-    return says
+    send = ""
+    if correction.route == Recharge.Route.INVOICE:
+        document = f"{'a credit note' if correction.payable_pence < 0 else 'an invoice'} for {less}"
+        send = f"{other} sends you {document}." if is_debtor else f"Send {other} {document}."
+    if earlier.unrecorded_pence:
+        is_payer = is_debtor == (earlier.left_pence > 0)
+        pay = f"Pay {earlier.left} to {other}" if is_payer else f"{other} pays you {earlier.left}"
+        return f"{pay} for recharge {earlier.reference}, {less} less than before. {send}".strip()
+    # The email that cancels a whole shared invoice says this once, for all schools.
+    is_correction = (correction.invoice.cancels or correction.invoice).corrects_id
+    return f"{send} It’s deducted from what was unpaid." if send and is_correction else ""
 
 
 def _next_step(recharge, school):

@@ -14,6 +14,7 @@ from ledger.shares.actions import agree, query
 from outbox.actions import choose_summary
 from outbox.models import Email
 from tests import factories
+from tests.ledger.pages import of
 
 
 def test_each_school_is_asked_about_its_own_share_alone(seven, emails_to):
@@ -239,9 +240,10 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
 
     email = emails_to(seven.heads[1])[-1]
     assert email.subject == "Corrected: IOSH Managing Safely"
-    assert "Pay £89.29 to School 101, £89.29 less than before." in email.text
-    assert "School 102 pays you £89.29, £89.29 less than before." in emails_to(seven.heads[0])[-1].text
-    assert "Pay £39.29 to School 101, £89.28 less than before." in emails_to(seven.heads[2])[-1].text
+    second, third = (f"for recharge {of(invoice, school).reference}" for school in seven.schools[1:3])
+    assert f"Pay £89.29 to School 101 {second}, £89.29 less than before." in email.text
+    assert f"School 102 pays you £89.29 {second}, £89.29 less than before." in emails_to(seven.heads[0])[-1].text
+    assert f"Pay £39.29 to School 101 {third}, £89.28 less than before." in emails_to(seven.heads[2])[-1].text
 
 
 def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_to):
@@ -253,6 +255,20 @@ def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_t
     text = emails_to(seven.heads[1])[-1].text
     assert "School 102’s share had changed by £20.00" in text
     assert "School 102 has nothing extra to pay or collect because of this." in text  # it still owes £100.00
+
+
+def test_a_rise_that_is_set_against_a_refund_needs_an_invoice(seven, emails_to):
+    academy = seven.schools[6]
+    academy.type = "Academy converter"
+    academy.save()
+    invoice = seven.issued(net_pence=70_000, vat_pence=14_000)
+    seven.pay(of(invoice, academy))
+
+    for totals in ((35_000, 7_000), (42_000, 8_400)):
+        seven.issued(correct(invoice, totals=totals, parts=seven.parts, reason="New price", by=seven.organiser))
+
+    assert "£12.00 less than before. Send School 107 an invoice for £12.00." in emails_to(seven.heads[0])[-1].text
+    assert "School 101 pays you £48.00" in emails_to(seven.heads[6])[-1].text
 
 
 def test_an_academy_that_a_correction_leaves_out_gets_a_credit_note(seven, emails_to):
