@@ -5,7 +5,7 @@ from decimal import Decimal
 
 from django.core.exceptions import ValidationError
 
-from partnerships.measures.models import Figure
+from partnerships.measures.models import Figure, rounded
 
 NUMBER = re.compile(r"(?P<value>[+-]?\d+(?:\.\d+)?)\s*%?\s*(?P<provisional>p|provisional)?", re.IGNORECASE)
 WITHOUT_VALUE = {
@@ -44,4 +44,4 @@ def typed(figure, *, decimals):
     """The text that `read` makes into `figure`."""
     if not figure.has_value:
         return figure.get_status_display().lower()
-    return f"{figure.value:.{decimals}f}{' provisional' if figure.is_provisional else ''}"
+    return f"{rounded(figure.value, decimals):zf}{' provisional' if figure.is_provisional else ''}"

@@ -1,5 +1,7 @@
 """Measures that show a partnership's impact, each beside comparators. What isn't published is kept apart from zero."""
 
+from decimal import ROUND_HALF_UP, Decimal
+
 from django.core.validators import MaxValueValidator
 from django.db import models
 from django.db.models import Q
@@ -8,6 +10,11 @@ from django.urls import reverse
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from partnerships.years import OfSchoolYear
+
+
+def rounded(value, decimals):
+    """Halves go up, as in a spreadsheet. Formatting alone would make 62.5 into 62."""
+    return Decimal(value).quantize(Decimal(10) ** -decimals, ROUND_HALF_UP)
 
 
 class MeasureQuerySet(ScopedQuerySet):
@@ -65,7 +72,7 @@ class Measure(models.Model):
 
     def format(self, value):
         """ "−0.20", "63.1%": a number as the measure's figures are written."""
-        text = f"{value:,.{self.decimals}f}".replace("-", "−")
+        text = f"{rounded(value, self.decimals):z,f}".replace("-", "−")
         return f"{text}{self.unit}" if self.unit in {"", "%"} else f"{text} {self.unit}"
 
 

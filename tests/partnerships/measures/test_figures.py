@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
 from partnerships.measures import figures
-from partnerships.models import Figure
+from partnerships.models import Figure, Measure
 
 
 @pytest.mark.parametrize(
@@ -61,3 +61,10 @@ def test_the_database_keeps_a_value_or_a_reason_once_a_year(progress_8, wrong):
 
     with pytest.raises(IntegrityError), transaction.atomic():
         Figure.objects.create(**{"comparator": line, "year": 2020, "value": 1, **wrong})
+
+
+@pytest.mark.parametrize(("text", "decimals", "shown"), [("62.5", 0, "63"), ("-0.03", 1, "0.0")])
+def test_with_fewer_decimal_places_halves_go_up_and_zero_has_no_sign(text, decimals, shown):
+    figure = figures.read(text, decimals=2)
+
+    assert Measure(decimals=decimals).format(figure.value) == figures.typed(figure, decimals=decimals) == shown
