@@ -38,10 +38,11 @@ def invoice_contracts(after=0):
 
 @shared_task(expires=3600)
 def warn_of_closures():
-    """Warn schools that have booked something for after the confirmed closure of its owner."""
+    """Warn schools that have booked something, or were promised cover, for after the lender has closed."""
     if tasks.is_daytime():
         booked = Booking.objects.after_owner_closes().values("resource")
         tasks.for_each(Resource.objects.filter(pk__in=booked), bookings.warn_of_closure)
+        tasks.for_each(CoverRequest.objects.whose_lender_closes(), cover.warn_of_closure)
 
 
 @shared_task(expires=3600)

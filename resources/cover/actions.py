@@ -126,6 +126,14 @@ def withdraw_with_person(cover):
 
 
 @transaction.atomic
+def warn_of_closure(cover):
+    """Tell both schools, once, that the one that sends someone closes before `cover` is over."""
+    cover = CoverRequest.objects.locked(cover)
+    if CoverRequest.objects.whose_lender_closes().filter(pk=cover.pk).exists():
+        emails.lender_closes(cover)
+
+
+@transaction.atomic
 def warn_of_qualification(cover):
     """Tell both schools, once, that whoever comes may lack the qualification. The cover stays booked, because
     someone may only have corrected a name on the record."""

@@ -67,6 +67,10 @@ def person_leaves(cover):
     _warn("person_leaves", cover)
 
 
+def lender_closes(cover):
+    _warn("lender_closes", cover)
+
+
 def ends_early(cover, *, by):
     """Both schools and the person: one school says that it's over before its last day, or both have agreed that."""
     _send("ends_early", cover, to=who_is_told(cover), by=by)

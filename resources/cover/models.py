@@ -100,6 +100,13 @@ class CoverRequestQuerySet(UsedQuerySet):
         gone = School.objects.already_gone().filter(pk=OuterRef("lender"))
         return self.still_needed().filter(Exists(gone))
 
+    def whose_lender_closes(self):
+        """Those that go on after the confirmed last day of the school that sends someone. Without those of which
+        the schools hear anyway, because they are withdrawn or the person leaves."""
+        closing = School.objects.gone().filter(pk=OuterRef("lender"), closes_on__lt=OuterRef("last_day"))
+        rows = self.promised().exclude(school__status=School.Status.CLOSED).alias(**DAYS).filter(Exists(closing))
+        return rows.exclude(pk__in=self.lent_by_closed_schools()).exclude(pk__in=self.whose_person_leaves())
+
     def whose_person_leaves(self):
         """Those whose person will have left the school that sends them before they are over."""
         there = Post.objects.of_staff().on(OuterRef("last_day"))

@@ -5,13 +5,13 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 from django.utils import timezone
 
-from clusters.models import HistoryLine, Qualification
+from clusters.models import HistoryLine, Qualification, School
 from home.actions import close_group
 from outbox.models import Email
 from resources.cover import actions
 from resources.cover.candidates import asked
 from resources.models import CoverRequest
-from resources.tasks import warn_of_unqualified_cover, withdraw_from_closed_schools
+from resources.tasks import warn_of_closures, warn_of_unqualified_cover, withdraw_from_closed_schools
 from tests import factories
 from tests.closing import IN_MAY, LATER, converts
 from tests.pages import text
@@ -182,6 +182,28 @@ def test_cover_that_a_closed_school_promised_is_open_again(cast, need, now, emai
 
     assert list(CoverRequest.objects.open()) == [asked]
     assert "Brook Lane Primary School has closed" in emails_to(cast.sbm)[-1].text
+
+
+@pytest.mark.parametrize(
+    ("last_day", "today", "advice"),
+    [(13, 11, "we’ll ask the other schools"), (15, 18, "need to find someone else"), (21, 11, None), (8, 11, None)],
+)
+def test_both_schools_are_warned_once_if_the_lender_closes_before_the_cover_ends(
+    cast, need, now, emails_to, last_day, today, advice
+):
+    asked = actions.ask(need(qualification="", ends_at=at(21, 12)), by=cast.sbm)
+    actions.accept(asked, school=cast.brook_lane, name="Sam Reed", by=cast.lender)
+    School.objects.filter(pk=cast.brook_lane.pk).update(status="closed", closes_on=at(last_day, 12).date())
+    now.move_to(at(today, 9))
+
+    for _ in range(2):
+        warn_of_closures()
+        withdraw_from_closed_schools()
+
+    for person in (cast.sbm, cast.lender):
+        warnings = [email.text for email in emails_to(person) if email.subject.startswith("Check who is covering")]
+        assert len(warnings) == bool(advice)
+        assert all(advice in each for each in warnings)
 
 
 def test_nobody_covers_at_a_school_that_has_closed(cast, need):
