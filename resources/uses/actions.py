@@ -87,17 +87,12 @@ def charge(school):
             is_old = row.ends_at <= year_began
             uses.setdefault((row.lender, row.group, is_old), []).append(row)
     list(Group.objects.locked().filter(pk__in=[group.pk for _, group, _ in uses]).order_by("pk"))
-    charged = {key: rows for key, rows in uses.items() if any(map(_net, rows))}
-    return [_charge(school, lender, rows, is_old=is_old) for (lender, _, is_old), rows in charged.items()]
+    return [_charge(school, lender, rows, is_old=is_old) for (lender, _, is_old), rows in uses.items()]
 
 
 def _last_month():
     """The last day of last month."""
     return first_of_month() - timedelta(days=1)
-
-
-def _net(row):
-    return row.cost_of(row.used_quantity)[0]
 
 
 def _charge(school, lender, rows, *, is_old):

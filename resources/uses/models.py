@@ -3,6 +3,7 @@
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
+from django.db.models.functions import Round
 from django.utils import timezone
 
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
@@ -39,11 +40,11 @@ class UsedQuerySet(ScopedQuerySet):
 
     def to_charge(self):
         """Those that cost something, that both schools agreed before this month, and that are on no recharge yet."""
-        return self.filter(
+        return self.alias(net_pence=Round(F("rate_pence") * F("used_quantity"))).filter(
             agreed_at__lt=dates.midnight(first_of_month()),
             recharge=None,
             rate_pence__isnull=False,
-            used_quantity__gt=0,
+            net_pence__gt=0,
         )
 
 

@@ -129,6 +129,15 @@ def test_what_was_free_or_did_not_happen_costs_nothing(cast, used, need, now):
     assert not SharedInvoice.objects.exists()
 
 
+def test_what_rounds_to_nothing_does_not_wait_to_be_charged(cast, used, now):
+    agree(used, "0.25", cast.lender, cast.sbm)
+    now.move_to(FEBRUARY)
+
+    for rate, is_due in ((1, False), (2, True)):
+        Booking.objects.update(rate_pence=rate)
+        assert Booking.objects.to_charge().exists() == bool(Booking.objects.get().to_be_charged_on) == is_due
+
+
 def test_what_was_used_is_owed_even_after_the_group_has_closed(cast, used, now):
     agree(used, 2, cast.lender, cast.sbm)
     clusters.close(cast.cluster, reason="Merged", by=cast.organiser)
