@@ -110,10 +110,14 @@ def named(before, places, *, by):
     """Whoever takes one of the `places` of a confirmed course now, or no longer, or at another time than `before`.
     Nothing changes for someone who only moves from one place to another."""
     went, goes = ({place.person: place.session for place in each} for each in (before, places))
-    for place in before:
-        if goes.get(place.person) != place.session:
-            why = "you are in another session" if place.person in goes else "someone else takes the place"
-            uninvite(place, why=why, has_moved=bool(goes.get(place.person)), by=by)
+    for was, place in zip(before, places, strict=True):
+        session = goes.get(was.person)
+        if session != was.session:
+            if was.person in goes:
+                why = "you are in another session" if session else "your school will choose your session later"
+            else:
+                why = "someone else takes the place" if place.is_named else "your school has taken your name off it"
+            uninvite(was, why=why, has_moved=bool(session), by=by)
     for place in places:
         if went.get(place.person) != place.session:
             invite(place, by=by)

@@ -23,6 +23,19 @@ def test_whoever_moves_up_a_row_isnt_told_to_stay_away(cast, course, reserve, em
     assert emails_to(cast.governor)[-1].subject.startswith("Your place")
 
 
+def test_the_reason_is_true_where_the_school_decides_later(cast, course, reserve, emails_to):
+    first, second = reserve(cast.moss_bank, 2)
+    name(first, person=cast.site_manager, by=cast.sbm)
+    name(second, person=cast.deputy, by=cast.sbm)
+    courses.confirm(course, by=cast.organiser)
+
+    name(first, session=None, by=cast.sbm)
+    name(second, person=None, by=cast.sbm)
+
+    assert "your school will choose your session later" in emails_to(cast.site_manager)[-1].text
+    assert "your school has taken your name off it" in emails_to(cast.deputy)[-1].text
+
+
 def test_the_calendar_of_a_head_teacher_who_runs_the_course_follows_too(cast, course, session, reserve, emails_to):
     reserve(cast.brook_lane)
     courses.confirm(course, by=cast.organiser)
