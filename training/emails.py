@@ -78,6 +78,7 @@ def confirmed(course, *, is_short=False, free_until=None, by):
         theirs = [place for place in places if place.school in schools_of[person]]
         return {
             "schools": [_places_of(each, theirs) for each in schools_of[person]],
+            "has_places": any(place.is_held for place in theirs),
             "attachments": _notes(course, theirs),
         }
 

@@ -149,6 +149,19 @@ def test_confirming_tells_schools_their_places_and_people_when_to_come(cast, cou
         actions.confirm(course, by=cast.organiser)
 
 
+def test_a_school_that_only_waits_isnt_asked_who_goes(cast, course, reserve, emails_to):
+    change(course, maximum=2, by=cast.organiser)
+    reserve(cast.brook_lane, 2)
+    reserve(cast.moss_bank)
+
+    actions.confirm(course, by=cast.organiser)
+
+    waits, has_places = (emails_to(each)[-1].text for each in (cast.sbm, cast.organiser))
+    assert "Say who’s going" not in waits
+    assert "is on the waiting list for 1 place." in waits
+    assert "Say who’s going" in has_places
+
+
 def test_a_course_is_confirmed_once_it_has_a_session_and_a_place(cast, course, opened):
     with pytest.raises(ValidationError, match="No school has a place"):
         actions.confirm(course, by=cast.organiser)
