@@ -63,9 +63,11 @@ def open_for_places(course, *, by):
 def invite(course, groups, *, by):
     """Let the schools of other `groups` reserve places on `course` as well. They are told if it is open for places.
 
-    Raises ValidationError for a cancelled course, and a closed group.
+    Raises ValidationError for a cancelled course, one whose sessions have all begun, and a closed group.
     """
     course, new = add_groups(course, groups, by=by)
+    if not places.takes_people(course):
+        raise ValidationError(places.HAS_BEGUN)
     if new and course.opened_at:
         emails.opened(course, new, by=by)
     return course

@@ -18,7 +18,7 @@ from training.places.emails import cancelled_since_shared, event_of, events_of, 
 def opened(course, groups=None, *, by):
     """The schools of `groups`, by default all that are invited, may reserve places, and their own people book one."""
     leaders, others = told_of_opening(groups or course.groups)
-    sessions = course.sessions.for_listing()
+    sessions = course.sessions.open().for_listing()
     _send("opened", course, leaders, by=by, sessions=sessions)
     _send("opened", course, others, by=by, sessions=sessions, books_own=True)
 

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from clusters.permissions.table import Job, Permission
+from outbox.models import Email
 from tests import factories
 from tests.pages import confirm, queries, send, text
 from training import actions
@@ -49,6 +50,19 @@ def test_an_officer_invites_another_group_and_its_governors_book(cast, sign_in, 
     send(client, reverse("training:take", args=[course.pk]))
     assert course.places.get().person == governor
     assert "Governor, Brook Lane" in text(officer.get(course.get_absolute_url()))
+
+
+def test_those_who_hear_late_are_offered_only_sessions_ahead(cast, sign_in, course, south, governor, on, now):
+    now.move_to(on(14).starts_at)
+    officer, page = sign_in(cast.officer), reverse("training:invite", args=[course.pk])
+    assert places.HAS_BEGUN in text(confirm(officer, send(officer, page, groups=south.pk)))
+
+    actions.add_session(on(21, course=course, host_school=cast.moss_bank), by=cast.officer)
+    actions.invite(course, [south], by=cast.officer)
+
+    email = Email.objects.to(governor).get()
+    assert "21 January" in email.text
+    assert "14 January" not in email.text
 
 
 def test_the_schools_of_all_groups_share_the_places(cast, course, south):
