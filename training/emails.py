@@ -124,9 +124,10 @@ def session_added(session, *, by):
 def session_changed(session, changes, *, dropped=(), free_until=None, by):
     """The schools with places in the session, and the people who come. `dropped` are days that it had before."""
     course, places = session.course, session.places.for_listing()
-    to, files = [*_who_books_for(places), *_not_invited(course, places)], _notes(course, places, dropped=dropped)
+    books, files = _who_books_for(places), _notes(course, places, dropped=dropped)
+    to = [*books, *_not_invited(course, places)]
     said = {"session": session, "changes": changes.values(), "free_until": free_until}
-    _send("session_changed", course, to, by=by, attachments=files, **said)
+    _send("session_changed", course, to, by=by, attachments=files, each=lambda user: {"books": user in books}, **said)
     if course.confirmed_at:
         for place in places:
             invite(place, by=by, changes=changes.values(), dropped=dropped)

@@ -7,6 +7,7 @@ from clusters.permissions.table import Job, Permission
 from outbox.models import Email
 from tests import factories
 from tests.pages import confirm, queries, send, text
+from tests.training.changing import change_session
 from training import actions
 from training.models import Course
 from training.places import actions as places
@@ -72,6 +73,21 @@ def test_the_schools_of_all_groups_share_the_places(cast, course, south):
     taken += places.reserve(course, cast.moss_bank, number=2, by=cast.sbm)
 
     assert [place.is_held for place in taken] == [True, True, True, False]
+
+
+def test_a_governor_isnt_told_to_name_other_people(cast, course, south, emails_to):
+    actions.invite(course, [south], by=cast.officer)
+    place, _ = places.reserve(course, cast.brook_lane, number=2, by=cast.organiser)
+    places.reserve(course, cast.moss_bank, by=cast.sbm)
+    places.take(course, by=cast.governor)
+
+    places.cancel(place, by=cast.organiser)
+    change_session(course.sessions.get(), room="Library", by=cast.officer)
+
+    for person, books in ((cast.governor, False), (cast.sbm, True)):
+        moved_up, changed = emails_to(person)[-2:]
+        assert ("you can say who’s going" in moved_up.text) == books
+        assert ("choose another session or name someone else" in changed.text) == books
 
 
 def test_who_runs_an_invited_group_does_not_run_the_course(cast, course, south, governor):
