@@ -118,6 +118,15 @@ def test_a_later_day_moves_while_the_session_goes_on(cast, weekly, going, now, s
     assert "This session has begun." in text(client.get(page))
 
 
+def test_nobody_is_told_to_change_places_once_it_has_begun(cast, weekly, going, now, emails_to):
+    now.move_to(weekly.starts_at + timedelta(days=1))
+
+    change_session(weekly, room="Library", by=cast.organiser)
+
+    assert "Library" in emails_to(cast.sbm)[-1].text
+    assert "name someone else" not in emails_to(cast.sbm)[-1].text
+
+
 def test_a_room_is_held_for_each_day(cast, weekly):
     hall = Resource(owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False)
     resources.offer(hall, groups=[cast.cluster], by=cast.lender)
