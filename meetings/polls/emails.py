@@ -62,6 +62,7 @@ def time_to_choose(poll):
         "meetings/polls/emails/answered",
         to=who_chooses(poll),
         about=poll,
+        each=lambda user: {"has_asked": user == poll.asked_by},
         poll=poll,
         grid=grid,
         day=dates.in_london(grid.best.date.starts_at).date() if grid.best else None,

@@ -211,6 +211,9 @@ def test_the_organisers_take_over_from_someone_who_asked_and_left(cast, draft, t
     people = cast.organiser, cast.of_cluster.clerk, cast.third
     assert [len(home.waiting_for(User.objects.get(pk=each.pk))) for each in people] == [1, 1, 0]
 
+    actions.tell_it_closed(poll)
+    assert f"You get this because {cast.member}, who asked" in Email.objects.to(cast.organiser).latest("pk").text
+
 
 def test_a_poll_names_no_day_as_chosen_to_which_its_meeting_moved(cast, poll):
     meeting = actions.choose(poll.dates.offered().first(), by=cast.organiser)
