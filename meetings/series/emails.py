@@ -29,6 +29,12 @@ def invitation(series, meetings, *, to=None, by):
         include_by=True,
         each=lambda user: {
             "rows": [(meeting, questions(meeting, user)) for meeting in meetings],
+            "is_asked": any(
+                (meeting.pk, school.pk) not in answers
+                for meeting in meetings
+                for school in invited.schools_of.get(user.pk, [])
+            ),
+            "has_booked": user.pk == series.booked_by_id,
             "attachments": [
                 calendars.several([(event, reply_address(meeting, user)) for meeting, event in events], to=user)
             ],
