@@ -253,7 +253,7 @@ class Preview:
         return [
             Guest(
                 school,
-                [post.user for post in posts if post.user_id in joined],
+                list(dict.fromkeys(post.user for post in posts if post.accepted_at and post.user_id in joined)),
                 members.why_nobody(posts),
                 school.pk == host,
                 self._why_away(school),

@@ -158,6 +158,16 @@ def test_a_school_is_busy_that_hosts_a_course_or_whose_invited_person_goes_to_on
     assert [guest.why_away for guest in shown.context["preview"].guests] == ["Training, 1pm"] * 2
 
 
+def test_the_preview_names_people_once_and_only_for_schools_that_they_answer_for(cast, sign_in):
+    factories.post(cast.governor, cast.moss_bank, Job.CHAIR_OF_GOVERNORS)
+    factories.post(cast.governor, cast.brook_lane, Job.GOVERNOR, accepted_at=None)
+
+    page = sign_in(cast.officer).get(reverse("book_meeting", args=[cast.governors.slug]))
+
+    shown = {guest.school: guest.people.count(cast.governor) for guest in page.context["preview"].guests}
+    assert shown == {cast.moss_bank: 1, cast.brook_lane: 0}
+
+
 def test_pressing_twice_books_once(cast, sign_in, booking):
     client = sign_in(cast.organiser)
     page = client.get(booking)
