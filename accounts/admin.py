@@ -52,7 +52,7 @@ class UserAdmin(SupportAdmin):
             else:
                 earlier = form.initial["email"]
                 said = {"from_email": earlier, "to_email": obj.email}
-                get_adapter(request).send_notification_mail("account/email/email_changed", obj, said, email=earlier)
+                get_adapter(request).send_notification_mail("account/email/email_corrected", obj, said, email=earlier)
         super().save_model(request, obj, form, change)
 
     @admin.action(description="Close the accounts", permissions=["change"])

@@ -96,6 +96,9 @@ def test_a_corrected_address_is_the_one_to_sign_in_with(sign_in, support, head):
 
     assert EmailAddress.objects.get().email == "right@mossbank.example"
     assert User.objects.get(pk=head.pk).email == "right@mossbank.example"
+    notice = Email.objects.get(address=head.email).text
+    assert f"Support has changed it from {head.email} to right@mossbank.example" in notice
+    assert "127.0.0.1" not in notice  # the internet address of whoever gives support
 
 
 def test_support_cannot_make_superusers(sign_in, support, head):
