@@ -35,7 +35,7 @@ from training.forms import (
     SessionForm,
 )
 from training.models import Course, Feedback, Session, Swap
-from training.places.actions import gives_time_to_cancel
+from training.places.actions import HAS_BEGUN, gives_time_to_cancel, takes_people
 from training.places.forms import NamesForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of, schools_that_send
@@ -176,6 +176,7 @@ def open_(request, course):
 def invite(request, course):
     """Invite other groups of the same kind to a course. All schools share its places."""
     groups = Group.objects.where(request.user, may=Permission.COURSE_COMMISSION).beside(course.groups)
+    too_late = "" if takes_people(course) else HAS_BEGUN
 
     def check(form):
         chosen = form.cleaned_data["groups"]
@@ -199,7 +200,7 @@ def invite(request, course):
             f"{course.group} still runs the course",
             "You can’t take the invitation back",
         ],
-        refusal=course.why_closed or ("" if groups else "There are no other groups you can invite."),
+        refusal=course.why_closed or too_late or ("" if groups else "There are no other groups you can invite."),
         done="They’ve been invited.",
         back=course,
     )

@@ -1,6 +1,7 @@
 """Several groups are invited to one course: their schools share its places, and one group runs it."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters.permissions.table import Job, Permission
@@ -56,7 +57,9 @@ def test_an_officer_invites_another_group_and_its_governors_book(cast, sign_in, 
 def test_those_who_hear_late_are_offered_only_sessions_ahead(cast, sign_in, course, south, governor, on, now):
     now.move_to(on(14).starts_at)
     officer, page = sign_in(cast.officer), reverse("training:invite", args=[course.pk])
-    assert places.HAS_BEGUN in text(confirm(officer, send(officer, page, groups=south.pk)))
+    assert places.HAS_BEGUN in text(officer.get(page))
+    with pytest.raises(ValidationError, match=places.HAS_BEGUN):
+        actions.invite(course, [south], by=cast.officer)
 
     actions.add_session(on(21, course=course, host_school=cast.moss_bank), by=cast.officer)
     actions.invite(course, [south], by=cast.officer)
@@ -64,6 +67,14 @@ def test_those_who_hear_late_are_offered_only_sessions_ahead(cast, sign_in, cour
     email = Email.objects.to(governor).get()
     assert "21 January" in email.text
     assert "14 January" not in email.text
+
+
+def test_schools_that_are_invited_to_a_confirmed_course_read_of_no_limit(cast, course, south, emails_to):
+    Course.objects.update(confirmed_at=course.opened_at)
+
+    actions.invite(course, [south], by=cast.officer)
+
+    assert "You can reserve any places that are left" in emails_to(cast.organiser)[-1].text
 
 
 def test_the_schools_of_all_groups_share_the_places(cast, course, south):
