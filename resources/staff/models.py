@@ -160,6 +160,7 @@ class SharedPerson(Dated, Priced):
         found = {}
         for sharing in self.schools.all():
             for time in sharing.times.all():
+                time.shared = self  # saves a query
                 found.setdefault(time, []).append(sharing)
         return dict(sorted(found.items(), key=lambda item: (item[0].weekday, item[0].starts, item[0].starts_on)))
 
@@ -231,6 +232,24 @@ class WeeklyTime(Dated, models.Model):
         return f"{self.get_weekday_display()}s, {self.hours_of_day}" + (
             "" if self.weeks == self.Weeks.EVERY else ", every other week"
         )
+
+    @property
+    def first_day(self):
+        """The first day on which it falls, if any. Needs `shared`."""
+        fortnight = (self.starts_on + number * DAY for number in range(14))
+        return next((day for day in fortnight if self.is_on(day, since=self.shared.starts_on)), None)
+
+    @property
+    def from_when(self):
+        """ "from 21 January 2027" if it's every other week or begins later than the rest. Needs `shared`."""
+        begins_later = self.is_to_come and self.starts_on != self.shared.starts_on
+        needs_saying = begins_later or self.weeks != self.Weeks.EVERY
+        return f"from {dates.short_day(self.first_day)}" if needs_saying and self.first_day else ""
+
+    @property
+    def when(self):
+        """ "Mondays, 9am to midday, every other week from 11 January 2027". Needs `shared`."""
+        return f"{self} {self.from_when}".strip()
 
     @property
     def hours_of_day(self):

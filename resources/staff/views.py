@@ -140,7 +140,7 @@ def change_price(request, shared):
 @requires(Permission.STAFF_RUN, on=SharedPerson)
 def add_weekly_time(request, shared):
     """Add one time after the other."""
-    times = [(str(time), listed([each.school.short_name for each in those])) for time, those in shared.times.items()]
+    times = [(time.when, listed([each.school.short_name for each in those])) for time, those in shared.times.items()]
 
     def add(form):
         said = form.cleaned_data
@@ -231,7 +231,7 @@ def _why(shared, sharing):
                 text += f" at {shared.price}: {pounds(net)}"
             if len(schools) > 1:
                 text += f", shared equally by {len(schools)} schools"
-            yield str(time), text
+            yield time.when, text
 
 
 def _last_day_of_notice(shared):

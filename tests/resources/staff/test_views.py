@@ -58,6 +58,23 @@ def test_from_the_first_form_to_the_first_week(cast, sign_in, third):
     assert home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk)) == []
 
 
+def test_a_school_reads_when_fortnightly_and_later_times_begin(cast, add, therapist, sign_in, emails_to):
+    add(cast.moss_bank, weekday=0, weeks="second")
+    add(cast.moss_bank, weekday=1, starts_on=date(2027, 2, 1))
+    add(cast.moss_bank, weeks="first", starts_on=date(2027, 1, 14))  # which is in a second week
+    actions.ask(therapist, by=cast.lender)
+    school, employer = sign_in(cast.sbm), sign_in(cast.lender)
+
+    form = words(employer.get(page("add_weekly_time", therapist)))
+    question = words(school.get(page("agree_to_share", SharingSchool.objects.get())))
+    timetable = words(school.get(page("shared_person", therapist)))
+
+    for shown in (timetable, question, form, emails_to(cast.sbm)[-1].text):
+        for day in ("21 January", "11 January", "2 February"):
+            assert f"from {day} 2027" in shown
+    assert "The first is the week of 4 January 2027" in form
+
+
 def test_the_same_hours_on_several_days_take_one_form(cast, sign_in, therapist):
     typed = {"starts": "7", "ends": "9pm", "schools": [cast.moss_bank.pk], "weeks": "every"}
 
