@@ -18,7 +18,7 @@ def lines():
 
 
 def test_the_lead_chooses_a_measure_enters_its_figures_and_removes_it(lead, page, history):
-    typed = {"title": "Attendance", "unit": "%", "decimals": "1", "better": "higher", "source": "The register"}
+    typed = {"title": "Attendance", "unit": "%", "decimals": "1", "better": "neither", "source": "The register"}
     opened = send(lead, page("new_measure"), **typed, ours="Northmoor", others="England\n\n")
     measure = Measure.objects.get()
     ours, england = measure.comparators.all()
@@ -28,6 +28,7 @@ def test_the_lead_chooses_a_measure_enters_its_figures_and_removes_it(lead, page
     shown = text(send(lead, page("figures", measure), **entered))
     assert "The figures are saved." in shown
     assert "93.1%" in shown
+    assert ">Neither higher nor lower is better. Source: The register." in shown
     assert "not published" in shown
 
     assert "All its figures are deleted for good" in text(lead.get(page("remove_measure", measure)))
