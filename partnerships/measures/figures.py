@@ -7,7 +7,9 @@ from django.core.exceptions import ValidationError
 
 from partnerships.measures.models import Figure, rounded
 
-NUMBER = re.compile(r"(?P<value>[+-]?\d+(?:\.\d+)?)\s*%?\s*(?P<provisional>p|provisional)?", re.IGNORECASE)
+NUMBER = re.compile(
+    r"(?P<value>[+-]?\d+(?:\.\d+)?)\s*%?\s*(?P<provisional>p|provisional|\(provisional\))?", re.IGNORECASE
+)
 WITHOUT_VALUE = {
     "not published": Figure.Status.NOT_PUBLISHED,
     "np": Figure.Status.NOT_PUBLISHED,

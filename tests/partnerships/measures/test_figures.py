@@ -19,6 +19,7 @@ from partnerships.models import Figure, Measure
         (" 63.1% ", "published", "63.1"),
         ("1,204", "published", "1204"),
         ("0.05 provisional", "provisional", "0.05"),
+        ("63.1% (provisional)", "provisional", "63.1"),
         ("0.05p", "provisional", "0.05"),
         ("Not published", "not_published", None),
         ("np", "not_published", None),
