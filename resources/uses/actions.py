@@ -55,7 +55,7 @@ def state(row, *, quantity, by):
         row.agreed_by, row.agreed_at = by, timezone.now()
         row.ends_at = row.agreed_at if is_early else row.ends_at
     constraints.save(row)
-    text = f"{'confirmed' if is_agreed else 'said'} that {row.used_amount} were used: {row}"
+    text = f"{'confirmed' if is_agreed else 'said'} that it was {row.used_amount}: {row}"
     for each in (row.school, row.lender):
         history.record(text, by=by, school=each, about=row)
     if is_early:  # only cover can be

@@ -7,6 +7,7 @@ import pytest
 from django.db import IntegrityError, transaction
 
 from clusters import actions as clusters
+from clusters.models import HistoryLine
 from ledger.actions import cancel
 from ledger.models import Recharge, SharedInvoice
 from ledger.statements.statement import Statement, Year
@@ -44,7 +45,8 @@ def test_it_counts_once_the_other_school_says_the_same(cast, used, news_to):
 
 
 def test_a_correction_needs_the_other_schools_word_again(cast, used):
-    corrected = agree(used, 2, cast.lender)
+    corrected = agree(used, 1, cast.lender)
+    assert HistoryLine.objects.latest("pk").text.startswith("said that it was 1 hour: ")
     corrected = agree(corrected, "1.5", cast.sbm)
 
     assert (corrected.agreed_at, corrected.used) == (None, "1.5 hours, as Moss Bank Primary School says")
