@@ -133,7 +133,7 @@ def _what_is_left(correction, school):
     if earlier.unrecorded_pence:
         is_payer = is_debtor == (earlier.left_pence > 0)
         pay = f"Pay {earlier.left} to {other}" if is_payer else f"{other} pays you {earlier.left}"
-        return f"{pay} for recharge {earlier.reference}, {less} less than before. {send}".strip()
+        return f"{pay} for recharge {earlier.reference}. The total owed is {less} less than before. {send}".strip()
     # The email that cancels a whole shared invoice says this once, for all schools.
     is_correction = (correction.invoice.cancels or correction.invoice).corrects_id
     return f"{send} It’s deducted from what was unpaid." if send and is_correction else ""

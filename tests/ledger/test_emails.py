@@ -241,9 +241,20 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
     email = emails_to(seven.heads[1])[-1]
     assert email.subject == "Corrected: IOSH Managing Safely"
     second, third = (f"for recharge {of(invoice, school).reference}" for school in seven.schools[1:3])
-    assert f"Pay £89.29 to School 101 {second}, £89.29 less than before." in email.text
-    assert f"School 102 pays you £89.29 {second}, £89.29 less than before." in emails_to(seven.heads[0])[-1].text
-    assert f"Pay £39.29 to School 101 {third}, £89.28 less than before." in emails_to(seven.heads[2])[-1].text
+    assert f"Pay £89.29 to School 101 {second}. The total owed is £89.29 less than before." in email.text
+    payee, part_paid = (emails_to(seven.heads[number])[-1].text for number in (0, 2))
+    assert f"School 102 pays you £89.29 {second}. The total owed is £89.29 less than before." in payee
+    assert f"Pay £39.29 to School 101 {third}. The total owed is £89.28 less than before." in part_paid
+
+
+def test_a_correction_that_lowers_two_recharges_is_not_said_to_come_off_one(seven, emails_to):
+    invoice, said = seven.issued(net_pence=70_000, vat_pence=0), {"parts": seven.parts, "reason": "New price"}
+    more = seven.issued(correct(invoice, totals=(84_000, 0), **said, by=seven.organiser))
+
+    seven.issued(correct(invoice, totals=(7_000, 0), **said, by=seven.organiser))
+
+    left = f"Pay £10.00 to School 101 for recharge {of(more, seven.schools[1]).reference}."  # which was for £20.00
+    assert f"{left} The total owed is £110.00 less than before." in emails_to(seven.heads[1])[-1].text
 
 
 def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_to):
