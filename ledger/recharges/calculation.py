@@ -130,10 +130,13 @@ def _what_is_left(correction, school):
     if correction.route == Recharge.Route.INVOICE:
         document = f"{'a credit note' if correction.payable_pence < 0 else 'an invoice'} for {less}"
         send = f"{other} sends you {document}." if is_debtor else f"Send {other} {document}."
+    is_payer = is_debtor == (correction.payable_pence < 0)  # of `earlier`, which points the other way
     if earlier.unrecorded_pence:
-        is_payer = is_debtor == (earlier.left_pence > 0)
         pay = f"Pay {earlier.left} to {other}" if is_payer else f"{other} pays you {earlier.left}"
         return f"{pay} for recharge {earlier.reference}. The total owed is {less} less than before. {send}".strip()
+    if correction.invoice.corrects_id and not send:
+        nothing = f"You have nothing left to pay {other}" if is_payer else f"{other} has nothing left to pay you"
+        return f"{nothing} for recharge {earlier.reference}."
     # The email that cancels a whole shared invoice says this once, for all schools.
     is_correction = (correction.invoice.cancels or correction.invoice).corrects_id
     return f"{send} It’s deducted from what was unpaid." if send and is_correction else ""

@@ -257,6 +257,16 @@ def test_a_correction_that_lowers_two_recharges_is_not_said_to_come_off_one(seve
     assert f"{left} The total owed is £110.00 less than before." in emails_to(seven.heads[1])[-1].text
 
 
+def test_a_school_that_a_correction_leaves_out_reads_that_its_journal_is_not_due(seven, emails_to):
+    invoice, others = seven.issued(net_pence=70_000, vat_pence=0), dict.fromkeys(seven.schools[:6], 2)
+
+    seven.issued(correct(invoice, totals=(60_000, 0), parts=others, reason="It withdrew", by=seven.organiser))
+
+    recharge = f"for recharge {of(invoice, seven.schools[6]).reference}."
+    assert f"You have nothing left to pay School 101 {recharge}" in emails_to(seven.heads[6])[-1].text
+    assert f"School 107 has nothing left to pay you {recharge}" in emails_to(seven.heads[0])[-1].text
+
+
 def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_to):
     invoice = seven.issued(net_pence=70_000, vat_pence=0)
     more = seven.issued(correct(invoice, totals=(84_000, 0), parts=seven.parts, reason="Lunch", by=seven.organiser))
