@@ -80,7 +80,7 @@ def _open_between(recharges, ids):
     debtors |= Q(debtor_fund__in={recharge.debtor_fund_id for recharge in recharges})
     open_ones = Q(due_on=None, to_confirm_pence=0) | Q(pk__in=ids)
     paid = Payment.objects.confirmed().filter(recharge=OuterRef("pk"))
-    rows = Recharge.objects.unpaid().filter(open_ones, debtors)
+    rows = Recharge.objects.unpaid().filter(open_ones, debtors).select_related("creditor_school", "creditor_fund")
     rows = rows.annotate(is_part_paid=Exists(paid)).order_by("pk")
     found = {}
     for row in rows.select_for_update(no_key=True, of=["self"]):

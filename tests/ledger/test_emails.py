@@ -3,6 +3,8 @@
 from datetime import date
 
 import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
 from clusters.permissions.table import Job
@@ -265,6 +267,16 @@ def test_a_school_that_a_correction_leaves_out_reads_that_its_journal_is_not_due
     recharge = f"for recharge {of(invoice, seven.schools[6]).reference}."
     assert f"You have nothing left to pay School 101 {recharge}" in emails_to(seven.heads[6])[-1].text
     assert f"School 107 has nothing left to pay you {recharge}" in emails_to(seven.heads[0])[-1].text
+
+
+def test_a_correction_does_not_fetch_the_payee_again_for_each_school(seven):
+    half = correct(seven.issued(vat_pence=0), totals=(62_500, 0), parts=seven.parts, reason="Half", by=seven.organiser)
+    seven.agreed(half)
+
+    with CaptureQueriesContext(connection) as queries:
+        actions.issue(half, by=seven.organiser)
+
+    assert not [each for each in queries if f'WHERE "clusters_school"."id" = {seven.schools[0].pk} ' in each["sql"]]
 
 
 def test_a_cancelled_correction_is_not_taken_for_the_whole_share(seven, emails_to):
