@@ -147,6 +147,18 @@ def test_both_schools_are_warned_once_of_a_leaver_if_nobody_else_can_be_asked(
     assert button in text(sign_in(cast.lender).get(asked.get_absolute_url()))
 
 
+def test_cover_of_one_day_has_no_button_to_end_it_early(cast, need, site_manager, now, emails_to, sign_in):
+    asked = cover.accept(cover.ask(need(), by=cast.sbm), school=cast.brook_lane, person=site_manager, by=cast.lender)
+    now.move_to(asked.starts_at + timedelta(hours=1))
+    people.end(site_manager.posts.get(), by=cast.organiser)
+
+    resource_tasks.withdraw_cover_of_leavers()
+
+    assert "It has ended early" not in text(sign_in(cast.sbm).get(asked.get_absolute_url()))
+    assert "It has ended early" not in emails_to(cast.sbm)[-1].text
+    assert "say how many hours it was" in emails_to(cast.sbm)[-1].text
+
+
 def test_an_employer_hears_that_it_has_promised_someone_twice(cast, need, therapist, add, agree, third, news_to):
     certify(therapist.person, renew_by="2027-07-01")
     asked = cover.ask(need(school=cast.ferndale), by=third)
