@@ -8,6 +8,11 @@ from funding.models import Budget
 from outbox import actions as outbox
 
 
+def url_for_members(budget):
+    """The page of `budget` or, once its group has closed and members can't open that, the group's."""
+    return (budget.group if budget.group.is_closed else budget).get_absolute_url()
+
+
 def who_runs(budget):
     """The chair and the organisers of its group."""
     return people_with({Role.CHAIR, Role.ORGANISER}, on=budget.group)

@@ -7,7 +7,7 @@ from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
 from common.wording import listed
-from funding.emails import nobody_decides, people_of, who_asks, who_runs
+from funding.emails import nobody_decides, people_of, url_for_members, who_asks, who_runs
 from funding.panel.seats import why_no_part
 from outbox import actions as outbox
 
@@ -33,7 +33,7 @@ def changed(round, before, days, *, by):
 def removed(budget, day, *, by):
     """All the group's people."""
     line = f"The panel no longer meets on {dates.near_day(day)}"
-    outbox.tell(line, to=members.who_is_told(budget.group), about=budget, day=day, by=by)
+    outbox.tell(line, to=members.who_is_told(budget.group), about=budget, url=url_for_members(budget), day=day, by=by)
 
 
 def to_read(round):

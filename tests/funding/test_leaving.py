@@ -16,6 +16,7 @@ from funding.models import Disagreement, Round
 from funding.results import actions as results
 from funding.rounds.actions import plan
 from funding.tasks import tell_panels
+from outbox.models import News
 from tests.leaving import person_leaves, school_leaves, takes_over
 from tests.pages import confirm, pages_in, press, send, submit, text, words
 
@@ -137,3 +138,5 @@ def test_panels_of_a_closed_group_and_their_members_can_only_be_removed(cast, mo
     submit(client, "funding:choose_panel", money.budget.pk, posts=[])
     submit(client, "funding:change_round", round.pk)
     assert (money.budget.panel.count(), money.budget.rounds.count()) == (0, 0)
+    told, reader = News.objects.filter(reader=cast.third, line__contains="no longer"), sign_in(cast.third)
+    assert [reader.get(news.url).status_code for news in told] == [200, 200]
