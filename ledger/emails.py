@@ -155,10 +155,15 @@ def _by_school(shares, recharges):
             "school": school,
             "share": own.get(school),
             "part": _part(own[school], shares) if school in own else "",
-            "steps": next_steps(recharges, school),
+            "steps": next_steps(recharges, school) + _closed_payees(recharges, school),
         }
         for school in schools_told(shares, recharges)
     }
+
+
+def _closed_payees(recharges, school):
+    """A warning for each closed school that `school` is to pay."""
+    return sorted({each.payee_has_closed for each in recharges if each.payer == school and each.payee_has_closed})
 
 
 def _has_cost(share):

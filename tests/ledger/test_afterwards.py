@@ -163,6 +163,20 @@ def test_a_manager_cancels_an_invoice_that_was_paid_to_a_closed_school(seven, st
     assert actions.cancel(invoice, reason="Twice", by=steward).is_credit_note
 
 
+def test_whoever_is_told_to_pay_a_closed_school_is_warned(seven, sign_in, emails_to, time_machine):
+    invoice = for_one_school(seven, 100_00)
+    seven.pay(invoice.recharges.get())
+    converts(seven.schools[1], by=seven.organiser)
+    time_machine.move_to(timezone.now() + timedelta(days=7))
+
+    submit(sign_in(seven.organiser), "ledger:cancel", invoice.pk, reason="Twice")
+
+    payer, payee = (emails_to(head)[-1].text for head in seven.heads[:2])
+    assert "Pay £100.00 back to School 102" in payer
+    assert "School 102 has closed. Before you pay" in payer
+    assert "Before you pay" not in payee
+
+
 def fresh(schools):
     return list(School.objects.filter(pk__in=[s.pk for s in schools]).order_by("urn"))
 
