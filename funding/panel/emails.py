@@ -23,7 +23,7 @@ def left_panel(budget, *, by):
 
 def remarked(request, *, by):
     """Both sides, and those of the panel who wrote something before."""
-    line = f"{by} asks or answers something about a request of {request.school}"
+    line = f"{by} wrote a question or an answer on a request from {request.school}"
     wrote = people_of(request.budget.panel.accepted().filter(person__in=request.remarks.values("person")))
     outbox.tell(line, to={*who_asks(request), *who_runs(request.budget), *wrote}, about=request.budget, by=by)
 

@@ -196,7 +196,7 @@ def _offer(request, cover, person, *, then):
 @requires(Permission.COVER_WITHDRAW, on=CoverRequest)
 def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
-    others = "The other schools get an email too: they’re asked again at once, and one of them may accept"
+    others = "We email the other schools again at once, and one of them may accept"
     if cover.group.is_closed:
         others = f"{cover.group} has closed, so no other school is asked"
     return form_page(

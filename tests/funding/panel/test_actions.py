@@ -164,7 +164,7 @@ def test_whoever_left_the_school_gets_no_email_about_its_pupil(money, cast, emai
     actions.remark(request, text="Since when?", by=cast.organiser)
     money.award(request, by=cast.organiser, reason="He needs a specialist")
     assert news_to(senco) == []
-    assert "asks or answers something" in news_to(cast.sbm)[0]
+    assert "wrote a question or an answer" in news_to(cast.sbm)[0]
     assert emails_to(senco) == []
     assert "EH-4471" in emails_to(cast.sbm)[-1].subject
 
