@@ -130,6 +130,7 @@ def _what_is_left(correction, school):
     if correction.route == Recharge.Route.INVOICE:
         document = f"{'a credit note' if correction.payable_pence < 0 else 'an invoice'} for {less}"
         send = f"{other} sends you {document}." if is_debtor else f"Send {other} {document}."
+        send += " It’s already been deducted, so nobody pays it separately."
     is_payer = is_debtor == (correction.payable_pence < 0)  # of `earlier`, which points the other way
     if earlier.unrecorded_pence:
         pay = f"Pay {earlier.left} to {other}" if is_payer else f"{other} pays you {earlier.left}"
@@ -139,7 +140,7 @@ def _what_is_left(correction, school):
         return f"{nothing} for recharge {earlier.reference}."
     # The email that cancels a whole shared invoice says this once, for all schools.
     is_correction = (correction.invoice.cancels or correction.invoice).corrects_id
-    return f"{send} It’s deducted from what was unpaid." if send and is_correction else ""
+    return send if is_correction else ""
 
 
 def _next_step(recharge, school):

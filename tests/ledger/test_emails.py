@@ -302,6 +302,7 @@ def test_a_rise_that_is_set_against_a_refund_needs_an_invoice(seven, emails_to):
 
     assert "£12.00 less than before. Send School 107 an invoice for £12.00." in emails_to(seven.heads[0])[-1].text
     assert "School 101 pays you £48.00" in emails_to(seven.heads[6])[-1].text
+    assert "It’s already been deducted, so nobody pays it separately." in emails_to(seven.heads[6])[-1].text
 
 
 def test_an_academy_that_a_correction_leaves_out_gets_a_credit_note(seven, emails_to):
@@ -312,8 +313,8 @@ def test_an_academy_that_a_correction_leaves_out_gets_a_credit_note(seven, email
 
     seven.issued(correct(invoice, totals=(60_000, 12_000), parts=others, reason="It withdrew", by=seven.organiser))
 
-    assert "Send School 107 a credit note for £120.00. It’s deducted" in emails_to(seven.heads[0])[-1].text
-    assert "School 101 sends you a credit note for £120.00. It’s deducted" in emails_to(seven.heads[6])[-1].text
+    assert "Send School 107 a credit note for £120.00. It’s already been" in emails_to(seven.heads[0])[-1].text
+    assert "School 101 sends you a credit note for £120.00. It’s already been" in emails_to(seven.heads[6])[-1].text
 
 
 @pytest.mark.parametrize(("kind", "amount"), [("Community school", "£10.00"), ("Academy", "£10.00 plus £2.00 VAT")])
