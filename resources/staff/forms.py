@@ -151,6 +151,7 @@ class WeeklyTimeForm(forms.ModelForm):
         self.fields["schools"].queryset = schools
         self.fields["place"].queryset = schools
         self.fields["place"].required = False
+        self.fields["place"].empty_label = "Choose a school"
         self.fields["weeks"].help_text = f"The first is the week of {dates.short_day(shared.starts_on)}"
         self.initial["starts_on"] = max(shared.starts_on, timezone.localdate())
 
