@@ -12,8 +12,11 @@ def in_the_evening(at, typed):
 
 
 def read_hours(typed_start, typed_end):
-    """(start, end) of something on one day. "6" to "8" and "7" to "9pm" are in the evening."""
+    """(start, end) of something on one day. "6" to "8" and "7" to "9pm" are in the evening, "6" to "8am" isn't."""
     start, end = TimeField().clean(typed_start), TimeField().clean(typed_end)
+    earlier = start.replace(hour=start.hour % 12)
+    if _could_be_am_or_pm(typed_start) and earlier < end and re.search(r"a\.?m|midday|noon", str(typed_end).lower()):
+        return earlier, end
     if start.hour >= 12:
         return start, in_the_evening(end, typed_end)
     later = in_the_evening(start, typed_start)
@@ -29,7 +32,7 @@ def may_be_early(typed_start, typed_end):
 
 
 def read_working_hours(typed_start, typed_end):
-    """Like `read_hours`, but work can begin before school: "6:30" to "8:30am" or "15:00" starts in the morning."""
+    """Like `read_hours`, but work can begin before school: "6:30" to "15:00" starts in the morning."""
     start, end = read_hours(typed_start, typed_end)
     if _could_be_am_or_pm(typed_start) and end < start:
         return start.replace(hour=start.hour % 12), end
