@@ -35,10 +35,10 @@ class Invited:
         """People who answer for no school."""
         return [user for user in self.people if user.pk not in self.schools_of]
 
-    def job_of(self, person):
-        """ "head teacher of Moss Bank"; empty for someone who sits for no school."""
-        for school, posts in self.posts.items():
-            for post in posts:
+    def job_of(self, person, among=None):
+        """ "head teacher of Moss Bank"; empty for someone who sits for no school, or for none `among` these."""
+        for school in among or self.posts:
+            for post in self.posts[school]:
                 if post.user_id == person.pk:
                     return f"{post.job_in_text} of {school.short_name}"
         return ""

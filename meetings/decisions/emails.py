@@ -33,7 +33,7 @@ def what_you_missed(meeting, decisions, schools, *, is_late=False, by):
                 for decision in decisions
             ],
             "followups": asked.get(person.pk, []),
-            "reason": f"you are {invited.job_of(person)}",
+            "reason": f"you are {invited.job_of(person, among=theirs)}",
         }
 
     outbox.send(

@@ -59,6 +59,19 @@ def test_absent_schools_get_one_email_with_decisions_and_what_is_asked_of_them(c
         assert words in email.text
 
 
+@pytest.mark.parametrize("away", ["moss_bank", "brook_lane"])
+def test_a_head_of_two_schools_is_written_to_as_head_of_the_one_that_was_away(cast, begun, emails_to, away):
+    factories.post(cast.member, cast.brook_lane)
+    away = getattr(cast, away)
+    for school in (cast.moss_bank, cast.brook_lane):
+        attendance.record(begun, school, is_here=school != away, by=cast.organiser)
+    actions.record(begun, text=THERAPIST, by=cast.organiser)
+
+    minutes.send(begun, by=cast.organiser)
+
+    assert f"you are head teacher of {away.short_name}" in emails_to(cast.member)[-1].text
+
+
 def test_each_button_names_its_decision_if_there_are_several(cast, begun, emails_to):
     attendance.record(begun, cast.moss_bank, is_here=False, by=cast.organiser)
     for decided in (THERAPIST, "We share a minibus."):
