@@ -40,7 +40,8 @@ class RoundQuerySet(ScopedQuerySet):
         today = timezone.localdate()
         soon = Least("closes_on", Value(today + TIME_TO_READ))
         is_due = Q(closes_on__lt=today) | Q(meeting__starts_at__date__lte=soon, meeting__cancelled_at=None)
-        due = self.not_told_today().filter(is_due, panel_on__gte=today, budget__group__closed_at=None)
+        is_ahead = Q(panel_on__gte=today) | Q(meeting__starts_at__date__gte=today, meeting__cancelled_at=None)
+        due = self.not_told_today().filter(is_due, is_ahead, budget__group__closed_at=None)
         has_new = Q(told_at=None, requests__isnull=False) | Q(requests__sent_at__gt=F("told_at"))
         return due.to_meet().filter(has_new).distinct()
 

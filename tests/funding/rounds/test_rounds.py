@@ -141,6 +141,22 @@ def test_the_panel_is_told_to_read_if_its_meeting_moves_to_before_the_last_day_t
     assert told()[cast.lender.email] == ["2 requests to read before Monday 18 January"]
 
 
+@pytest.mark.parametrize("is_cancelled", [False, True])
+def test_a_postponed_panel_is_told_to_read_after_its_original_day(money, cast, told, is_cancelled):
+    money.sits(cast.lender, cast.brook_lane)
+    money.request()
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-02-08")
+    Round.objects.update(meeting=meeting, panel_on=money.round.closes_on)
+    if is_cancelled:
+        cancel(meeting, reason="Snow", by=cast.organiser)
+    told()
+
+    with time_machine.travel(f"{money.round.closes_on + timedelta(days=1)}T10:00Z"):
+        tell_panels()
+
+    assert told() == ({} if is_cancelled else {cast.lender.email: ["1 request to read before Monday 8 February"]})
+
+
 def test_a_panel_with_requests_is_not_removed_and_its_dates_can_be_changed_instead(money, cast, sign_in):
     money.request()
 
