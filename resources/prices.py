@@ -88,4 +88,4 @@ class Priced(models.Model):
 
 def amount(quantity, unit):
     """ "3.5 hours", "1 day" or "42 miles", for a Decimal."""
-    return f"{quantity.normalize():f} {unit}{'' if quantity == 1 else 's'}"
+    return f"{quantity.normalize():,f} {unit}{'' if quantity == 1 else 's'}"

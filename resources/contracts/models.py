@@ -194,10 +194,10 @@ class Contract(Dated, models.Model):
 
     @property
     def usual_price(self):
-        no_vat = " with no VAT" if self.payer_id else ""
-        vat = f" plus {self.vat_percent}% VAT" if self.vat_percent else no_vat
+        no_vat = ", with no VAT" if self.payer_id else ""
+        vat = f", plus {self.vat_percent}% VAT" if self.vat_percent else no_vat
         return (
-            f"{pounds(self.together_pence)}{vat} a year for each school; alone it would be {pounds(self.alone_pence)}"
+            f"{pounds(self.together_pence)} a year for each school{vat}; alone it would be {pounds(self.alone_pence)}"
         )
 
     @property

@@ -359,3 +359,22 @@ def test_answers_to_automatic_recharges_do_not_go_to_someone_who_may_have_left(s
 )
 def test_how_it_is_split_is_said_once(split, source, said):
     assert SharedInvoice(split=split, weights_source=source).how_it_is_split == said
+
+
+def test_an_equal_share_says_how_many_there_are(seven, emails_to):
+    invoice = seven.drafted(split="equal", parts=dict.fromkeys(seven.schools, 1))
+
+    actions.ask(invoice, answer_by=date(2099, 1, 1), by=seven.organiser)
+
+    assert "That’s 1 of 7 equal shares" in emails_to(seven.heads[1])[-1].text
+
+
+def test_a_correction_says_so_if_a_share_stays_the_same(seven, emails_to):
+    a, b, c = seven.schools[:3]
+    invoice = seven.issued(parts={a: 1, b: 1, c: 3})
+    moved = correct(invoice, totals=(125_000, 25_000), parts={a: 1, b: 3, c: 1}, reason="Swapped", by=seven.organiser)
+    seven.agreed(moved)
+
+    actions.issue(moved, by=seven.organiser)
+
+    assert f"{a}’s share stays the same" in emails_to(seven.heads[0])[-1].text.splitlines()

@@ -21,6 +21,13 @@ from tests.resources.helpers import refusal_of
 # --- recording, joining, leaving -------------------------------------------------------------------
 
 
+@pytest.mark.parametrize(("percent", "vat"), [(None, "with no VAT"), (20, "plus 20% VAT")])
+def test_the_price_names_the_vat_if_one_school_pays_for_all(cast, draft, percent, vat):
+    contract = draft(payer=cast.brook_lane, vat_percent=percent)
+
+    assert contract.usual_price == f"£600.00 a year for each school, {vat}; alone it would be £900.00"
+
+
 def test_recording_asks_schools_to_join_and_puts_none_in(cast, draft, third, emails_to):
     contract = actions.record(draft(), schools=[cast.moss_bank], by=cast.organiser)
 

@@ -106,6 +106,7 @@ def test_an_odometer_reading_is_checked_and_a_correction_is_not_overwritten(cast
     Booking.objects.update(rate_unit="mile", rate_pence=45, vat_percent=None)
     theirs, ours = sign_in(cast.lender), sign_in(cast.sbm)
     checked = send(theirs, page("used", used), quantity="48213")
+    assert "48,213 miles" in text(checked)
     assert "£21,695.85" in text(checked)
     confirm(theirs, checked)
     opened = ours.get(page("used", used))
