@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from datetime import date
 
 from django.db.models import Count, Q, Sum
+from django.template.defaultfilters import floatformat
 from django.utils import timezone
 
 from clusters import members
@@ -70,7 +71,7 @@ def _figures(group, during, year, user):
     )
     number = met.count()
     if there["all"]:
-        share = round(100 * there["came"] / there["all"])
+        share = floatformat(100 * there["came"] / there["all"], 0)
         yield number, f"meeting{'' if number == 1 else 's'}, with {share}% attendance by schools"
     elif number:
         yield number, f"meeting{'' if number == 1 else 's'}"

@@ -58,6 +58,16 @@ def test_only_stories_of_what_went_well_are_said_to_have(cast, sign_in, page):
     assert "About problem" not in shown
 
 
+def test_attendance_of_a_half_per_cent_is_rounded_up(cast, sign_in, page, met):
+    for _ in range(6):
+        away = factories.school(area=cast.ashworth)
+        Attendance.objects.create(
+            meeting=Meeting.objects.get(), school=away, state="apologies", recorded_by=cast.organiser
+        )
+
+    assert "with 13% attendance" in text(sign_in(cast.member).get(page))
+
+
 def test_a_fee_is_not_something_bought(db, sign_in):
     seven = assemble()
     fee = {"into_fund": seven.fund(), "net_pence": 70_000, "vat_pence": 0}
