@@ -4,8 +4,9 @@ import re
 from decimal import Decimal
 
 from django.core.exceptions import ValidationError
+from django.template.defaultfilters import floatformat
 
-from partnerships.measures.models import Figure, rounded
+from partnerships.measures.models import Figure
 
 NUMBER = re.compile(
     r"(?P<value>[+-]?\d+(?:\.\d+)?)\s*%?\s*(?P<provisional>p|provisional|\(provisional\))?", re.IGNORECASE
@@ -46,4 +47,4 @@ def typed(figure, *, decimals):
     """The text that `read` makes into `figure`."""
     if not figure.has_value:
         return figure.get_status_display().lower()
-    return f"{rounded(figure.value, decimals):zf}{' provisional' if figure.is_provisional else ''}"
+    return f"{floatformat(figure.value, decimals)}{' provisional' if figure.is_provisional else ''}"

@@ -1,20 +1,14 @@
 """Measures that show a partnership's impact, each beside comparators. What isn't published is kept apart from zero."""
 
-from decimal import ROUND_HALF_UP, Decimal
-
 from django.core.validators import MaxValueValidator
 from django.db import models
 from django.db.models import Q
+from django.template.defaultfilters import floatformat
 from django.urls import reverse
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from partnerships.years import OfSchoolYear
-
-
-def rounded(value, decimals):
-    """Halves go up, as in a spreadsheet. Formatting alone would make 62.5 into 62."""
-    return Decimal(value).quantize(Decimal(10) ** -decimals, ROUND_HALF_UP)
 
 
 class MeasureQuerySet(ScopedQuerySet):
@@ -72,7 +66,7 @@ class Measure(models.Model):
 
     def format(self, value):
         """ "−0.20", "63.1%": a number as the measure's figures are written."""
-        text = f"{rounded(value, self.decimals):z,f}".replace("-", "−")
+        text = floatformat(value, f"{self.decimals}g").replace("-", "−")
         return f"{text}{self.unit}" if self.unit in {"", "%"} else f"{text} {self.unit}"
 
 
