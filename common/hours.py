@@ -11,11 +11,16 @@ def in_the_evening(at, typed):
     return at.replace(hour=at.hour + 12) if can_be_either else at
 
 
+def in_the_morning(at, typed):
+    """The time `at`, or 12 hours earlier if it was `typed` like "5" or "6:30", which can mean either."""
+    return at.replace(hour=at.hour % 12) if _could_be_am_or_pm(typed) else at
+
+
 def read_hours(typed_start, typed_end):
     """(start, end) of something on one day. "6" to "8" and "7" to "9pm" are in the evening, "6" to "8am" isn't."""
     start, end = TimeField().clean(typed_start), TimeField().clean(typed_end)
-    earlier = start.replace(hour=start.hour % 12)
-    if _could_be_am_or_pm(typed_start) and earlier < end and re.search(r"a\.?m|midday|noon", str(typed_end).lower()):
+    earlier = in_the_morning(start, typed_start)
+    if earlier < min(start, end) and re.search(r"a\.?m|midday|noon", str(typed_end).lower()):
         return earlier, end
     if start.hour >= 12:
         return start, in_the_evening(end, typed_end)
@@ -34,9 +39,7 @@ def may_be_early(typed_start, typed_end):
 def read_working_hours(typed_start, typed_end):
     """Like `read_hours`, but work can begin before school: "6:30" to "15:00" starts in the morning."""
     start, end = read_hours(typed_start, typed_end)
-    if _could_be_am_or_pm(typed_start) and end < start:
-        return start.replace(hour=start.hour % 12), end
-    return start, end
+    return in_the_morning(start, typed_start) if end < start else start, end
 
 
 def _could_be_am_or_pm(typed):

@@ -12,7 +12,7 @@ from clusters.permissions.table import job_name
 from common import dates
 from common.editing import SharedForm
 from common.forms import DateField, FormLayout, IfAsked, LinesField, LinkField, TimeField
-from common.hours import HoursMixin, in_the_evening
+from common.hours import HoursMixin, in_the_evening, in_the_morning
 from common.validators import refuse_unlikely
 from training.forms import FIGURES, ask_which_priority
 from training.models import Course, ProgrammeItem
@@ -43,6 +43,8 @@ class ProgrammeField(LinesField):
             at = at.replace(hour=at.hour + 12)  # "7 to 8pm"
         if self.start and self.start.hour >= 12 and (later := in_the_evening(at, said["at"])) <= self.end:
             at = later
+        elif self.start and self.start <= (earlier := in_the_morning(at, said["at"])) and self.end < at:
+            at = earlier
         capacity = int(said["capacity"]) if said["capacity"] else None
         item = ProgrammeItem(at=at, title=said["title"].strip(), detail=said["detail"] or "", capacity=capacity)
         try:

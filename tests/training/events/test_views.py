@@ -59,7 +59,7 @@ def test_a_programme_that_cannot_be_read_says_which_line(plan):
 
 
 def test_an_evening_needs_no_pm(plan):
-    assert "must end after it starts" in text(plan(start="6", end="8am"))
+    assert "must end after it starts" in text(plan(start="6pm", end="8am"))
 
     assert "6pm to 8pm" in text(plan(start="6", end="8", programme="11 Setting up\n6 Tea\n7.15 Quiz"))
     assert [item.line for item in Event.objects.get().items.with_taken()] == [
@@ -67,6 +67,11 @@ def test_an_evening_needs_no_pm(plan):
         "6pm Tea",
         "7:15pm Quiz",
     ]
+
+
+def test_a_breakfast_event_needs_only_one_am(plan):
+    assert "6:30am to 8:30am" in text(plan(start="6:30", end="8:30am", programme="6:30 Tea\n7.15 Talk"))
+    assert [item.line for item in Event.objects.get().items.with_taken()] == ["6:30am Tea", "7:15am Talk"]
 
 
 def test_publishing_tells_those_it_is_for(cast, event, sign_in, told):
