@@ -19,6 +19,8 @@ ONLOOKERS = {Role.NEIGHBOUR, Role.GOVERNOR, Role.READER, Role.AUDITOR, Role.HELP
 BELONGING = set(Role) - ONLOOKERS
 BY_SEAT = {Role.MEMBER, Role.PEER, Role.DELEGATE, Role.BUDGET_HOLDER, Role.HELPER}
 """The roles in a group that people have by what they do for its schools."""
+BY_SHARE = BELONGING | {Role.HELPER}
+"""The roles at a school that count on a row which it shares."""
 
 MANAGERS = {Role.CHAIR, Role.ORGANISER}
 """Who manages the working parties and networks of a group."""
@@ -102,7 +104,7 @@ class Scope:
         for group in follow(self.guests, row).all() if self.guests else ():
             found |= _roles_at(roles, "group", group.pk) & BY_SEAT
         for school in self.schools_sharing(row):
-            found |= _roles_at(roles, "school", school) & BELONGING
+            found |= _roles_at(roles, "school", school) & BY_SHARE
         return found
 
     def _is_inside(self, row, roles):
@@ -148,7 +150,7 @@ class Scope:
         ways = (
             ("group", self.shared_with, allowed),
             ("group", self.guests, allowed & BY_SEAT),
-            *(("school", f"{path}__school", allowed & BELONGING) for path in self.shared_by),
+            *(("school", f"{path}__school", allowed & BY_SHARE) for path in self.shared_by),
         )
         return [Q(**{f"{path}__in": ids}) for kind, path, of in ways if path and (ids := roles.places_with(kind, of))]
 

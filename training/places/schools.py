@@ -6,7 +6,7 @@ from itertools import groupby
 
 from clusters import members
 from clusters.models import School
-from clusters.permissions.roles import BUDGET_HOLDERS, roles_for
+from clusters.permissions.roles import roles_for
 from clusters.permissions.table import Role
 from common import dates
 from training.models import Session
@@ -54,11 +54,11 @@ def own_schools(course, rows, user):
     own = [school for school in members.schools_of(user) if school.pk in budgets] if budgets else []
     own += School.objects.filter(pk__in=helped - budgets) if helped else []
     found = {row.school: row for row in rows}
-    led = roles.places_with("school", BUDGET_HOLDERS)
+    booked_for = roles.places_with("school", {Role.HEAD, Role.SBM, Role.HELPER})
     left = [
         SchoolRow(row.school, [place for place in row.places if place.is_held], allowed=0)
         for row in rows
-        if row.school.pk in led and row.school not in own and row.held
+        if row.school.pk in booked_for and row.school not in own and row.held
     ]
     return [found.get(school) or _row(course, school, []) for school in own] + left
 

@@ -15,9 +15,11 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import WHO_MAY, Permission, Role
 from outbox.models import Email
 from tests import factories
+from tests.leaving import school_leaves
 from tests.pages import press, send, text
 from tests.together import overlapping
 from tests.training.changing import fresh
+from training import actions as courses
 from training import home
 from training.helpers import actions
 from training.places import actions as places
@@ -156,6 +158,23 @@ def test_it_ends_when_the_school_leaves_the_group(ferndale, helped, manager):
     ferndale.save()
 
     assert not again(manager).has_perm(Permission.PLACE_RESERVE, helped)
+
+
+def test_she_still_names_people_on_a_course_of_a_group_that_the_school_has_left(
+    cast, helped, manager, opened, on, sign_in
+):
+    factories.membership(cast.partnership, helped)
+    course, other = (opened(on(day), group=cast.partnership, minimum=1, by=cast.lead) for day in (14, 21))
+    places.reserve(course, helped, by=cast.third)
+    courses.confirm(course, by=cast.lead)
+    school_leaves(helped, cast.partnership, by=cast.third)
+    client, (to_do,) = sign_in(manager), home.waiting_for(again(manager))
+
+    for url in (to_do.url, course.get_absolute_url()):
+        assert "Who is going from Ferndale?" in text(client.get(url))
+    assert "can’t reserve more places" in text(client.get(reverse("training:reserve", args=[course.pk])))
+    assert list(client.get(reverse("training:list")).context["page"]) == [course]
+    assert client.get(other.get_absolute_url()).status_code == 404
 
 
 def test_whom_it_does_not_concern_needs_no_more_queries(cast, helped, course, django_assert_num_queries):
