@@ -1,10 +1,19 @@
 """Who is told what about groups and their schools."""
 
 from clusters import leaving, members
+from clusters.permissions.people import who_can_open
 from clusters.permissions.table import Permission
 from common import dates
 from common.wording import listed
 from outbox import actions as outbox
+
+
+def tell_members(line, *, to, about, **options):
+    """`outbox.tell` about something of a group. Whoever can't open it, because the group has closed or their school
+    has left, gets a link to the group's page."""
+    to, can_open = set(to), who_can_open(about)
+    outbox.tell(line, to=to & can_open, about=about, **options)
+    outbox.tell(line, to=to - can_open, about=about, url=about.group.get_absolute_url(), **options)
 
 
 def group_established(group, people, *, by):

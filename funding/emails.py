@@ -1,16 +1,12 @@
 """The emails about shared budgets: who is told what."""
 
 from clusters import members
+from clusters.emails import tell_members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS, Permission, Role
 from common.money import pounds
 from funding.models import Budget
 from outbox import actions as outbox
-
-
-def url_for_members(budget):
-    """The page of `budget` or, once its group has closed and members can't open that, the group's."""
-    return (budget.group if budget.group.is_closed else budget).get_absolute_url()
 
 
 def who_runs(budget):
@@ -46,13 +42,13 @@ def set_up(budget, *, by):
 def amount_changed(budget, before, *, by):
     """The same people."""
     line = f"{budget.group} can now award {budget.amount}. It was {before.amount}"
-    outbox.tell(line, to=[*who_runs(budget), *_who_holds(budget)], about=budget, by=by)
+    tell_members(line, to=[*who_runs(budget), *_who_holds(budget)], about=budget, by=by)
 
 
 def rules_changed(budget, before, rules, *, by):
     """The same people, and whoever held the money before."""
     to = [*who_runs(budget), *_who_holds(budget), *_who_holds(before)]
-    outbox.tell(f"{by} changed it: {rules}", to=to, about=budget, by=by)
+    tell_members(f"{by} changed it: {rules}", to=to, about=budget, by=by)
     if budget.holder_id != before.holder_id:
         _tell_holder(budget, by=by)
 
@@ -63,7 +59,7 @@ def to_be_sent(budget, pence, *, by):
     if budget.holder and budget.holder.is_closed:
         line += f". {budget.holder}, which held the money, has closed: change the budget to say who holds it now"
     to = [*_who_holds(budget), *people_with(MONEY_MANAGERS, on=budget.group)]
-    outbox.tell(line, to=to, about=budget, must_act=True, by=by)
+    tell_members(line, to=to, about=budget, must_act=True, by=by)
 
 
 def holders_of(fund):
@@ -74,7 +70,7 @@ def holders_of(fund):
 def _tell_holder(budget, *, by):
     holder, authority = budget.holder, budget.group.authority
     line = f"{holder or authority} holds {budget.amount} that {budget.group} can award. If that’s wrong, tell {by}"
-    outbox.tell(line, to=_who_holds(budget), about=budget, must_act=True, by=by)
+    tell_members(line, to=_who_holds(budget), about=budget, must_act=True, by=by)
 
 
 def _who_holds(budget):

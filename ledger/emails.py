@@ -4,6 +4,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
+from clusters.emails import tell_members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
 from common.money import pounds
@@ -136,7 +137,7 @@ def _fund_no_longer_pays(fund, invoice, credits, *, by):
     managers = set(people_with(MONEY_MANAGERS, on=invoice.group))
     for find in FUND_HOLDERS if invoice.is_payout else ():
         for holders, about in find(fund):
-            outbox.tell(line, to=set(holders) - managers, about=about, must_act=True, by=by)
+            tell_members(line, to=set(holders) - managers, about=about, must_act=True, by=by)
     outbox.tell(line, to=managers, about=invoice, must_act=True, by=by)
 
 

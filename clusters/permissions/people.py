@@ -9,7 +9,7 @@ from accounts.models import User
 from clusters.models import Membership, Post
 from clusters.permissions.roles import BUDGET_HOLDERS, LEADING, MAY_ANSWER
 from clusters.permissions.scope import BY_SEAT, MANAGERS, ONLOOKERS, follow
-from clusters.permissions.table import AUTHORITY_JOBS, GOVERNORS, GROUP_JOBS, Job, Profile, Role
+from clusters.permissions.table import AUTHORITY_JOBS, GOVERNORS, GROUP_JOBS, WHO_MAY, Job, Profile, Role
 
 
 def people_with(roles, *, on):
@@ -22,6 +22,11 @@ def people_with(roles, *, on):
     if Role.SELF in roles and on.SCOPE.person:
         ids.append(User.objects.filter(pk=follow(on.SCOPE.person, on)).values("pk"))
     return User.objects.who_joined().filter(pk__in=ids[0].union(*ids[1:], all=True)).by_name()
+
+
+def who_can_open(row):
+    """The people who may see `row`, without those who only look on."""
+    return set(people_with(WHO_MAY[row.MAY_SEE] - ONLOOKERS, on=row))
 
 
 def _conditions(roles, row):

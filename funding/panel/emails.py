@@ -1,6 +1,7 @@
 """The emails about a panel and what it decides."""
 
-from funding.emails import nobody_decides, people_of, url_for_members, who_asks, who_runs
+from clusters.emails import tell_members
+from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import who_awards_reserve
 from outbox import actions as outbox
 
@@ -14,7 +15,7 @@ def taken_off(member, *, by):
     """The person, in their summary. An invitation that hasn't gone out yet isn't sent."""
     outbox.withdraw(about=member)
     line = "You’re no longer on the panel" if member.accepted_at else "Your invitation to the panel was withdrawn"
-    outbox.tell(line, to=[member.person], about=member.budget, url=url_for_members(member.budget), by=by)
+    tell_members(line, to=[member.person], about=member.budget, by=by)
 
 
 def left_panel(budget, *, by):
@@ -25,7 +26,7 @@ def remarked(request, *, by):
     """Both sides, and those of the panel who wrote something before."""
     line = f"{by} wrote a question or an answer on a request from {request.school}"
     wrote = people_of(request.budget.panel.accepted().filter(person__in=request.remarks.values("person")))
-    outbox.tell(line, to={*who_asks(request), *who_runs(request.budget), *wrote}, about=request.budget, by=by)
+    tell_members(line, to={*who_asks(request), *who_runs(request.budget), *wrote}, about=request.budget, by=by)
 
 
 def stood_aside(requests):

@@ -69,7 +69,8 @@ def save(request, *, lines, partners=(), sends=False, is_urgent=False, seen=None
     CostLine.objects.bulk_create(lines)
     votes = request.votes.filter(interest="")
     if votes and _all_it_says(request) != said_before:
-        emails.vote_again(request, [vote.person_id for vote in votes], by=by)
+        if not request.budget.group.is_closed:  # where nobody can vote
+            emails.vote_again(request, [vote.person_id for vote in votes], by=by)
         votes.delete()
     if sends and is_new:
         _tell("sent", request, by=by)

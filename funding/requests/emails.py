@@ -1,6 +1,7 @@
 """The emails about a request until it's decided."""
 
 from clusters import members
+from clusters.emails import tell_members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import who_awards_reserve
 from outbox import actions as outbox
@@ -23,7 +24,7 @@ def urgent(request, *, by):
 def named(request, schools, *, by):
     """The `schools` that it names as partners. Their people take no part in the decision, so they must hear of it."""
     line = f"{request.asks}. If your school doesn’t take part in that, tell the group’s organisers"
-    outbox.tell(line, to=members.budget_holders(schools), about=request.budget, must_act=True, by=by)
+    tell_members(line, to=members.budget_holders(schools), about=request.budget, must_act=True, by=by)
 
 
 def vote_again(request, people, *, by):
@@ -43,4 +44,4 @@ def withdrawn(request, *, by):
     """Whoever runs the budget, the partners that were told of it and, if it couldn't wait, those asked to decide."""
     partners = members.budget_holders(request.partners.all()) if request.sent_at else []
     to = {*who_runs(request.budget), *partners, *(who_awards_reserve(request) if request.is_urgent else [])}
-    outbox.tell(f"{request.school.short_name} withdrew a request", to=to, about=request.budget, by=by)
+    tell_members(f"{request.school.short_name} withdrew a request", to=to, about=request.budget, by=by)

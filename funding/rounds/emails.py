@@ -3,11 +3,12 @@
 from django.utils import timezone
 
 from clusters import members
+from clusters.emails import tell_members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common import dates
 from common.wording import listed
-from funding.emails import nobody_decides, people_of, url_for_members, who_asks, who_runs
+from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import why_no_part
 from outbox import actions as outbox
 
@@ -33,7 +34,7 @@ def changed(round, before, days, *, by):
 def removed(budget, day, *, by):
     """All the group's people."""
     line = f"The panel no longer meets on {dates.near_day(day)}"
-    outbox.tell(line, to=members.who_is_told(budget.group), about=budget, url=url_for_members(budget), day=day, by=by)
+    tell_members(line, to=members.who_is_told(budget.group), about=budget, day=day, by=by)
 
 
 def to_read(round):

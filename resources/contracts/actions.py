@@ -9,6 +9,7 @@ from django.db.models import Max
 from django.utils import timezone
 
 from clusters import history, members
+from clusters.emails import tell_members
 from clusters.members import refuse_outsiders
 from clusters.models import Group, School
 from clusters.permissions.people import people_with
@@ -203,7 +204,7 @@ def agree_to_help(entry, *, by):
         entry.agreed_at = timezone.now()
         entry.save()
         if entry.asked_by.has_perm(entry.MAY_SEE, entry):  # they may have left
-            outbox.tell(f"{by} can help others with it", to=[entry.asked_by], about=entry.contract, by=by)
+            tell_members(f"{by} can help others with it", to=[entry.asked_by], about=entry.contract, by=by)
 
 
 @transaction.atomic

@@ -1,7 +1,8 @@
 """The emails about contracts."""
 
 from clusters import members
-from clusters.permissions.people import people_with
+from clusters.emails import tell_members
+from clusters.permissions.people import people_with, who_can_open
 from clusters.permissions.table import MONEY_MANAGERS, Role
 from common import dates
 from common.facts import facts
@@ -35,7 +36,7 @@ def joined(member, *, is_back, by):
     if is_back:
         line += f". If it was invoiced for leaving early, credit the days from {dates.day(member.starts_on)}"
     is_cheaper = member.together_pence < contract.together_pence
-    outbox.tell(line, to=to, about=contract, must_act=is_back or is_cheaper, by=by)
+    tell_members(line, to=to, about=contract, must_act=is_back or is_cheaper, by=by)
 
 
 def left(member, owed_pence, *, by):
@@ -49,13 +50,13 @@ def left(member, owed_pence, *, by):
     if member.is_payer:
         line += ". It goes on paying the supplier for the others, unless an organiser changes who pays"
     must_act = bool(owed_pence) or member.is_payer
-    outbox.tell(line, to=_told_of_leaving(member), about=member.contract, must_act=must_act, by=by)
+    tell_members(line, to=_told_of_leaving(member), about=member.contract, must_act=must_act, by=by)
 
 
 def stays(member, *, by):
     """The same people."""
     line = f"{member.school} is staying after all. If it was invoiced for leaving early, cancel that invoice"
-    outbox.tell(line, to=_told_of_leaving(member), about=member.contract, must_act=True, by=by)
+    tell_members(line, to=_told_of_leaving(member), about=member.contract, must_act=True, by=by)
 
 
 def ends_earlier(contract, before, *, by):
@@ -63,25 +64,26 @@ def ends_earlier(contract, before, *, by):
     line = f"It now ends on {dates.day(contract.last_day)}, instead of {dates.day(before.last_day)}"
     if contract.members.invoiced_beyond(contract.ends_on).exists():
         line += ". Schools were invoiced for longer: an organiser corrects that if the supplier refunds it"
-    outbox.tell(line, to=_everyone_in(before), about=contract, must_act=True, by=by)
+    tell_members(line, to=_everyone_in(before), about=contract, must_act=True, by=by)
 
 
 def owes_less(member, *, by):
     """Those who were told what the school of `member` owed for leaving."""
     line = f"The contract ends earlier, so {OWES_LESS.format(member.school)}"
-    outbox.tell(line, to=_told_of_leaving(member), about=member.contract, must_act=True, by=by)
+    tell_members(line, to=_told_of_leaving(member), about=member.contract, must_act=True, by=by)
 
 
 def terms_changed(contract, before, news, *, by):
     """The same people, and the schools that paid the supplier and will."""
     payers = members.budget_holders(filter(None, [before.payer, contract.payer]))
-    outbox.tell(f"{by} changed it: {news}", to=[*_everyone_in(contract), *payers], about=contract, must_act=True, by=by)
+    to = [*_everyone_in(contract), *payers]
+    tell_members(f"{by} changed it: {news}", to=to, about=contract, must_act=True, by=by)
 
 
 def pays_another(member, before, *, by):
     """Those who were told what the school of `member` owed for leaving, and the new payer."""
     to = [*_told_of_leaving(member), *_payers(before)]
-    outbox.tell(who_is_owed_now(member, before), to=to, about=member.contract, must_act=True, by=by)
+    tell_members(who_is_owed_now(member, before), to=to, about=member.contract, must_act=True, by=by)
 
 
 def who_is_owed_now(member, before):
@@ -96,7 +98,7 @@ def who_is_owed_now(member, before):
 def price_lowered(member, text, *, by):
     """Also the school that pays the supplier, which would bear a difference."""
     payers = members.budget_holders(filter(None, [member.contract.payer]))
-    outbox.tell(f"{by} {text}", to=[*who_is_told(member), *payers], about=member.contract, by=by)
+    tell_members(f"{by} {text}", to=[*who_is_told(member), *payers], about=member.contract, by=by)
 
 
 def closed(member):
@@ -120,7 +122,8 @@ def not_asked(shared, managers, *, why):
 
 def reminder(contract, *, renews):
     """Those who look after the contract, and the leaders of its schools, have to give notice or see to the renewal."""
-    _send("reminder", contract, to=_everyone_in(contract), renews=renews)
+    to, can_open = _everyone_in(contract), who_can_open(contract)
+    _send("reminder", contract, to=to, renews=renews, each=lambda person: {"can_open": person in can_open})
 
 
 def _everyone_in(contract):

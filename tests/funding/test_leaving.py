@@ -11,8 +11,11 @@ from django.utils import timezone
 from accounts.models import User
 from clusters.actions import close
 from clusters.permissions.table import Profile
+from funding.actions import change
 from funding.home import waiting_for
-from funding.models import Disagreement, Round
+from funding.models import Budget, Disagreement, Round
+from funding.panel import actions as panel
+from funding.requests import actions as requests
 from funding.results import actions as results
 from funding.rounds.actions import plan
 from funding.tasks import tell_panels
@@ -140,3 +143,24 @@ def test_panels_of_a_closed_group_and_their_members_can_only_be_removed(cast, mo
     assert (money.budget.panel.count(), money.budget.rounds.count()) == (0, 0)
     told, reader = News.objects.filter(reader=cast.third, line__contains="no longer"), sign_in(cast.third)
     assert [reader.get(news.url).status_code for news in told] == [200, 200]
+
+
+def test_news_of_a_closed_groups_budget_links_to_a_page_that_its_reader_can_open(cast, money, sign_in):
+    Budget.objects.update(holder=cast.ferndale)
+    money.sits(cast.third, cast.ferndale)
+    asks = money.request()
+    panel.vote(asks, person=cast.third, is_for=True, by=cast.third)
+    close(cast.cluster, reason="It merges", by=cast.officer)
+    News.objects.all().delete()
+    budget = Budget.objects.get()
+    budget.amount_pence, asks = 900_000, budget.requests.get()
+    asks.title = "A quiet room"
+
+    change(budget, seen=budget.version, by=cast.officer)
+    requests.save(asks, lines=list(asks.lines.all()), by=cast.member)
+    panel.remark(asks, text="What happens now?", by=cast.organiser)
+
+    assert set(News.objects.values_list("reader", "url")) == {
+        (cast.organiser.pk, budget.get_absolute_url()),
+        *((person.pk, cast.cluster.get_absolute_url()) for person in (cast.member, cast.sbm, cast.third)),
+    }

@@ -11,7 +11,7 @@ from clusters.models import HistoryLine, School
 from common.editing import Overtaken
 from ledger.models import SharedInvoice
 from outbox.actions import choose_summary
-from outbox.models import Email
+from outbox.models import Email, News
 from resources import tasks
 from resources.contracts import actions
 from resources.models import Contract, ContractMember
@@ -158,6 +158,22 @@ def test_a_closed_group_is_not_said_to_add_the_next_contract(cast, member, remin
 
     assert "The group has closed" in emails_to(cast.sbm)[-1].text
     assert "its organiser adds it" not in emails_to(cast.sbm)[-1].text
+
+
+def test_a_payer_outside_the_contract_of_a_closed_group_gets_no_link_to_it(
+    cast, contract, member, third, reminders, emails_to, sign_in
+):
+    Contract.objects.update(payer=cast.ferndale)
+    close(cast.cluster, reason="Merged", by=cast.officer)
+    url = contract.get_absolute_url()
+
+    actions.leave(member, last_day=date(2027, 7, 31), by=cast.sbm)
+    reminders(third, "2027-05-01")
+
+    links = dict(News.objects.filter(line__contains="is leaving").values_list("reader", "url"))
+    assert sign_in(third).get(links[third.pk]).status_code == 200
+    assert links[cast.member.pk] == url
+    assert [url in emails_to(person)[-1].text for person in (cast.member, third)] == [True, False]
 
 
 def test_days_that_move_are_told_anew(cast, contract, reminders):
