@@ -16,7 +16,7 @@ from common.wording import comparable, count
 from outbox.models import label_of
 from training.models import Course
 from training.qualifications import emails
-from training.qualifications.models import EARLY, LAST, Certificate, RenewalReminder
+from training.qualifications.models import EARLY, LAST, Certificate, RenewalReminder, posts_taken_up
 
 OWN = "You can’t enter your own qualification. Ask another head teacher or business manager at your school."
 OWN_RESULT = "You can’t enter your own result. Ask someone else who runs the course."
@@ -203,9 +203,14 @@ def months_later(day, months):
 @transaction.atomic
 def remind(qualification):
     """Remind whoever holds `qualification`, and the head teacher and business manager of their school, to renew it.
-    Once in each round."""
+    Once in each round; a school that they join after the last is told then."""
     Qualification.objects.select_for_update(no_key=True).get(pk=qualification.pk)
     if RenewalReminder.objects.due().filter(pk=qualification.pk).exists():
         is_last = qualification.renew_by <= timezone.localdate() + timedelta(days=LAST)
-        RenewalReminder.objects.create(qualification=qualification, days_ahead=LAST if is_last else EARLY)
-        emails.renewal(qualification)
+        reminder, is_new = qualification.renewal_reminders.get_or_create(days_ahead=LAST if is_last else EARLY)
+        if is_new:
+            emails.renewal(qualification)
+        else:
+            emails.renewal_at_new_schools(qualification, posts_taken_up(qualification.user, since=reminder.sent_at))
+            reminder.sent_at = timezone.now()
+            reminder.save()

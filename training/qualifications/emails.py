@@ -54,15 +54,10 @@ def _tell(line, course, *, to, by):
 
 def renewal(qualification):
     """The holder by email, and each of their schools in its summary: a whole staff may be due on one day."""
-    holder, schools = qualification.user, [qualification.school]
-    if holder:
-        if not holder.posts.not_ended().exists():
-            return  # they have left
-        schools = School.objects.filter(pk__in=qualification.counts_at(holder.posts.current().exclude(school=None)))
-    line = f"{qualification.holder} must renew {qualification} by {dates.day(qualification.renew_by)}"
-    for school in schools:
-        url = reverse("training:qualifications", args=[school.pk])
-        outbox.tell(line, to=set(who_books([school])) - {holder}, about=school, url=url, must_act=True)
+    holder = qualification.user
+    if holder and not holder.posts.not_ended().exists():
+        return  # they have left
+    _tell_of_renewal(qualification, _schools_of(qualification))
     outbox.send(
         "training/qualifications/emails/renewal",
         to=[holder] if holder else [],
@@ -71,3 +66,20 @@ def renewal(qualification):
         qualification=qualification,
         days=(qualification.renew_by - timezone.localdate()).days,
     )
+
+
+def renewal_at_new_schools(qualification, posts):
+    """Only the schools of `posts`, which the holder has taken up since the last reminder."""
+    _tell_of_renewal(qualification, _schools_of(qualification).filter(pk__in=posts.values("school")))
+
+
+def _schools_of(qualification):
+    posts = qualification.user.posts.current().exclude(school=None) if qualification.user else []
+    return School.objects.filter(pk__in=qualification.counts_at(posts))
+
+
+def _tell_of_renewal(qualification, schools):
+    line = f"{qualification.holder} must renew {qualification} by {dates.day(qualification.renew_by)}"
+    for school in schools:
+        url = reverse("training:qualifications", args=[school.pk])
+        outbox.tell(line, to=set(who_books([school])) - {qualification.user}, about=school, url=url, must_act=True)

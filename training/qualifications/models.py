@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Qualification
+from clusters.models import Post, Qualification
 from clusters.permissions.table import Permission
 from clusters.qualifications.models import DAYS_OF_NOTICE
 from common.links import absolute
@@ -18,12 +18,20 @@ EARLY, LAST = DAYS_OF_NOTICE, 14
 """How many days ahead people are reminded."""
 
 
+def posts_taken_up(user, *, since):
+    """The posts that `user` has at schools today, and that began or were accepted after the moment `since`."""
+    posts = Post.objects.current().filter(user=user, school__isnull=False)
+    return posts.filter(Q(starts_on__gt=since) | Q(accepted_at__gt=since))
+
+
 class RenewalReminderQuerySet(models.QuerySet):
     def due(self):
-        """Qualifications that run out soon, of which nobody was reminded in this round and which weren't renewed."""
+        """Qualifications that run out soon, of which nobody was reminded in this round and which weren't renewed.
+        The last round is due again once their holder has joined a school."""
         today, reminded = timezone.localdate(), self.filter(qualification=OuterRef("pk"))
         early = Q(renew_by__lte=today + timedelta(days=EARLY)) & ~Exists(reminded)
-        last = Q(renew_by__lte=today + timedelta(days=LAST)) & ~Exists(reminded.filter(days_ahead=LAST))
+        joined = Exists(posts_taken_up(OuterRef("qualification__user"), since=OuterRef("sent_at")))
+        last = Q(renew_by__lte=today + timedelta(days=LAST)) & ~Exists(reminded.filter(~joined, days_ahead=LAST))
         soon = Qualification.objects.filter(early | last, renew_by__gt=today)
         return soon.not_replaced().select_related("user", "school")
 

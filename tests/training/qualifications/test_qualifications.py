@@ -11,6 +11,7 @@ from clusters.models import Qualification
 from outbox.models import Email, News
 from tests import factories
 from tests.pages import text
+from tests.present import in_days
 from tests.together import at_once
 from training import tasks
 from training.qualifications.actions import months_later, remind
@@ -97,6 +98,22 @@ def test_a_qualification_goes_with_its_holder_to_the_next_school(cast, qualified
     tasks.remind_of_renewals()
 
     assert reminded() == ["holder", "organiser"]
+
+
+@pytest.mark.parametrize("starts_in", [4, 0], ids=["starts later", "accepts later"])
+def test_a_school_that_the_holder_joins_after_the_last_reminder_is_told_once(cast, qualified, reminded, now, starts_in):
+    qualified(14)
+    job = cast.site_manager, cast.brook_lane, "site_manager", in_days(starts_in)
+    factories.post(*job, accepted_at=timezone.now() if starts_in else None)
+    tasks.remind_of_renewals()
+    assert reminded() == ["head", "holder", "sbm"]
+    now.shift(timedelta(days=4))
+    cast.site_manager.posts.filter(accepted_at=None).update(accepted_at=timezone.now())
+
+    for _ in range(2):
+        tasks.remind_of_renewals()
+
+    assert reminded() == ["head", "holder", "organiser", "sbm"]
 
 
 @pytest.mark.django_db(transaction=True)
