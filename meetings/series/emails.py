@@ -39,7 +39,7 @@ def invitation(series, meetings, *, to=None, by):
                 calendars.several([(event, reply_address(meeting, user)) for meeting, event in events], to=user)
             ],
         },
-        expires_at=meetings[0].ends_at,
+        expires_at=max(meeting.ends_at for meeting in meetings),
         series=series,
         title=meetings[0].title,
         number=len(meetings),

@@ -106,6 +106,7 @@ def test_schools_take_turns_and_each_person_gets_one_email(cast, sign_in, terms,
     assert asked == [0, 3]
     assert ["we’ll ask again" in emails_to(user)[0].body for user in (cast.organiser, cast.member)] == [False, True]
     assert "because you booked the meetings" in emails_to(cast.organiser)[0].body
+    assert emails_to(cast.member)[0].expires_at == third.ends_at
     ((_, _, file),) = emails_to(cast.member)[0].attachments
     assert [event["UID"] for event in Calendar.from_ical(file).walk("VEVENT")] == [
         str(each.uid) for each in (first, second, third)
