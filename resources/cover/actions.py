@@ -86,19 +86,19 @@ def accept(cover, *, school, person=None, name="", by):
 
 @transaction.atomic
 def withdraw(cover, *, reason, by):
-    """Say that nobody can come after all, tell both schools why, and ask the others again. In a group that has
-    closed there is nobody to ask, and the request ends."""
+    """Say that nobody can come after all, tell both schools why, and ask the others again. If the group or the school
+    that asked has closed, the request ends instead."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.can_be_withdrawn:
         raise ValidationError("This cover has begun or was cancelled. Speak to the school that asked.")
-    lender = cover.lender
+    lender, why_it_ends = cover.lender, cover.why_not_asked_again
     _record(f"can’t cover for {cover.school} after all: {cover}", cover, lender, by=by)
-    outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if cover.group.is_closed else [emails.WITHDRAWN])
+    outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if why_it_ends else [emails.WITHDRAWN])
     emails.withdrawn(cover, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
     cover.person_name = ""
-    if cover.group.is_closed:
-        cover.cancelled_by, cover.cancelled_at, cover.reason = by, timezone.now(), f"{cover.group} has closed"
+    if why_it_ends:
+        cover.cancelled_by, cover.cancelled_at, cover.reason = by, timezone.now(), why_it_ends
     cover.save()
     if not cover.cancelled_at:  # not in the name of `by`, who would get the replies
         emails.asked(cover, [school for school in asked(cover) if school != lender], is_again=True, by=None)
@@ -127,10 +127,12 @@ def withdraw_with_person(cover):
 
 @transaction.atomic
 def warn_of_closure(cover):
-    """Tell both schools, once, that the one that sends someone closes before `cover` is over."""
+    """Tell both schools, once, that one of them closes before `cover` is over."""
     cover = CoverRequest.objects.locked(cover)
     if CoverRequest.objects.whose_lender_closes().filter(pk=cover.pk).exists():
         emails.lender_closes(cover)
+    if CoverRequest.objects.whose_school_closes().filter(pk=cover.pk).exists():
+        emails.school_closes(cover)
 
 
 @transaction.atomic

@@ -54,7 +54,7 @@ def withdrawn(cover, *, reason, by):
     """Say that nobody comes after all."""
     told = who_is_told(cover)
     _send("withdrawn", cover, to=told, by=by, reason=reason, each=lambda reader: {"is_freed": reader == cover.person})
-    again = "" if cover.group.is_closed else " The request is open again."
+    again = "" if cover.why_not_asked_again else " The request is open again."
     body = f"{_name(cover.lender)} can’t send anyone after all: {cover}.{again}"
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
 
@@ -69,6 +69,10 @@ def person_leaves(cover):
 
 def lender_closes(cover):
     _warn("lender_closes", cover)
+
+
+def school_closes(cover):
+    _warn("school_closes", cover)
 
 
 def ends_early(cover, *, by):

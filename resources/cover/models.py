@@ -107,6 +107,11 @@ class CoverRequestQuerySet(UsedQuerySet):
         rows = self.promised().exclude(school__status=School.Status.CLOSED).alias(**DAYS).filter(Exists(closing))
         return rows.exclude(pk__in=self.lent_by_closed_schools()).exclude(pk__in=self.whose_person_leaves())
 
+    def whose_school_closes(self):
+        """Those that are promised for after the confirmed last day of the school that asked."""
+        closing = School.objects.gone().filter(pk=OuterRef("school"), closes_on__lt=OuterRef("last_day"))
+        return self.promised().alias(**DAYS).filter(Exists(closing))
+
     def whose_person_leaves(self):
         """Those whose person will have left the school that sends them before they are over."""
         there = Post.objects.of_staff().on(OuterRef("last_day"))
@@ -351,6 +356,11 @@ class CoverRequest(Used):
         if self.lender_id:
             return "Another school has already accepted. Nobody else is needed."
         return "This request is over, so it can no longer be accepted." if self.is_over else self.group.why_closed
+
+    @property
+    def why_not_asked_again(self):
+        """Why no other school is asked if the one that accepted withdraws; empty if they are."""
+        return next((f"{each} has closed" for each in (self.group, self.school) if each.is_closed), "")
 
     @property
     def can_be_withdrawn(self):

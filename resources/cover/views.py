@@ -197,8 +197,8 @@ def _offer(request, cover, person, *, then):
 def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
     others = "We email the other schools again at once, and one of them may accept"
-    if cover.group.is_closed:
-        others = f"{cover.group} has closed, so no other school is asked"
+    if why_it_ends := cover.why_not_asked_again:
+        others = f"{why_it_ends}, so no other school is asked"
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why can’t anyone come?"),
@@ -210,7 +210,7 @@ def withdraw_cover(request, cover):
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",
-        done=f"We’re telling {cover.school}{'' if cover.group.is_closed else ' and asking the other schools again'}.",
+        done=f"We’re telling {cover.school}{'' if why_it_ends else ' and asking the other schools again'}.",
         back=cover,
     )
 

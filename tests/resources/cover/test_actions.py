@@ -3,6 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import HistoryLine, Qualification, School
@@ -14,7 +15,7 @@ from resources.models import CoverRequest
 from resources.tasks import warn_of_closures, warn_of_unqualified_cover, withdraw_from_closed_schools
 from tests import factories
 from tests.closing import IN_MAY, LATER, converts
-from tests.pages import text
+from tests.pages import press, text
 from tests.resources.helpers import at, certify, refusal_of
 
 
@@ -204,6 +205,30 @@ def test_both_schools_are_warned_once_if_the_lender_closes_before_the_cover_ends
         warnings = [email.text for email in emails_to(person) if email.subject.startswith("Check who is covering")]
         assert len(warnings) == bool(advice)
         assert all(advice in each for each in warnings)
+
+
+def test_the_lender_hears_once_that_the_school_closes_and_withdraws_without_asking_others(
+    cast, third, need, told, emails_to, sign_in
+):
+    cover = actions.ask(need(qualification="", **IN_MAY), by=cast.sbm)
+    actions.accept(cover, school=cast.brook_lane, name="Sam Reed", by=cast.lender)
+    converts(cast.moss_bank, by=cast.officer)
+    told()
+
+    for _ in range(2):
+        warn_of_closures()
+
+    (subject,) = told()[cast.lender.email]
+    assert subject.startswith("Check whether Moss Bank Primary School still needs cover")
+
+    client, nobody = sign_in(cast.lender), "Moss Bank Primary School has closed, so no other school is asked"
+    page = client.get(reverse("resources:withdraw_cover", args=[cover.pk]))
+    press(client, page, reason="It has closed")
+
+    assert third.email not in told()
+    assert nobody in text(page)
+    assert nobody in emails_to(cast.organiser)[-1].text
+    assert CoverRequest.objects.get().cancelled_at
 
 
 def test_nobody_covers_at_a_school_that_has_closed(cast, need):
