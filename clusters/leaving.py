@@ -102,7 +102,9 @@ def what_stays_after(membership, *, reader):
     following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
     return [
         "After it leaves, what it lends is no longer shared with the group",
-        "It loses any seats on the group’s funding panels, and stops moving up waiting lists for its courses",
+        "It loses any seats on the group’s funding panels",
+        "It stops moving up waiting lists for the group’s courses, "
+        "unless a course is also for another group that it’s in",
         *following,
         *offices,
         *(f"{school} stays in {part}" for part in members.parts_of(group).joined_by([school])),

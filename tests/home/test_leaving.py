@@ -63,6 +63,7 @@ def test_a_school_leaves_and_reads_what_it_still_owes(cast, sign_in, membership,
     assert "once the recharges are issued, for" in opened
     assert "Minibus" in opened
     assert all(lost in opened for lost in ("what it lends", "funding panels", "waiting lists"))
+    assert "unless a course is also for another group that it’s in" in opened
     assert "Library van" not in opened  # nobody was asked yet
     assert "Moss Bank Primary School is no longer in North cluster from" in left
     membership.refresh_from_db()
