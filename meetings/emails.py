@@ -52,8 +52,10 @@ def please_answer(meeting, *, to, once, by=None):
 
 def reminder(meeting, *, to):
     """The day before, remind everyone who may come."""
-    is_today = timezone.localdate(meeting.starts_at) == timezone.localdate()  # after an outage
-    _send("reminder", meeting, to=to, once="the day before", is_today=is_today)
+    day = timezone.localdate(meeting.starts_at)
+    is_today = day == timezone.localdate()  # after an outage
+    expires_at = None if is_today else dates.midnight(day)  # "Tomorrow" would then name the wrong day
+    _send("reminder", meeting, to=to, once="the day before", expires_at=expires_at, is_today=is_today)
 
 
 def host_leaves(membership, *, by):
@@ -77,7 +79,7 @@ def host_closed(school, closed, opened, *, by):
         )
 
 
-def _send(template, meeting, invited=None, *, to=None, by=None, once="", **context):
+def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires_at=None, **context):
     """Send a `template`, by default to everyone invited, also to whoever did it: the meeting goes into calendars."""
     agenda = meeting.agenda.accepted()
     invited, event = invited or invited_to(meeting), event_of(meeting, agenda)
@@ -111,7 +113,7 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", **conte
         reply_to=contact.email,
         each=each,
         once=once and f"{once}, {meeting.schedule_version}",
-        expires_at=meeting.ends_at,
+        expires_at=expires_at or meeting.ends_at,
         day=dates.in_london(meeting.starts_at).date(),
         meeting=meeting,
         facts=facts(meeting),

@@ -227,6 +227,7 @@ def test_the_day_before_everyone_is_reminded_who_may_come(cast, meeting, now):
     tasks.remind()
 
     assert reminded() == [(cast.organiser.email, "Tomorrow")]
+    assert Email.objects.get(subject__startswith="Tomorrow").expires_at == datetime(2027, 1, 14, tzinfo=UTC)
 
 
 @pytest.mark.django_db(transaction=True)
@@ -272,6 +273,7 @@ def test_after_an_outage_the_latest_reminder_goes_out_alone(meeting, now):
     tasks.remind()
 
     assert {begins for _, begins in reminded()} == {"Today"}
+    assert {email.expires_at for email in Email.objects.filter(subject__startswith="Today")} == {meeting.ends_at}
 
 
 def test_reminders_follow_a_meeting_that_moves_and_end_with_one_that_is_cancelled(cast, meeting, now):
