@@ -165,8 +165,8 @@ def question_about(group, *texts):
     if not names:
         return None
     return {
-        "title": f"Is “{names[0]}” a child?",
+        "title": f"Is “{'” or “'.join(names)}” a child?",
         "lead": f"Don’t name children here. If it’s a child’s name, go back and write “{INSTEAD}”.",
         "happens": [],
-        "button": "It isn’t a child",
+        "button": "It isn’t a child" if len(names) == 1 else "None of them is a child",
     }

@@ -337,3 +337,12 @@ def test_a_part_that_cannot_be_awarded_is_refused_before_it_is_checked(money, ca
     money.sits(cast.organiser, cast.brook_lane)
 
     assert why in text(submit(chair, "funding:decide", request.pk, outcome="part", pence=amount, reason="One term"))
+
+
+def test_a_question_asks_about_every_word_that_may_be_a_childs_name(money, cast, sign_in):
+    head, page = sign_in(cast.member), at("remark", money.request())
+
+    assert "Is “Callum” a child?" in words(send(head, page, text="Would it help Callum?"))
+    both = words(send(head, page, text="Would more of Little Wandle help Callum?"))
+    assert "Is “Little Wandle” or “Callum” a child?" in both
+    assert "None of them is a child" in both
