@@ -18,9 +18,11 @@ def remove(text, *, group, by):
     requests.lock_all()  # or someone who is saving one could put the name back
     requests.filter(~Q(not_names=[])).update(not_names=[])
     sent = list(requests.sent().values_list("pk", flat=True))  # read once: a draft may be sent meanwhile
-    number = _remove_from(requests.filter(pk__in=sent), text)
-    _remove_from(requests.exclude(pk__in=sent), text)
-    outbox.replace(text, INSTEAD, pattern_of=pattern_of, about=requests)
+    number = 0
+    for name in {text, text.replace("’", "'"), text.replace("'", "’")}:  # phones type another apostrophe
+        number += _remove_from(requests.filter(pk__in=sent), name)
+        _remove_from(requests.exclude(pk__in=sent), name)
+        outbox.replace(name, INSTEAD, pattern_of=pattern_of, about=requests)
     history.record("removed a name from what schools asked for", by=by, group=group)
     return number
 

@@ -39,6 +39,19 @@ def test_a_name_that_is_said_to_be_removed_is_gone(money, cast, plan):
     assert "Tadeusz" not in request.plan
 
 
+@pytest.mark.parametrize(("written_as", "typed"), [("O'Neil", "O’Neil"), ("O’Neil", "O'Neil")])
+def test_a_name_goes_whichever_apostrophe_it_has(money, cast, written_as, typed):
+    request = money.request(plan=f"{written_as} gets a coach.")
+    money.award(request, by=cast.organiser, reason=f"{written_as} needs it.")
+    assert Email.objects.filter(body__contains="Neil").exists()
+
+    removing.remove(typed, group=cast.cluster, by=cast.organiser)
+
+    request.refresh_from_db()
+    assert request.plan == "one child gets a coach."
+    assert not Email.objects.filter(body__contains="Neil").exists()
+
+
 def test_removing_will_leaves_the_verb_in_other_requests(money, cast):
     money.request(plan="Will gets a coach.")
     other = money.request(school=cast.ferndale, plan="We will train two assistants.")
