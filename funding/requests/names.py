@@ -15,7 +15,7 @@ from common.replacing import WORD_BEGINS
 from common.wording import short_school_name
 
 UPN = re.compile(r"\b[A-HJ-NP-RT-Z]\d{11}[\dA-HJ-NP-RT-Z]\b", re.IGNORECASE)
-SHORT_OR_ISO = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)\d\d|20\d\d-\d\d-\d\d"
+SHORT_OR_ISO = r"\d{1,2}(?P<sign>[/. -])\d{1,2}(?P=sign)\d\d|\d{1,2}[/-][a-z]{3}[/-]\d\d|20\d\d-\d\d-\d\d"
 WITH_WHOLE_YEAR = r"\d{1,2}(?:st|nd|rd|th)?(?: of)?[/. -](?:\d{1,2}|[a-z]{3,9}[.,]?)[/. -](?:19|20)\d\d"
 MONTH_FIRST = r"[a-z]{3,9}\.? \d{1,2}(?:st|nd|rd|th)?,? (?:19|20)\d\d"
 # It only looks ahead, so that matches can overlap: "2 03/04" mustn't hide the date in "Year 2 03/04/2019".

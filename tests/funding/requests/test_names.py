@@ -69,6 +69,8 @@ def test_other_numbers_and_days_are_fine():
         "Year 2 03/04/2019",
         "March 3rd, 2019",
         "Sept. 3 2019",
+        "12-Mar-19",
+        "12/mar/19",
     ],
 )
 def test_a_date_of_birth_is_refused_in_its_usual_forms(day):
@@ -76,6 +78,8 @@ def test_a_date_of_birth_is_refused_in_its_usual_forms(day):
         refuse_identifiers(f"She was born on {day}.")
 
 
-@pytest.mark.parametrize("text", ["Sessions run 9.15-10.15", "10.15-11.15", "1.15-2.15", "ages 7-11 15 pupils"])
+@pytest.mark.parametrize(
+    "text", ["Sessions run 9.15-10.15", "10.15-11.15", "1.15-2.15", "ages 7-11 15 pupils", "on 14 Jan 10:30"]
+)
 def test_times_and_ages_are_no_date_of_birth(text):
     refuse_identifiers(text)
