@@ -355,10 +355,5 @@ class PreviewOfSeveral(Preview):
         return [(day, self._availability.closed_on(day)) for day in sorted({self.answer_by, *possible})]
 
     @property
-    def asked(self):
-        """Without the school of whoever offers the days: they all suit it."""
-        return [school for school in self.schools if school != self.counted_in]
-
-    @property
     def button(self):
-        return f"Ask {in_number(self.asked)}"
+        return f"Ask {in_number(self.schools)}"

@@ -34,7 +34,7 @@ def test_from_four_dates_to_a_meeting_in_few_presses(open_page, sign_in_page, li
         stay_and_click(page.locator("#days input[type=checkbox]:not(:checked)").last)
         expect(page.locator("#sum")).to_contain_text(f"{number} dates")
     look(page)
-    press(page, "Ask 1 school")
+    press(page, "Ask 2 schools")
     expect(page.get_by_text("We’re asking the schools")).to_be_visible()
     look(page)
     poll = Poll.objects.get()
@@ -92,7 +92,7 @@ def test_a_school_answers_without_scripts(open_page, sign_in_page, cast):
     page.goto(f"/groups/{cast.cluster.slug}/meetings/new/")
     press(page, "Offer several dates")
     stay_and_click(page.locator("#days input[type=checkbox]:not(:checked)").last)
-    press(page, "Ask 1 school")
+    press(page, "Ask 2 schools")
 
     assert Poll.objects.get().dates.count() == 2
 

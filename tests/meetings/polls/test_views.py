@@ -148,8 +148,7 @@ def test_its_pages_take_few_queries(cast, sign_in, poll, link, more_schools, cou
 def test_the_same_page_that_books_asks_about_several_dates(cast, sign_in):
     client = sign_in(cast.organiser)
     page = press(client, client.get(reverse("book_meeting", args=[cast.cluster.slug])), "several")
-    assert "Ask 1 school<" in text(page)  # the organiser's own counts as free
-    assert "1 school asked" in text(page)
+    assert "Ask 2 schools" in text(page)
     assert "1 day chosen" in text(page)
 
     asked = press(client, page, "save", days=["2027-01-14", "2027-01-21", "2027-02-02"])
