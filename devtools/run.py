@@ -145,8 +145,8 @@ def run():
 
 
 if __name__ == "__main__":
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
-    signal.signal(signal.SIGHUP, signal.default_int_handler)
+    for request in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):  # a script's background job ignores SIGINT at first
+        signal.signal(request, signal.default_int_handler)
     try:
         run()
     except KeyboardInterrupt:
