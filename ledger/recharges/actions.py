@@ -29,7 +29,7 @@ def issue(invoice, recharges, terms):
     """Save the new `recharges` of `invoice`, whose creditors the caller has locked, by the PaymentTerms of its group.
 
     A credit first lowers what is left of the same shared invoice. Small amounts that waited for a next recharge between
-    the two are paid with this one.
+    the two are paid with this one. For the emails, each gets a list of the earlier recharges that it `cleared`.
     """
     invoicing = {each.creditor_school_id for each in recharges if each.route == Recharge.Route.INVOICE}
     vat_numbers = dict(FinanceSettings.objects.filter(school__in=invoicing).values_list("school", "vat_number"))
@@ -40,6 +40,7 @@ def issue(invoice, recharges, terms):
         recharge.vat_number = vat_numbers.get(recharge.creditor_school_id, "")
         recharge.left_pence = recharge.payable_pence
         recharge.due_on = terms.due_on(recharge.left_pence)
+        recharge.cleared = []
     to_credit = _recharges_to_credit(invoice)
     open_ = _open_between(recharges, to_credit)
     Recharge.objects.bulk_create(recharges)
@@ -96,6 +97,8 @@ def _take_off(credit, earlier):
     is_part_used = earlier.is_part_paid or earlier.payable_pence < earlier.left_pence < 0  # or deducted elsewhere
     earlier.left_pence -= moved
     credit.left_pence += moved
+    if moved and not earlier.unrecorded_pence:
+        credit.cleared.append(earlier)
     if not earlier.left_pence and (not is_part_used or credit.invoice.cancels_id == earlier.invoice_id):
         earlier.cancelled_at = timezone.now()
     if not credit.left_pence:

@@ -2,7 +2,10 @@
 
 from collections import Counter
 
+from django.template.defaultfilters import pluralize
+
 from common.money import pounds
+from common.wording import listed
 from ledger.funds.models import Fund
 from ledger.parties import side_of
 from ledger.recharges.models import PARTIES, Recharge
@@ -113,10 +116,23 @@ def next_steps(recharges, school):
     """What `school` does about those of its `recharges` that are still to be paid, a sentence for each."""
     own = [recharge for recharge in recharges if school.pk in (recharge.debtor_school_id, recharge.creditor_school_id)]
     own.sort(key=lambda recharge: (str(recharge.debtor), str(recharge.creditor)))
-    steps = [
-        _next_step(recharge, school) if recharge.left_pence else _what_is_left(recharge, school) for recharge in own
-    ]
+    steps = []
+    for recharge in own:
+        steps.append(_what_is_cleared(recharge, school))
+        steps.append(_next_step(recharge, school) if recharge.left_pence else _what_is_left(recharge, school))
     return list(filter(None, steps))
+
+
+def _what_is_cleared(correction, school):
+    """The earlier recharges of which nothing is left to pay, if `correction` has just been issued; otherwise empty."""
+    cleared = getattr(correction, "cleared", [])
+    if not cleared or not correction.invoice.corrects_id:
+        return ""
+    is_debtor = correction.debtor == school
+    other = correction.creditor if is_debtor else correction.debtor
+    is_payer = is_debtor == (correction.payable_pence < 0)  # of those, which point the other way
+    nothing = f"You have nothing left to pay {other}" if is_payer else f"{other} has nothing left to pay you"
+    return f"{nothing} for recharge{pluralize(cleared)} {listed(each.reference for each in cleared)}."
 
 
 def _what_is_left(correction, school):
@@ -135,9 +151,6 @@ def _what_is_left(correction, school):
     if earlier.unrecorded_pence:
         pay = f"Pay {earlier.left} to {other}" if is_payer else f"{other} pays you {earlier.left}"
         return f"{pay} for recharge {earlier.reference}. The total owed is {less} less than before. {send}".strip()
-    if correction.invoice.corrects_id and not send:
-        nothing = f"You have nothing left to pay {other}" if is_payer else f"{other} has nothing left to pay you"
-        return f"{nothing} for recharge {earlier.reference}."
     # The email that cancels a whole shared invoice says this once, for all schools.
     is_correction = (correction.invoice.cancels or correction.invoice).corrects_id
     return send if is_correction else ""

@@ -252,11 +252,19 @@ def test_a_school_that_pays_less_after_a_correction_reads_what_is_left(seven, em
 def test_a_correction_that_lowers_two_recharges_is_not_said_to_come_off_one(seven, emails_to):
     invoice, said = seven.issued(net_pence=70_000, vat_pence=0), {"parts": seven.parts, "reason": "New price"}
     more = seven.issued(correct(invoice, totals=(84_000, 0), **said, by=seven.organiser))
+    record(of(invoice, seven.schools[2]), pence=5_000, reference="J1", by=seven.heads[2])
 
     seven.issued(correct(invoice, totals=(7_000, 0), **said, by=seven.organiser))
 
     left = f"Pay £10.00 to School 101 for recharge {of(more, seven.schools[1]).reference}."  # which was for £20.00
     assert f"{left} The total owed is £110.00 less than before." in emails_to(seven.heads[1])[-1].text
+    first = f"for recharge {of(invoice, seven.schools[1]).reference}."
+    assert f"You have nothing left to pay School 101 {first}" in emails_to(seven.heads[1])[-1].text
+    assert f"School 102 has nothing left to pay you {first}" in emails_to(seven.heads[0])[-1].text
+    part_paid = emails_to(seven.heads[2])[-1].text
+    both = " and ".join(of(each, seven.schools[2]).reference for each in (invoice, more))
+    assert f"You have nothing left to pay School 101 for recharges {both}." in part_paid
+    assert "School 101 pays you £40.00 back by journal." in part_paid
 
 
 def test_a_school_that_a_correction_leaves_out_reads_that_its_journal_is_not_due(seven, emails_to):
