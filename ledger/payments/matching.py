@@ -140,11 +140,12 @@ class _Open:
 
     def __init__(self, recharges, own, neighbours):
         self.own = own = set(own)
-        self.neighbours = {school: set(_words(school.plain_name)) for school in neighbours if school not in own}
         self.left = {recharge: recharge.unrecorded_pence for recharge in recharges}
         self.by_code = {"".join(_words(recharge.reference)): recharge for recharge in recharges}
         self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
         self.names = {recharge: set(_words(plain_name_of(other))) for recharge, other in self.others.items()}
+        schools = {*neighbours, *filter(is_member, self.others.values())} - own  # one that owes may have left its group
+        self.neighbours = {school: set(_words(school.plain_name)) for school in schools}
 
     def by_reference(self, line, pence):
         """Those whose reference the line says, with or without the hyphen."""
@@ -179,11 +180,11 @@ class _Open:
         return same if len(same) == 1 and not self._named(line) else [], "Only the amount matches"
 
     def _named(self, line):
-        """The recharges of the school whose name the line says best."""
+        """The recharges of the school whose name the line says best. Between namesakes, the town decides."""
         words, fits = set(_words(line.text)), {}
         for recharge, name in self.names.items():
             if self.left[recharge] and (fit := _fit(name, words)):
-                fits[recharge] = fit
+                fits[recharge] = (fit, _says_town(line, self.others[recharge]))
         named = [recharge for recharge, number in fits.items() if number == max(fits.values())]
         return [recharge for recharge in named if not self.why_unlikely(line, recharge)] or named
 
@@ -225,6 +226,13 @@ def _fit(name, words):
     """How well the `words` of a line say `name`, to compare with others; empty if they don't say it."""
     is_said = name & words and (name - ORDINARY or name) <= words
     return (len(name - ORDINARY), len(name & words)) if is_said else ()
+
+
+def _says_town(line, party):
+    """Whether `line` says what tells `party` from its namesakes. That's no proof: a trip may have gone to that town.
+    Only the reference is read, because another column may name the bank's branch."""
+    town = set(_words(party.told_apart_by)) if is_member(party) else set()
+    return bool(town) and town <= set(_words(line.reference))
 
 
 def _differ(words, others):

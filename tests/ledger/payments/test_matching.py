@@ -277,6 +277,21 @@ def test_schools_with_nearly_the_same_name_arent_mixed_up(recharges, names, said
     assert found(recharges, (said, pence)) == expected
 
 
+@pytest.mark.parametrize(
+    ("said", "pence", "expected"),
+    [
+        ("SACRED HEART BURY", 178_57, [(2, 178_57, False)]),
+        ("SACRED HEART LITTLE LEVER", 178_57, [(1, 178_57, False)]),
+        ("SACRED HEART BURY", 357_14, []),
+    ],
+)
+def test_the_town_says_which_namesake_is_suggested(recharges, said, pence, expected):
+    for recharge, town in zip(recharges[1:3], ("Little Lever", "Bury"), strict=True):
+        recharge.payer.name, recharge.payer.told_apart_by = "Sacred Heart Primary School", town
+
+    assert found(recharges, (said, pence)) == expected
+
+
 def test_a_line_that_names_a_neighbour_better_is_not_ticked(seven, sign_in):
     for school, name in zip(seven.schools[2:4], ("Sharples Primary School", "Sharples School"), strict=True):
         school.name = name
