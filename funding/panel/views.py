@@ -25,6 +25,7 @@ from funding.panel.seats import (
 )
 from funding.requests.actions import send_back
 from funding.requests.names import question_about
+from funding.results.actions import why_no_disagreement
 
 SENT = FundingRequest.objects.sent().for_guard()
 
@@ -72,6 +73,7 @@ def request(request, asks):
         context["review"] = getattr(asks, "review", None)
         context["disagreement"] = disagreement = getattr(asks, "disagreement", None)
         context["can_answer"] = disagreement and not (disagreement.answered_at or why_not_answered_by(user, asks))
+        context["can_disagree"] = user.has_perm(Permission.FUNDING_WRITE, asks) and not why_no_disagreement(asks)
     return render(request, "funding/panel/request.html", context)
 
 

@@ -123,8 +123,8 @@ class FundingRequestQuerySet(ScopedQuerySet):
         return self.for_guard().get(pk=request.pk)
 
     def for_guard(self):
-        related = ("budget__group__authority", "budget__fund", "school", "round__meeting", "drafted_by", "decided_by")
-        rows = super().for_guard().select_related(*related, "review", "disagreement")
+        related = ("budget__group__authority", "budget__fund", "school__authority", "round__meeting")
+        rows = super().for_guard().select_related(*related, "drafted_by", "decided_by", "review", "disagreement")
         return rows.prefetch_related("partners", "votes")
 
     def for_listing(self):

@@ -46,10 +46,10 @@ def last_day_to_disagree(request):
 
 
 def why_no_disagreement(request):
-    """Why its school can't disagree with the decision about `request`; empty if it can."""
+    """Why its school can't disagree with the decision about `request`, from for_guard(); empty if it can."""
     if not request.decided_at:
         return "This isn’t decided yet."
-    if Disagreement.objects.filter(request=request).exists():
+    if hasattr(request, "disagreement"):
         return "You’ve already said that you disagree. You can only do this once."
     last_day = last_day_to_disagree(request)
     return "" if timezone.localdate() <= last_day else f"You could disagree until {dates.near_day(last_day)}."

@@ -1,6 +1,7 @@
 """The panel's page."""
 
 import pytest
+import time_machine
 from django.core.exceptions import ValidationError
 
 from clusters.models import Membership, School
@@ -285,6 +286,17 @@ def test_other_schools_do_not_read_why_a_school_disagrees(money, cast, sign_in):
     for person, reads in [(cast.organiser, True), (cast.lender, False)]:
         assert ("It isn’t fair" in text(sign_in(person).get(asks.get_absolute_url()))) == reads
     assert "Disagree with the decision" not in text(sign_in(cast.member).get(asks.get_absolute_url()))
+
+
+def test_disagreeing_is_offered_until_its_last_day(money, cast, sign_in):
+    asks = money.award(money.request(), by=cast.organiser)
+
+    for day, is_offered in [("2027-01-25", True), ("2027-01-26", False)]:
+        with time_machine.travel(f"{day}T12:00Z"):
+            head = sign_in(cast.member)
+            assert ("Disagree with the decision" in text(head.get(asks.get_absolute_url()))) == is_offered
+            assert ("You could disagree until" in text(head.get(at("disagree", asks)))) != is_offered
+            assert queries(head, asks.get_absolute_url()) <= 12
 
 
 def test_a_reconsidered_request_comes_last_at_its_next_panel(money, cast):
