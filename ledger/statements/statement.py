@@ -115,7 +115,7 @@ class Statement:
         return self._with_cost(Share.objects.of_school(self.school).promised_in(self.year))
 
     def _with_cost(self, shares):
-        shares = shares.select_related("invoice__group").order_by("invoice_id")
+        shares = shares.exclude(net_pence=0, vat_pence=0).select_related("invoice__group").order_by("invoice_id")
         of_invoice = ("invoice__title", "invoice__asked_at", "invoice__issued_at", "invoice__corrects")
         of_invoice += ("invoice__cancels", "invoice__group__name")
         found = list(shares.only("school", "net_pence", "vat_pence", *of_invoice))

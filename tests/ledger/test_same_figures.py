@@ -136,6 +136,17 @@ def test_what_is_issued_and_corrected_after_the_year_is_income_as_corrected(seve
     assert "lower what" not in said
 
 
+def test_a_share_of_nothing_is_no_accrual(seven, sign_in):
+    """The school that paid the supplier has one, so that it can be asked to pass on a credit."""
+    with time_machine.travel("2027-04-12T09:00Z"):
+        parts = {seven.schools[1]: 1}
+        invoice = seven.issued(**COST, parts=parts, invoiced_on=date(2027, 3, 20))
+        seven.issued(correct(invoice, parts=parts, totals=(70_000, 14_000), reason="Less", by=seven.organiser))
+        statement = reverse("ledger:statement", args=[seven.schools[0].pk], query={"year": "2026-04"})
+
+        assert "Accruals" not in words(sign_in(seven.heads[0]).get(statement))
+
+
 def test_a_refund_to_an_academy_is_called_a_credit_note(seven, read):
     School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
     invoice = seven.issued(**COST, parts={seven.schools[1]: 1})
