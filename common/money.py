@@ -3,6 +3,8 @@
 import re
 
 MINUS = "−"
+NEGATIVE = re.compile(rf"{MINUS}£[\d,.]*\d")
+"""Such an amount in a text. Browsers may break a line between its two signs, unless its markup forbids that."""
 LARGEST = 10**11
 """In pence. A thousand million pounds: more than any school is asked for, and less than the database can hold."""
 TYPED = re.compile(r"(?P<sign>[-−]?)(?P<pounds>\d{1,3}(?:,\d{3})+|\d*)(?:\.(?P<pence>\d*))?")

@@ -16,6 +16,7 @@ from django.utils.safestring import SafeString
 from markdown_it import MarkdownIt
 
 from common.links import SECRET
+from common.money import NEGATIVE
 
 register = template.Library()
 
@@ -139,5 +140,9 @@ def _set_style(token, name):
         token.attrSet("style", STYLES[name])
 
 
+def _as_html(text):
+    return NEGATIVE.sub(r'<span style="white-space:nowrap">\g<0></span>', escape(text)).replace("\n", "<br>")
+
+
 MARKDOWN = MarkdownIt("commonmark", {"breaks": True, "html": False})
-MARKDOWN.add_render_rule("text", lambda _, tokens, number, *rest: escape(tokens[number].content).replace("\n", "<br>"))
+MARKDOWN.add_render_rule("text", lambda _, tokens, number, *rest: _as_html(tokens[number].content))

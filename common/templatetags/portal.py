@@ -6,12 +6,12 @@ import secrets
 from django import template
 from django.template.defaultfilters import urlize
 from django.template.loader import render_to_string
-from django.utils.html import format_html, format_html_join
-from django.utils.safestring import mark_safe
+from django.utils.html import escape, format_html, format_html_join
+from django.utils.safestring import SafeString, mark_safe
 
 from common import dates, wording
 from common.markdown import html_of
-from common.money import pounds, short_pounds
+from common.money import NEGATIVE, pounds, short_pounds
 from common.templatetags import kit
 
 register = template.Library()
@@ -32,6 +32,12 @@ register.filter("date_only", lambda value: dates.short_day(value) if value else 
 register.filter("markdown", html_of)
 register.filter("pounds", lambda value: pounds(value) if value is not None and value != "" else "")
 register.filter("short_pounds", short_pounds)
+
+
+@register.filter
+def unbroken(text):
+    """The plain `text`, in which no line ends between a minus sign and its amount. Not needed inside class="num"."""
+    return SafeString(NEGATIVE.sub(r'<span class="num">\g<0></span>', escape(text)))
 
 
 @register.filter

@@ -5,6 +5,7 @@ from django.utils.html import format_html
 
 from common.money import pounds
 from common.templatetags.kit import state
+from common.templatetags.portal import unbroken
 from ledger.vat import cost_of
 
 register = template.Library()
@@ -36,9 +37,11 @@ def status(row):
 def amount(net, vat):
     """ "£214.28", and under it "£178.57 + £35.71 VAT" if there is VAT."""
     if not vat:
-        return pounds(net)
+        return unbroken(pounds(net))
     html = '{}<br><span class="small">{} {} {} VAT</span>'
-    return format_html(html, pounds(net + vat), pounds(net), "−" if vat < 0 else "+", pounds(abs(vat)))
+    return format_html(
+        html, unbroken(pounds(net + vat)), unbroken(pounds(net)), "−" if vat < 0 else "+", pounds(abs(vat))
+    )
 
 
 @register.filter

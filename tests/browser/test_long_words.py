@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import expect
 
+from ledger.corrections.actions import correct
 from meetings import actions
 from meetings.models import Meeting
 from outbox.delivery import message_of
@@ -16,6 +17,12 @@ from tests.browser.axe import PHONE, assert_fits, each_width
 from tests.ledger.conftest import assemble
 
 pytestmark = pytest.mark.django_db(transaction=True)
+
+MINUS_SIGNS_WRAP = """[...new Set(
+    [...document.querySelectorAll("main *, td *")]
+    .filter(each => [...each.childNodes].some(node => node.data?.includes("−£")))
+    .map(each => getComputedStyle(each).whiteSpace)
+)]"""
 
 
 def booked(cast, title, hour=13):
@@ -64,6 +71,22 @@ def test_a_long_welsh_name_leaves_the_shares_of_an_invoice_on_the_screen(page, s
     page.goto(seven.asked().get_absolute_url())
 
     assert_fits(page)
+
+
+def test_a_minus_sign_stays_with_its_amount(page, sign_in_page):
+    seven = assemble()
+    less = seven.issued(
+        correct(seven.issued(), totals=(700, 140), parts=seven.parts, reason="Less", by=seven.organiser)
+    )
+    email = Email.objects.filter(recipient=seven.heads[1]).latest("pk")
+    sign_in_page(page, seven.organiser)
+
+    for row in (less, less.shares.get(school=seven.schools[1])):
+        page.goto(row.get_absolute_url())
+        assert page.evaluate(MINUS_SIGNS_WRAP) == ["nowrap"]
+    page.goto("about:blank")  # the portal's pages forbid inline styles
+    page.set_content(message_of(email).alternatives[0].content)
+    assert page.evaluate(MINUS_SIGNS_WRAP) == ["nowrap"]
 
 
 def test_two_meetings_on_one_day_fit_into_the_month(page, sign_in_page, cast):
