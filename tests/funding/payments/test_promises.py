@@ -85,6 +85,8 @@ def test_the_last_pounds_are_awarded_or_taken_out_but_not_both(order):
 def test_a_cancelled_payment_cannot_be_spent_until_it_is_refunded(money, fund, cast, sign_in):
     invoice = actions.pay(money.budget, by=cast.organiser)
     payments.confirm(payments.record(Recharge.objects.get(), reference="J1", by=cast.organiser), by=cast.member)
+    # A fund doesn't hold back the refund of a correction, so there must be none.
+    assert "A budget pays this" in text(sign_in(cast.organiser).get(reverse("ledger:correct", args=[invoice.pk])))
 
     submit(sign_in(cast.member), "ledger:cancel", invoice.pk, reason="Not needed")
 
