@@ -15,6 +15,11 @@ def text_fields(model):
     return [field for field, kind in kinds.items() if isinstance(kind, TEXTS) and not (kind.choices or field.unique)]
 
 
+def with_either_apostrophe(name):
+    """`name` as it is, as keyboards type it (O'Neil) and as phones do (O’Neil)."""
+    return {name, name.replace("’", "'"), name.replace("'", "’")}
+
+
 def by_itself(text):
     """The pattern of `text` in any capitals where it stands by itself: "head@moss.example" is no part of
     "deputy.head@moss.example", nor "Ann Lee" of "Ann Lee-Jones"."""

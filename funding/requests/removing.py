@@ -4,7 +4,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from clusters import history
-from common.replacing import replace, text_fields
+from common.replacing import replace, text_fields, with_either_apostrophe
 from funding.models import CostLine, Disagreement, FundingRequest, Remark, Review, Vote
 from funding.requests.names import INSTEAD, pattern_of
 from outbox import actions as outbox
@@ -19,7 +19,7 @@ def remove(text, *, group, by):
     requests.filter(~Q(not_names=[])).update(not_names=[])
     sent = list(requests.sent().values_list("pk", flat=True))  # read once: a draft may be sent meanwhile
     number = 0
-    for name in {text, text.replace("’", "'"), text.replace("'", "’")}:  # phones type another apostrophe
+    for name in with_either_apostrophe(text):
         number += _remove_from(requests.filter(pk__in=sent), name)
         _remove_from(requests.exclude(pk__in=sent), name)
         outbox.replace(name, INSTEAD, pattern_of=pattern_of, about=requests)

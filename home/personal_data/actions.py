@@ -13,7 +13,7 @@ from django.utils import timezone
 from accounts.models import ERASED, User
 from clusters.models import Group, HistoryLine, LocalAuthority, Qualification, School
 from clusters.permissions.table import Job
-from common.replacing import by_itself, replace, text_fields
+from common.replacing import by_itself, replace, text_fields, with_either_apostrophe
 from home.personal_data.export import relations
 from meetings.models import Answer, Attendance
 from outbox.models import Email, label_of
@@ -87,7 +87,8 @@ def _names_in_history(user):
     names = [(HistoryLine.objects.filter(about=label_of(post)), post.name) for post in posts if post.name]
     if not _may_mean_a_thing(user):
         theirs = [label_of(row) for row in [*posts, *user.qualifications.all()]]
-        names.append((HistoryLine.objects.filter(about__in=theirs, text__contains=user.name), user.name))
+        lines = HistoryLine.objects.filter(about__in=theirs)
+        names += [(lines.filter(text__contains=name), name) for name in with_either_apostrophe(user.name)]
     return sorted(names, key=lambda pair: -len(pair[1]))
 
 
@@ -147,18 +148,23 @@ def _may_mean_a_thing(user):
 
 
 def _any_called(name, rows):
-    return rows.filter(name__icontains=name, name__regex=by_itself(name)).exists()
+    spellings = with_either_apostrophe(name)
+    return any(rows.filter(name__icontains=each, name__regex=by_itself(each)).exists() for each in spellings)
 
 
 def _rows_of_namesakes(user):
     """{model: rows} of staff with the same name, at schools where the person never worked."""
     own = user.posts.exclude(school=None).values("school")
+
+    def same_name(column):
+        return Q(*[(f"{column}__iexact", name) for name in with_either_apostrophe(user.name)], _connector=Q.OR)
+
     return {
-        Qualification: Qualification.objects.filter(name__iexact=user.name).exclude(school__in=own),
-        Place: Place.objects.filter(typed_name__iexact=user.name).exclude(school__in=own),
-        Answer: Answer.objects.filter(substitute__iexact=user.name).exclude(school__in=own),
-        Attendance: Attendance.objects.filter(name__iexact=user.name).exclude(school__in=own),
-        SharedPerson: SharedPerson.objects.filter(person_name__iexact=user.name).exclude(employer__in=own),
+        Qualification: Qualification.objects.filter(same_name("name")).exclude(school__in=own),
+        Place: Place.objects.filter(same_name("typed_name")).exclude(school__in=own),
+        Answer: Answer.objects.filter(same_name("substitute")).exclude(school__in=own),
+        Attendance: Attendance.objects.filter(same_name("name")).exclude(school__in=own),
+        SharedPerson: SharedPerson.objects.filter(same_name("person_name")).exclude(employer__in=own),
     }
 
 
@@ -185,8 +191,10 @@ def _replace(rows, user, instead, *, means_others):
 
 def _spellings(text, field):
     """How `text` may be written in the column `field`. An email is Markdown, in which "O'Neil" has a backslash."""
-    is_markdown = field == Email._meta.get_field("body")
-    return {text, str(as_typed(text)) if is_markdown else text} - {""}
+    spellings = with_either_apostrophe(text)
+    if field == Email._meta.get_field("body"):
+        spellings |= {str(as_typed(each)) for each in spellings}
+    return spellings - {""}
 
 
 def _replace_in(rows, field, text, new):

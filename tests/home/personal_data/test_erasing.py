@@ -253,16 +253,17 @@ def test_a_name_goes_although_a_dash_or_a_full_stop_touches_it(cast):
     assert "Ann" not in meeting.title
 
 
-def test_a_namesake_at_another_school_keeps_her_name(cast):
-    gone = factories.person("sj@faraway.example", "Sarah Jones")
+@pytest.mark.parametrize("name", ["Sarah O'Neil", "Sarah O’Neil"])
+def test_a_namesake_at_another_school_keeps_her_name(cast, name):
+    gone = factories.person("sj@faraway.example", "Sarah O'Neil")
     factories.post(gone, cast.far_away, "teacher", starts_on="2020-09-01", ends_on="2023-08-31")
-    cook = {"school": cast.moss_bank, "name": "Sarah Jones", "job": "cook"}
+    cook = {"school": cast.moss_bank, "name": name, "job": "cook"}
     Qualification.objects.create(title="First aid", awarded_on="2026-01-01", **cook)
-    line = history.record("thanked Sarah Jones", by=None, school=cast.far_away)
+    line = history.record(f"thanked {name}", by=None, school=cast.far_away)
 
     erase(gone)
 
-    assert Qualification.objects.get().name == "Sarah Jones"
+    assert Qualification.objects.get().name == name
     assert "Sarah" not in HistoryLine.objects.get(pk=line.pk).text
 
 

@@ -68,6 +68,8 @@ def test_a_decision_keeps_its_end_when_a_name_in_it_is_replaced(cast):
     [
         ("Ann Quibble-Jones", "Ann Quibble-Jones"),
         ("Ann O'Quibble", "Ann O'Quibble"),
+        ("Ann O'Quibble", "Ann O’Quibble"),
+        ("Ann O’Quibble", "Ann O'Quibble"),
         ("Ann Lee", "quibble@schools.example"),
     ],
 )
@@ -90,9 +92,9 @@ def test_an_address_or_a_name_with_punctuation_goes_from_emails_to_others(cast, 
 
 
 def test_a_name_goes_from_the_agenda_of_a_poll(cast):
-    leaver = left(cast, "Zelda Quibble")
+    leaver = left(cast, "Zelda O'Quibble")
     poll = factories.poll(cast.cluster, cast.organiser, "2099-01-14")
-    poll.agenda = ["Farewell to Zelda Quibble"]
+    poll.agenda = ["Farewell to Zelda O’Quibble"]
     poll.save()
 
     erase(leaver)
@@ -156,6 +158,17 @@ def test_the_whole_name_goes_from_the_history_of_their_own_roles_and_qualificati
     erase(leaver)
 
     assert not list(HistoryLine.objects.filter(text__regex="Zelda|Quibble").values_list("text"))
+
+
+@pytest.mark.parametrize("namesake", [factories.person, factories.school])
+def test_a_name_that_others_have_with_another_apostrophe_goes_only_where_it_is_the_persons(cast, namesake):
+    namesake(name="Ann O’Neil")
+    leaver = left(cast, "Ann O'Neil")
+    lines = [history.record("thanked Ann O’Neil", by=each, group=cast.cluster) for each in (leaver, cast.member)]
+
+    erase(leaver)
+
+    assert ["Neil" in HistoryLine.objects.get(pk=line.pk).text for line in lines] == [False, True]
 
 
 def test_the_log_of_support_forgets_someone_who_never_signed_up(cast):
