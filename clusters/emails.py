@@ -1,11 +1,15 @@
 """Who is told what about groups and their schools."""
 
 from clusters import leaving, members
+from clusters.models import Post
 from clusters.permissions.people import who_can_open
+from clusters.permissions.scope import follow
 from clusters.permissions.table import Permission
 from common import dates
 from common.wording import listed
 from outbox import actions as outbox
+from outbox.models import News
+from outbox.outgoing import row_of
 
 
 def tell_members(line, *, to, about, **options):
@@ -14,6 +18,18 @@ def tell_members(line, *, to, about, **options):
     to, can_open = set(to), who_can_open(about)
     outbox.tell(line, to=to & can_open, about=about, **options)
     outbox.tell(line, to=to - can_open, about=about, url=about.group.get_absolute_url(), **options)
+
+
+def relink_news(group):
+    """Link news that was waiting when `group` closed to the group's page, for those who can no longer open what it's
+    about."""
+    posts = Post.objects.current().filter(school__in=members.member_schools(group))
+    waiting = News.objects.filter(reader__in=posts.values("user"))
+    for label in set(waiting.values_list("about", flat=True)):
+        about = row_of(label)
+        scope = getattr(about, "SCOPE", None)
+        if scope and scope.group and follow(scope.group, about) == group.pk:
+            waiting.filter(about=label).exclude(reader__in=who_can_open(about)).update(url=group.get_absolute_url())
 
 
 def group_established(group, people, *, by):

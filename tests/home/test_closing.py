@@ -17,6 +17,7 @@ from meetings import actions
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions as decisions
 from meetings.models import Meeting
+from outbox import actions as outbox
 from outbox.models import News
 from tests import factories
 from tests.pages import queries, send, submit, text, words
@@ -59,10 +60,18 @@ def test_meetings_that_have_not_begun_are_cancelled(cast, sign_in, book, page):
 
 
 def test_nothing_leads_to_what_a_closed_group_no_longer_has(cast, sign_in, book, emails_to):
-    meeting = book()
+    meeting, held = book(), factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2026-11-19")
+    elsewhere = factories.meeting(cast.partnership, cast.lead, cast.brook_lane)
+    action = held.followups.create(text="Get quotes", owner=cast.member, recorded_by=cast.organiser)
+    for each in (held, elsewhere, action):
+        outbox.tell("Something changed", to=[cast.member, cast.organiser], about=each)
 
     close_group(cast.cluster, reason="No longer needed", by=cast.officer)
 
+    links = News.objects.filter(line="Something changed").order_by("pk").values_list("url", flat=True)
+    pages = {cast.member: (cast.cluster, elsewhere, cast.cluster), cast.organiser: (held, elsewhere, action)}
+    for reader, rows in pages.items():
+        assert list(links.filter(reader=reader)) == [each.get_absolute_url() for each in rows]
     cancellation = emails_to(cast.member)[-1]
     assert cancellation.subject.startswith("Cancelled: Spring meeting")
     assert "See the meeting" not in cancellation.body
