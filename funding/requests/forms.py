@@ -149,4 +149,4 @@ def _field_for(question, answer):
 
 
 class RemoveForm(forms.Form):
-    text = forms.CharField(label="The name, as it was written", min_length=3, max_length=60)
+    text = forms.CharField(label="The name, as it was written", min_length=2, max_length=60)

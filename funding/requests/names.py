@@ -25,6 +25,12 @@ BORN = re.compile(
     r"(?P<day>\d\d?(?:st|nd|rd|th)?[ /.-]*(?:\d\d?|[a-z]{3,9})[ /.'’-]*\d{2,4})",
     re.IGNORECASE,
 )
+BORN_ON = re.compile(
+    r"\bborn(?: on)?(?: the)?\W{1,3}(?P<day>\d\d?(?:st|nd|rd|th)?(?: of)? "
+    r"(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\W{1,3}\d\d)\b",
+    re.IGNORECASE,
+)
+"""Without "born", "12 March 19" may be part of "on 12 March 19 pupils came"."""
 DATED = re.compile(r"\b(?:report|letter|plan|ehcp|assessment) (?:was |is )?(?:dated|issued)(?: on)? $", re.IGNORECASE)
 """Stands before a day that is no birthday."""
 PART = r"(?:Ma?c|O['’])?[A-Z][a-zà-öø-ÿŵŷł]+"
@@ -87,7 +93,7 @@ def refuse_identifiers(text):
     if found := UPN.search(text):
         raise ValidationError(f"Remove the pupil number {found[0]}. The council’s case reference is enough.")
     birthdays = [found for found in DAY.finditer(text) if _is_birthday(found["day"])]
-    for found in [*birthdays, *BORN.finditer(text)]:
+    for found in [*birthdays, *BORN.finditer(text), *BORN_ON.finditer(text)]:
         if not DATED.search(text, 0, found.start()):
             raise ValidationError(f"Remove {found['day']}. It looks like a date of birth: say the school year instead.")
 
@@ -142,10 +148,11 @@ def known_in(group):
 
 def pattern_of(name):
     """What finds a child's `name` between any signs and in any capitals, but not "Will" in "we will", nor part of an
-    email address. In doubt it finds too much: "Ann" in "Ann-Marie"."""
+    email address. In doubt it finds too much: "Ann" in "Ann-Marie". Any two letters may be a word, like "An"."""
     alone = r"(?!\w|[\w.]*@)"
-    if name.lower() in ALSO_WORDS.split():
-        return f"{WORD_BEGINS}(?:{name}|{name.title()}|{name.upper()}){alone}"
+    if len(name) < 3 or name.lower() in ALSO_WORDS.split():
+        spellings = "|".join(map(re.escape, (name, name.title(), name.upper())))
+        return f"{WORD_BEGINS}(?:{spellings}){alone}"
     return f"(?i){WORD_BEGINS}{re.escape(name)}{alone}"
 
 

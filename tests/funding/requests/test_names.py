@@ -42,7 +42,14 @@ def test_a_name_becomes_one_child():
 
 @pytest.mark.parametrize(
     "said",
-    ["UPN A123456789012 needs help", "Born 3 May 2019, in year 2", "DOB 03/05/2019", "DOB 03-May-19", "dob:03052019"],
+    [
+        "UPN A123456789012 needs help",
+        "Born 3 May 2019, in year 2",
+        "Born 12 March 19",
+        "DOB 03/05/2019",
+        "DOB 03-May-19",
+        "dob:03052019",
+    ],
 )
 def test_pupil_numbers_and_dates_of_birth_are_refused(said):
     with pytest.raises(ValidationError, match="Remove"):
@@ -51,6 +58,7 @@ def test_pupil_numbers_and_dates_of_birth_are_refused(said):
 
 def test_other_numbers_and_days_are_fine():
     refuse_identifiers("Since 12/10/2026 we have paid £1,250 for case 2291 and ring 01632 960144.")
+    refuse_identifiers("On 12 March 19 pupils came. One was born 10 weeks 12 days early, and all were born 2019-20.")
     refuse_identifiers("EP report dated 12/03/2024. EHCP issued on 4 September 2023.")
 
 
@@ -71,6 +79,8 @@ def test_other_numbers_and_days_are_fine():
         "Sept. 3 2019",
         "12-Mar-19",
         "12/mar/19",
+        "12 March 19",
+        "the 12th of Sept. ’19",
     ],
 )
 def test_a_date_of_birth_is_refused_in_its_usual_forms(day):

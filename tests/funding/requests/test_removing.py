@@ -60,6 +60,22 @@ def test_removing_will_leaves_the_verb_in_other_requests(money, cast):
     assert other.plan == "We will train two assistants."
 
 
+@pytest.mark.parametrize(
+    ("name", "plan", "after"),
+    [
+        ("Mo", "Mo’s coach sees MO most Mondays for 6 mo.", "one child’s coach sees one child most Mondays for 6 mo."),
+        ("An", "Ann and An get an hour.", "Ann and one child get an hour."),
+    ],
+)
+def test_a_name_of_two_letters_goes_but_no_other_word(money, cast, sign_in, name, plan, after):
+    request, chair = money.request(plan=plan), sign_in(cast.of_cluster.chair)
+
+    press(chair, chair.get(f"/groups/{cast.cluster.slug}/funding/remove-name/"), text=name)
+
+    request.refresh_from_db()
+    assert request.plan == after
+
+
 def test_a_name_goes_from_the_start_of_a_line_in_an_answer(money, cast):
     request = money.request(answers=[["Who?", "Two children:\r\nTadeusz and one more"]])
 
