@@ -3,7 +3,7 @@
 from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
-from funding.emails import who_asks
+from funding.emails import who_asks, who_runs
 from funding.panel.seats import why_not_answered_by
 from outbox import actions as outbox
 
@@ -13,10 +13,14 @@ def ask_for_review(request):
 
 
 def disagreed(request, disagreement, *, by):
-    """Whoever may answer it."""
+    """Whoever may answer it or, if nobody may, whoever can invite someone who does."""
     people = people_with(WHO_MAY[Permission.FUNDING_HEAR], on=request)
-    to = [person for person in people if not why_not_answered_by(person, request)]
-    _send("disagrees", request, to, by=by, disagreement=disagreement)
+    if to := [person for person in people if not why_not_answered_by(person, request)]:
+        _send("disagrees", request, to, by=by, disagreement=disagreement)
+    else:
+        group = request.budget.group
+        to = who_runs(request.budget) or members.officers_of(group.authority)
+        _send("nobody_answers", request, to, group=group, disagreement=disagreement)
 
 
 def answered(request, disagreement, *, by):

@@ -36,12 +36,25 @@ def test_a_disagreement_is_answered_by_someone_who_did_not_decide(money, cast, e
     actions.disagree(request, text="It can’t wait", by=cast.member)
 
     assert emails_to(cast.officer)[-1].subject == "Moss Bank disagrees with a decision"
+    assert not [email for email in emails_to(cast.organiser) if "Nobody" in email.subject]
     answer = {"text": "You are right", "is_decided_again": True}
     with pytest.raises(ValidationError, match="someone else must answer"):
         actions.answer(Disagreement.objects.get(), **answer, by=cast.organiser)
     actions.answer(Disagreement.objects.get(), **answer, by=cast.officer)
     again = panel.decide(request, outcome="all", reason="Now we see", by=cast.organiser)
     assert again.awarded_pence == 100_000
+
+
+def test_the_organiser_hears_that_nobody_can_answer_a_disagreement(money, cast, emails_to):
+    request = money.award(money.request(), outcome="no", by=cast.organiser)
+    cast.ashworth.posts.update(ends_on="2026-11-01")
+    cast.cluster.posts.exclude(user=cast.organiser).update(ends_on="2026-11-01")
+
+    actions.disagree(request, text="It can’t wait", by=cast.member)
+
+    email = emails_to(cast.organiser)[-1]
+    assert email.subject.startswith("Nobody can answer Moss Bank")
+    assert "It can’t wait" not in email.text
 
 
 def test_two_years_later_nothing_is_left_of_what_was_written_about_pupils(money, cast):
