@@ -1,5 +1,6 @@
 """What the owner of an action does with it, or whoever runs the meeting."""
 
+from django.core.exceptions import ValidationError
 from django.shortcuts import redirect
 from django.urls import reverse
 
@@ -37,6 +38,13 @@ def followup(request, followup):
             return "You’ve taken it on."
         return f"We’ll ask {owner} to do it in their next daily summary."
 
+    def finish(_):
+        if request.POST.get("owner", "") not in ("", str(followup.owner_id)):
+            raise ValidationError(
+                "You also chose someone else to do it, so nothing was saved. Either pass it on or say that it’s done."
+            )
+        actions.finish(followup, by=request.user)
+
     group = followup.meeting.group
     # Who has left passes it on to an organiser, and doesn't learn who is in the group today.
     is_there = request.user.has_perm(Permission.MEETING_VIEW, followup)
@@ -54,7 +62,7 @@ def followup(request, followup):
         about="meetings/followups/_drop.html",
         button=button if followup.owner == request.user else "Save",
         refusal="" if followup.is_open else "This action has already been completed or dropped.",
-        instead=("It’s done", lambda _: actions.finish(followup, by=request.user), "It’s done."),
+        instead=("It’s done", finish, "It’s done."),
         done=str,
         followup=followup,
         back=_page_of(followup, request.user),

@@ -159,6 +159,19 @@ def test_who_has_left_is_not_told_of_a_corrected_action(cast, begun, news_to):
     assert news_to(cast.member) == []
 
 
+def test_it_is_not_marked_as_done_while_someone_else_is_chosen(cast, sign_in, followup):
+    head = sign_in(cast.member)
+
+    refused = press(head, head.get(page("followup", followup)), owner=cast.third.pk, instead="yes")
+
+    followup.refresh_from_db()
+    assert (followup.is_open, followup.owner) == (True, cast.member)
+    assert "You also chose someone else to do it" in text(refused)
+    press(head, refused, instead="yes")
+    followup.refresh_from_db()
+    assert followup.done_at
+
+
 def test_whoever_takes_it_on_themselves_is_not_asked(cast, sign_in, followup, news_to):
     done = send(sign_in(cast.organiser), page("followup", followup), owner=cast.organiser.pk)
 
