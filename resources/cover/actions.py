@@ -91,8 +91,8 @@ def withdraw(cover, *, reason, by):
     cover = CoverRequest.objects.locked(cover)
     if not cover.can_be_withdrawn:
         raise ValidationError("This cover has begun or was cancelled. Speak to the school that asked.")
-    lender, why_it_ends = cover.lender, cover.why_not_asked_again
-    _record(f"can’t cover for {cover.school} after all: {cover}", cover, lender, by=by)
+    others, why_it_ends = emails.schools_asked_again(cover), cover.why_not_asked_again
+    _record(f"can’t cover for {cover.school} after all: {cover}", cover, cover.lender, by=by)
     outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if why_it_ends else [emails.WITHDRAWN])
     emails.withdrawn(cover, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
@@ -101,7 +101,7 @@ def withdraw(cover, *, reason, by):
         cover.cancelled_by, cover.cancelled_at, cover.reason = by, timezone.now(), why_it_ends
     cover.save()
     if not cover.cancelled_at:  # not in the name of `by`, who would get the replies
-        emails.asked(cover, [school for school in asked(cover) if school != lender], is_again=True, by=None)
+        emails.asked(cover, others, is_again=True, by=None)
     return cover
 
 

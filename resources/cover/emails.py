@@ -31,6 +31,11 @@ def who_is_told(cover):
     return members.budget_holders(schools_asked(cover))
 
 
+def schools_asked_again(cover):
+    """The schools that are asked if the one that accepted withdraws."""
+    return [] if cover.why_not_asked_again else [school for school in schools_asked(cover) if school != cover.lender]
+
+
 def asked(cover, schools, *, is_again=False, by):
     """Ask `schools` for someone. `is_again`: the school that had accepted can't send anyone after all."""
     people, link = members.budget_holders(schools), partial(answer_link, cover)

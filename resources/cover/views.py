@@ -199,6 +199,7 @@ def withdraw_cover(request, cover):
     others = "We email the other schools again at once, and one of them may accept"
     if why_it_ends := cover.why_not_asked_again:
         others = f"{why_it_ends}, so no other school is asked"
+    told = [*emails.who_is_told(cover), *members.budget_holders(emails.schools_asked_again(cover))]
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why can’t anyone come?"),
@@ -206,7 +207,7 @@ def withdraw_cover(request, cover):
         title="Nobody can come after all",
         rows=_rows(cover),
         happens=[others],
-        told=emails.who_is_told(cover),
+        told=list(dict.fromkeys(told)),
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",

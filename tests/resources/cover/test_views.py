@@ -210,12 +210,18 @@ def test_a_school_that_cannot_accept_reads_why(cast, request_, third, sign_in, s
     assert "Another school has already accepted." in text(client.post(offer, {"who": "1:Caretaker", "checks": "on"}))
 
 
-def test_withdrawing_and_cancelling_need_a_reason(cast, accepted, sign_in):
+def test_withdrawing_says_who_is_emailed_and_like_cancelling_needs_a_reason(cast, accepted, sign_in, third, told):
     theirs, ours = sign_in(cast.lender), sign_in(cast.sbm)
 
     assert "Enter the reason" in text(send(theirs, page("withdraw_cover", accepted), reason=""))
-    assert "Business manager, Moss Bank" in text(theirs.get(page("withdraw_cover", accepted)))
+    certify(name="Caretaker", school=cast.ferndale)
+    shown = text(theirs.get(page("withdraw_cover", accepted)))
+    assert "Business manager, Moss Bank" in shown
+    told()
     send(theirs, page("withdraw_cover", accepted), reason="Ill")
+    emailed = told()
+    assert cast.third.email in emailed
+    assert f"{len(emailed)} other people get an email" in shown
     assert "The boiler is mended" in text(send(ours, page("cancel_cover", accepted), reason="The boiler is mended"))
 
 
@@ -236,7 +242,7 @@ def test_the_pages_take_few_queries(cast, need, site_manager, sign_in, count):
     theirs = [page("cover_request", request), page("offer_cover", request), page("withdraw_cover", accepted)]
 
     assert [queries(sign_in(cast.sbm), url) for url in ours] == [6, 10, 4, 3]
-    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 4]
+    assert [queries(sign_in(cast.organiser), url) for url in theirs] == [6, 8, 8]
 
 
 def test_the_only_school_among_partners_reads_that_there_is_nobody_to_ask(cast, sign_in):
