@@ -75,6 +75,9 @@ def data_of(user):
     ]:
         if rows:
             found[name] = [_values(each, but=SECRET) for each in rows]
+    if earlier := Feedback.objects.begun_by(user).select_related("place"):
+        but = {"changed", "place_passed_on_at"}  # these may be the stand-in's
+        found["feedback before a stand-in"] = [_values(each, but=but) for each in earlier]
     if later := Feedback.objects.continued_by(user).select_related("place"):
         found["feedback as a stand-in"] = [{"place": str(each.place), "changed": each.changed} for each in later]
     if certificates := Certificate.objects.filter(qualification__user=user).order_by("pk"):

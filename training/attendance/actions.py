@@ -53,6 +53,7 @@ def record_stand_in(place, *, name, by):
         record_attendance(place.session, {place: (Place.Attendance.ATTENDED, "")}, by=by)
         return
     record_attendance(place.session, {place: (Place.Attendance.ABSENT, "")}, by=by)
+    Feedback.objects.filter(place=place, place_passed_on_at=None).update(first_author=place.person)
     Feedback.objects.filter(place=place).update(place_passed_on_at=timezone.now())
     with constraints.checked(Place):
         course.places.filter(pk=place.pk).update(person=_person_called(name, place), typed_name="", job="")

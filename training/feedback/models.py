@@ -1,5 +1,6 @@
 """What people say of a course or an event: the day after, and three months later."""
 
+from django.conf import settings
 from django.db import models
 from django.db.models import Count, Exists, F, OuterRef, Q
 from django.utils import timezone
@@ -18,6 +19,10 @@ class FeedbackQuerySet(models.QuerySet):
     def written_by(self, user):
         """Feedback for the places of `user`, unless someone else had the place when it was written."""
         return self.filter(place__person=user, place_passed_on_at=None)
+
+    def begun_by(self, user):
+        """Feedback that `user` gave before a stand-in took their place, unless the stand-in was asked the same."""
+        return self.filter(first_author=user, place_passed_on_at__gte=F("place__session__feedback_asked_at"))
 
     def continued_by(self, user):
         """Feedback that someone else began, and to which `user`, their stand-in, added what has `changed`."""
@@ -48,6 +53,10 @@ class Feedback(models.Model):
     said_at = models.DateTimeField(default=timezone.now, editable=False)
     place_passed_on_at = models.DateTimeField(null=True, blank=True, editable=False)
     """When a stand-in took the place. The feedback stays, because deleting it would show organisers who wrote it."""
+    first_author = models.ForeignKey(
+        settings.AUTH_USER_MODEL, on_delete=models.PROTECT, null=True, blank=True, editable=False, related_name="+"
+    )
+    """Who had the place until then. It's only for the download of their own data."""
 
     objects = FeedbackQuerySet.as_manager()
 

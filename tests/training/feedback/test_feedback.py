@@ -138,6 +138,7 @@ def test_a_stand_in_does_not_get_the_feedback_of_the_person_who_was_booked(
     record_stand_in(place, name=cast.member.name, by=cast.organiser)
 
     assert data_of(cast.member).get("feedback") is None
+    assert "A trainer who listens" in str(data_of(cast.site_manager))
     assert Feedback.objects.of_course(course).get().better == "A trainer who listens"
 
     emails = asked(session.ends_at + timedelta(days=92))
@@ -149,3 +150,7 @@ def test_a_stand_in_does_not_get_the_feedback_of_the_person_who_was_booked(
     asked(session.ends_at + timedelta(days=93))
     record_stand_in(place, name=cast.sbm.name, by=cast.organiser)
     assert "We check the ladders" not in str(data_of(cast.sbm))
+    assert "A trainer who listens" not in str(data_of(cast.member))
+    first = str(data_of(cast.site_manager))
+    assert "A trainer who listens" in first
+    assert "We check the ladders" not in first
