@@ -300,7 +300,11 @@ class Post(Dated, models.Model):
                 violation_error_message="This is already being handed over.",
             ),
         ]
-        indexes = [models.Index(fields=["user", "ends_on"], name="post_of_person")]
+        indexes = [
+            models.Index(fields=["user", "ends_on"], name="post_of_person"),
+            # Without it, PostgreSQL looks for a rare job by reading all of the index of post_once_at_a_time.
+            models.Index(fields=["job"], name="post_of_job"),
+        ]
 
     def __str__(self):
         return f"{self.job_name}, {self.place}"
