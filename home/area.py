@@ -34,10 +34,10 @@ class Area:
     def __init__(self, authority, officer):
         schools = list(School.objects.of_authority(authority).progress())
         self.authority, self.officer, self.schools = authority, officer, len(schools)
-        self.with_head = sum(has_head for has_head, _, _ in schools)
+        self.with_head = sum(bool(head) for head, _, _ in schools)
         self.without_head = self.schools - self.with_head
-        self.invited = sum(is_invited for has_head, is_invited, _ in schools if not has_head)
-        self.without_cluster = sum(not has_cluster for _, _, has_cluster in schools)
+        self.invited = sum(bool(invitation) for head, invitation, _ in schools if not head)
+        self.without_cluster = sum(not membership for _, _, membership in schools)
         groups = _with_health(authority)
         self.governor_groups = [group for group in groups if not group.is_cluster]
         self.clusters = [group for group in groups if group.is_cluster]

@@ -7,7 +7,7 @@ from django.contrib.postgres.fields import ArrayField
 from django.contrib.postgres.indexes import GinIndex, OpClass
 from django.contrib.postgres.search import TrigramSimilarity
 from django.db import models
-from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, When
+from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, Subquery, When
 from django.db.models.functions import Lower, Upper
 from django.urls import reverse
 from django.utils import timezone
@@ -23,15 +23,15 @@ def _posts_of_heads():
     return apps.get_model("clusters", "Post").objects.filter(job=Job.HEAD)
 
 
-def _has_head():
-    """Whether someone is head teacher of a school today."""
-    return Exists(_posts_of_heads().current().accepted().filter(school=OuterRef("pk")))
+def _heads():
+    """The posts of those who are head teacher of a school today."""
+    return _posts_of_heads().current().accepted().filter(school=OuterRef("pk"))
 
 
-def _has_cluster():
-    """Whether a school is in a cluster today, or will be."""
+def _cluster_memberships():
+    """A school's memberships of the clusters that it is in today, or will be."""
     memberships = apps.get_model("clusters", "Membership").objects.not_ended().filter(school=OuterRef("pk"))
-    return Exists(memberships.filter(group__kind="cluster", group__closed_at=None))
+    return memberships.filter(group__kind="cluster", group__closed_at=None)
 
 
 def _is_followed():
@@ -60,7 +60,7 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def led(self):
         """Those where someone is head teacher today."""
-        return self.filter(_has_head())
+        return self.filter(Exists(_heads()))
 
     def other_than(self, school):
         return self.exclude(pk=school.pk)
@@ -128,23 +128,26 @@ class SchoolQuerySet(ScopedQuerySet):
 
     def without_cluster(self):
         """Open schools that are in no cluster today and will join none later, by name."""
-        return self.still_open().filter(~_has_cluster())
+        return self.still_open().filter(~Exists(_cluster_memberships()))
 
     def with_whether_led(self):
         """With `is_led`: whether someone is head teacher today."""
-        return self.annotate(is_led=_has_head())
+        return self.annotate(is_led=Exists(_heads()))
 
     def without_head(self):
         """Open schools where nobody is head teacher today, with `heads`: posts of those who are invited or begin
         later."""
         posts_ahead = _posts_of_heads().not_ended().select_related("user").order_by("starts_on")
         heads = Prefetch("posts", posts_ahead, to_attr="heads")
-        return self.still_open().filter(~_has_head()).prefetch_related(heads)
+        return self.still_open().filter(~Exists(_heads())).prefetch_related(heads)
 
     def progress(self):
-        """(has a head teacher, has invited one, is in a cluster) for each open school."""
-        is_invited = Exists(_posts_of_heads().offered().filter(school=OuterRef("pk")))
-        return self.still_open().values_list(_has_head(), is_invited, _has_cluster())
+        """For each open school, the ids of its head teacher's post, of an invitation to that post, and of its
+        membership of a cluster. None for what it lacks."""
+        invitations = _posts_of_heads().offered().filter(school=OuterRef("pk"))
+        # Asked with Exists, PostgreSQL may read the whole country's posts and memberships.
+        ids = [Subquery(rows.order_by().values("pk")[:1]) for rows in (_heads(), invitations, _cluster_memberships())]
+        return self.still_open().values_list(*ids)
 
     def that_could_join(self, group):
         """Open schools of the group's authority that are not in it; for a cluster only those that are in no cluster."""
