@@ -1,5 +1,7 @@
-"""Ruff refuses to read or import what a library keeps private. This refuses to override it."""
+"""Ruff refuses to read or import what a library keeps private. This refuses to override it, or to pass it as an
+argument."""
 
+import ast
 from importlib import import_module
 from inspect import isclass
 from pkgutil import walk_packages
@@ -39,3 +41,13 @@ def test_no_class_overrides_a_private_method_of_a_library():
 
     assert len(classes) > 100
     assert {cls: found for cls in classes if (found := private_overrides(cls))} == {}
+
+
+def test_no_call_passes_a_private_argument():
+    files = [file for app in PACKAGES for file in (settings.BASE_DIR / app).rglob("*.py")]
+    files = [file for file in files if file.parent.name != "migrations"]  # Django writes `Q(_connector=…)` there
+    nodes = [(file, node) for file in files for node in ast.walk(ast.parse(file.read_text()))]
+    arguments = [(file, node.arg) for file, node in nodes if isinstance(node, ast.keyword) and node.arg]
+
+    assert len(arguments) > 1000
+    assert [(file, name) for file, name in arguments if name.startswith("_")] == []

@@ -1,6 +1,8 @@
 """Erase a person, and keep minutes, decisions and accounts correct: where their name stood, it says what they were."""
 
 import re
+from functools import reduce
+from operator import or_
 
 from django.apps import apps
 from django.contrib.admin.models import LogEntry
@@ -157,7 +159,7 @@ def _rows_of_namesakes(user):
     own = user.posts.exclude(school=None).values("school")
 
     def same_name(column):
-        return Q(*[(f"{column}__iexact", name) for name in with_either_apostrophe(user.name)], _connector=Q.OR)
+        return reduce(or_, [Q(**{f"{column}__iexact": name}) for name in with_either_apostrophe(user.name)])
 
     return {
         Qualification: Qualification.objects.filter(same_name("name")).exclude(school__in=own),
@@ -177,8 +179,8 @@ def _replace(rows, user, instead, *, means_others):
     rows = rows.exclude(pk=user.pk) if model is User else rows
     if (namesakes := _rows_of_namesakes(user).get(model)) is not None:
         rows = rows.exclude(pk__in=namesakes)
-    to_user = [(field.name, user) for field in model._meta.concrete_fields if field.related_model is User]
-    theirs = rows.filter(Q(*to_user, _connector=Q.OR)) if to_user else rows.none()
+    to_user = [Q(**{field.name: user}) for field in model._meta.concrete_fields if field.related_model is User]
+    theirs = rows.filter(reduce(or_, to_user)) if to_user else rows.none()
     number = 0
     for field in _fields_with_names(model):
         for name in _spellings(user.name, field):
