@@ -94,18 +94,21 @@ def taking_its_place(membership):
     return to_come.exclude(school__in=shared).select_related("school")
 
 
+def what_ends_with(membership):
+    """Sentences about what ends with `membership`."""
+    return [
+        "The group can no longer book what it lends",
+        "It loses any seats on funding panels",
+        "It stops moving up waiting lists, unless a course is also for another group that it’s in",
+        *(f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)),
+    ]
+
+
 def what_stays_after(membership, *, reader):
-    """Sentences for `reader` about what ends with `membership`, and what has to be ended separately."""
+    """Sentences for `reader` about what has to be ended separately from `membership`."""
     school, group = membership.school, membership.group
     visible = offices_of_school(membership) if reader.has_perm(Permission.GROUP_SEE_PEOPLE, group) else []
-    offices = [f"{each.user} stays {each.job_in_text} until that role is ended" for each in visible]
-    following = [f"{each.school}, which follows it, won’t join" for each in taking_its_place(membership)]
     return [
-        "After it leaves, what it lends is no longer shared with the group",
-        "It loses any seats on the group’s funding panels",
-        "It stops moving up waiting lists for the group’s courses, "
-        "unless a course is also for another group that it’s in",
-        *following,
-        *offices,
+        *(f"{each.user} stays {each.job_in_text} until that role is ended" for each in visible),
         *(f"{school} stays in {part}" for part in members.parts_of(group).joined_by([school])),
     ]

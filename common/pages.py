@@ -35,6 +35,7 @@ def form_page(
     about="",
     warnings=(),
     happens=(),
+    lists=None,
     told=None,
     button="",
     stops=False,
@@ -55,6 +56,7 @@ def form_page(
     something else by the time its button is pressed, nothing is done and it is shown again. What the page says:
 
     - `title`, one sentence in `lead`, `warnings` that stop nothing, and a list of what `happens`
+    - `lists`: {heading: sentences}, in place of `happens` where there is much to say. Empty ones are left out
     - `about`: a template that shows more about the thing, with what it needs in `more`
     - `instead`: (button, act, done) of a second button for a different answer, such as "Decline". What is asked in the
       form isn't needed for it
@@ -91,6 +93,7 @@ def form_page(
         "about": about,
         "warnings": warnings,
         "happens": happens,
+        "lists": [(heading, sentences) for heading, sentences in (lists or {}).items() if sentences],
         "told": told,
         "button": button,
         "stops": stops,
@@ -170,6 +173,7 @@ def _summary_of(page):
         page[name] = list(page.get(name, ()))  # a generator can be read only once
     said = [page["title"], page["lead"], page["button"], *page["warnings"], *page["happens"]]
     said += [f"{label} {value}" for label, value in page["rows"]]
+    said += [f"{heading} {sentence}" for heading, sentences in page["lists"] for sentence in sentences]
     return checksum(*sorted(map(str, said)))
 
 

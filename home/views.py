@@ -19,7 +19,6 @@ from common import dates, pdf
 from common.exports import csv_response
 from common.guards import public, signed_in
 from common.pages import form_page
-from common.wording import possessive
 from home import actions, person, sharing
 from home import area as areas
 from home import decision as decisions
@@ -268,28 +267,36 @@ def close_group(request, group):
         ClosingForm(request.POST or None),
         lambda form: actions.close_group(group, **form.cleaned_data, by=request.user),
         title=f"Close {group}",
+        lead="Nothing is deleted and you can reopen it, but what is cancelled stays cancelled.",
         warnings=[
-            "First send out the last minutes, let the days to object pass, and decide any requests for money",
-            "Afterwards nobody can add a shared invoice. Only its organisers and cluster business managers can share "
-            "a course’s cost or issue recharges",
+            "First send out the last minutes, let the days to object pass, and deal with requests for money, "
+            "awards and invoices"
         ],
-        happens=[
-            *[f"{each}, {dates.span(each.starts_at, each.ends_at)}, is cancelled" for each in ahead],
-            *[f"It stops looking for a date for “{poll}”" for poll in polls],
-            *[f"{course} is cancelled" for course in courses],
-            *(["If a course’s cost is already shared, schools still owe it"] if courses else []),
-            *[f"{possessive(each.school)} request for cover is cancelled: {each}" for each in cover],
-            *[f"{part} stays open" for part in members.parts_of(group)],
-            "Courses that have begun, shared staff and unpaid recharges carry on",
-            "Schools’ own bookings and accepted cover stay, but they can’t borrow things or ask for cover through it",
-            "Awards can’t be paid and contracts aren’t invoiced while it’s closed, so deal with those first",
-            "Nobody can book its meetings, add schools or invite people to run it",
-            "It’s removed from the map and the lists of groups, and its stories are no longer public",
-            "Only those who run it and the governance officers still see its meetings. Advisers still see its people",
-            "Auditors and other groups that were given access can’t read its papers or accounts while it’s closed",
-            "Nothing is deleted and you can open it again, but what is cancelled stays cancelled",
-            "Everyone affected by a cancellation gets an email. The other members see this in their daily summary",
-        ],
+        lists={
+            "What is cancelled": [
+                *[f"{each}, {dates.near_day(each.starts_at)}" for each in ahead],
+                *[f"Finding a date for “{poll}”" for poll in polls],
+                *[str(course) for course in courses],
+                *[f"Request for cover at {each.school.short_name}: {each}" for each in cover],
+            ],
+            "What stops": [
+                "New meetings, schools and invitations to run it",
+                "Adding shared invoices, invoicing contracts and paying awards",
+                "Borrowing and asking for cover",
+            ],
+            "What carries on": [
+                "Courses that have begun, schools’ own bookings, accepted cover and shared staff",
+                "Unpaid recharges" + (", and costs already shared for cancelled courses" if courses else ""),
+                "Sharing a course’s cost and issuing recharges, but only by organisers and cluster business managers",
+                *[f"{part} stays open" for part in members.parts_of(group)],
+            ],
+            "Who sees what": [
+                "Anyone affected by a cancellation gets an email. Other members see this in their daily summary",
+                "It leaves the map and lists, and its stories are no longer public",
+                "Only those who run it and governance officers see its meetings. Advisers still see its people",
+                "Auditors and groups that were given access can’t read its papers or accounts",
+            ],
+        },
         button="Close the group",
         stops=True,
         refusal=group.why_closed,

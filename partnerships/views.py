@@ -221,6 +221,7 @@ def end_membership(request, membership):
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             "Once it has left, its people no longer see the partnership’s pages for members",
+            *leaving.what_ends_with(membership),
             *leaving.what_stays_after(membership, reader=request.user),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "Fees and other costs from before stay as they are",

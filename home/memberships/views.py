@@ -28,13 +28,18 @@ def leave_group(request, membership):
         leaving=True,
         recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
         shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
-        happens=[
-            f"Once it has left, {school} isn’t invited to meetings. Please delete later ones from your calendars",
-            *leaving.what_stays_after(membership, reader=request.user),
-            "Places on courses, bookings and cover stay, and are charged as usual",
-            "Contracts and shared staff carry on, and you go on paying until you leave those too",
-            "Its organisers, and anyone else who has to act on it, see this in their daily summary",
-        ],
+        lists={
+            f"Once {school.short_name} has left": [
+                "It isn’t invited to meetings. Delete later ones from your calendars",
+                *leaving.what_ends_with(membership),
+            ],
+            "What carries on": [
+                "Course places, bookings and cover, charged as usual",
+                "Contracts and shared staff: you pay until you leave those too",
+                *leaving.what_stays_after(membership, reader=request.user),
+            ],
+            "Who is told": ["Organisers and anyone who has to act, in their daily summary"],
+        },
         refusal=f"{possessive(school)} last day is {dates.day(membership.last_day)}." if membership.is_over else "",
         button="Leave the group",
         stops=True,
@@ -60,6 +65,7 @@ def take_out(request, membership):
         lead=f"It {'joins' if membership.is_to_come else 'joined'} on {dates.day(membership.starts_on)}.",
         happens=[
             *([f"Once it has left, these people no longer represent it in the group: {people}"] if people else []),
+            *leaving.what_ends_with(membership),
             *leaving.what_stays_after(membership, reader=request.user),
             "Any meetings that it was to host stay booked there until an organiser moves them",
             "The school’s earlier answers and meetings are kept",

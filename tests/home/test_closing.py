@@ -1,5 +1,6 @@
 """Closing a group, which cancels its meetings, and opening it again."""
 
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -19,7 +20,7 @@ from meetings.decisions import actions as decisions
 from meetings.models import Meeting
 from outbox.models import News
 from tests import factories
-from tests.pages import queries, send, submit, text, words
+from tests.pages import press, queries, send, submit, text, words
 from tests.together import at_once
 
 
@@ -47,8 +48,10 @@ def test_meetings_that_have_not_begun_are_cancelled(cast, sign_in, book, page):
     client = sign_in(cast.officer)
 
     shown = text(client.get(page))
-    assert "is cancelled" in shown
-    assert "Schools’ own bookings and accepted cover stay, but they can’t" in shown
+    cancelled, stops, carries_on = re.split("<h2[^>]*>What (?:is cancelled|stops|carries on)</h2>", shown)[1:]
+    assert cancelled.count("Spring meeting") == 1
+    assert "Borrowing and asking for cover" in stops
+    assert "schools’ own bookings, accepted cover" in carries_on
     closed = send(client, page, reason="No longer needed")
 
     ahead.refresh_from_db()
@@ -159,3 +162,16 @@ def test_the_page_names_the_working_parties_that_stay_open(cast, sign_in):
     part, page = factories.working_party(cast.partnership), reverse("close_group", args=[cast.partnership.slug])
 
     assert f"{part} stays open" in words(sign_in(cast.officer).get(page))
+
+
+def test_nothing_is_closed_if_a_meeting_was_booked_while_the_page_was_open(cast, sign_in, book, page):
+    client = sign_in(cast.officer)
+    opened = client.get(page)
+    book()
+
+    again = words(press(client, opened, reason="It merges"))
+
+    assert "What is cancelled" not in words(opened)
+    assert "This has changed since you opened the page" in again
+    assert "What is cancelled Spring meeting" in again
+    assert not Group.objects.get(pk=cast.cluster.pk).is_closed
