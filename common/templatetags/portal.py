@@ -6,7 +6,7 @@ import secrets
 from django import template
 from django.template.defaultfilters import urlize
 from django.template.loader import render_to_string
-from django.utils.html import format_html, format_html_join
+from django.utils.html import conditional_escape, format_html, format_html_join
 from django.utils.safestring import mark_safe
 
 from common import dates, wording
@@ -18,6 +18,7 @@ register = template.Library()
 
 FORMS_IN_CONTEXT = ("form", "formset", "forms", "verify_form", "change_form")
 PHONE = re.compile(r"(?<![\w.+-])(\+?\d[\d ]{8,13}\d)(?![\w@])")
+DATE_EXAMPLE = re.compile(r"\b\d\d? \d\d? \d{4}\b")
 BUTTONS = {"primary": "go", "secondary": "", "warning": "stop", "plain": "plain"}
 VISITOR = "visitor"
 
@@ -48,6 +49,12 @@ def with_links(text):
         format_html('<a href="tel:{}">{}</a>', part.replace(" ", ""), part) if at % 2 else urlize(part)
         for at, part in parts
     )
+
+
+@register.filter
+def with_spaced_dates(hint):
+    """`hint` with wider spaces in a date such as "14 1 2027"."""
+    return mark_safe(DATE_EXAMPLE.sub(r'<span class="date-example">\g<0></span>', conditional_escape(hint)))  # noqa: S308 - escaped
 
 
 # --- the frame of a page ----------------------------------------------------------------------------

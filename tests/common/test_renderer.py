@@ -128,7 +128,7 @@ def test_date_is_drawn_like_the_example(name):
 
     html = drawn(DateField(), options, initial)
 
-    assert shape(html) == shape(golden)
+    assert shape(html) == shape(golden.replace("31 3 1980", '<span class="date-example">31 3 1980</span>'))
 
 
 class MeetingForm(forms.Form):
@@ -196,3 +196,10 @@ def test_formset_draws_its_forms_and_how_many_they_are():
 
     assert html.count("govuk-form-group") == 8
     assert 'name="form-TOTAL_FORMS" value="2"' in html
+
+
+def test_only_the_date_in_a_hint_gets_wider_spaces():
+    class Form(forms.Form):
+        day = DateField(help_text="For example, 14 1 2027. Not <today>")
+
+    assert 'For example, <span class="date-example">14 1 2027</span>. Not &lt;today&gt;' in str(Form())
