@@ -13,6 +13,7 @@ from clusters.permissions.table import Job, Permission
 from clusters.schools.models import in_number
 from common import dates
 from common.money import pounds
+from common.templatetags.kit import MOST_MARKS
 from common.wording import count
 from home.plan import impact_of
 from ledger.models import SharedInvoice
@@ -46,6 +47,7 @@ def page_of(group, user, chosen=""):
         "is_over": year < years.year_of(),
         "picks": years.picks(year),
         "schools": schools,
+        "marked": schools if len(schools) <= MOST_MARKS else [],
         "figures": list(_figures(group, during, year, user)),
         "priorities": [
             (priority, impact_of(priority)) for priority in group.priorities.of_year(year).in_order().with_figures()

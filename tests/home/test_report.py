@@ -42,10 +42,10 @@ def test_the_year_is_written_from_what_happened(cast, sign_in, page, met):
 
     assert "meeting, with 50% attendance by schools" in shown
     assert "places attended on courses" not in shown  # there were none
-    brook_lane = shown.partition('<th scope="row">Brook Lane</th>')[2].partition("</tr>")[0]
+    brook_lane = shown.partition("<span>Brook Lane</span></span></th>")[2].partition("</tr>")[0]
     assert 'data-th="Help given">2</td>' in brook_lane
     cast.brook_lane.memberships.update(ends_on=timezone.localdate())
-    assert '<th scope="row">Brook Lane</th>' in text(sign_in(cast.member).get(page))
+    assert "<span>Brook Lane</span></span></th>" in text(sign_in(cast.member).get(page))
 
 
 def test_only_stories_of_what_went_well_are_said_to_have(cast, sign_in, page):
@@ -121,3 +121,13 @@ def test_a_correction_counts_in_the_year_of_what_it_corrects(db, time_machine):
 
     figures = [list(page_of(seven.cluster, seven.organiser, year)["figures"]) for year in ("2026", "2027")]
     assert figures == [[("£700.00", "bought together, without VAT")], []]
+
+
+def test_the_schools_are_drawn_unless_there_are_many(cast, sign_in, page):
+    client, drawing = sign_in(cast.member), f'role="img" aria-label="{cast.moss_bank.short_name}"'
+    assert drawing in text(client.get(page))
+
+    for number in range(12):
+        factories.membership(cast.cluster, factories.school(f"School {number}"))
+
+    assert drawing not in text(client.get(page))
