@@ -9,7 +9,7 @@ from django.core.cache import caches
 from django.core.paginator import Paginator
 from django.template import engines
 from django.test import RequestFactory
-from django.urls import resolve
+from django.urls import resolve, reverse
 
 from tests import factories
 from tests.common.golden import example, shape
@@ -76,6 +76,13 @@ def test_officers_have_their_own_tabs_unless_they_also_have_a_school(cast, sign_
     assert menus() == ["Home Groups Schools Meetings Training", "Costs Sharing Partnerships"]
     factories.post(cast.officer, factories.school("Quiet Lane Primary School"))
     assert menus() == ["Home Meetings Training Costs Sharing Schools", "Partnerships"]
+
+
+@pytest.mark.parametrize("name", ["ledger:list", "resources:list"])
+def test_costs_and_sharing_are_under_groups_for_an_officer(cast, sign_in, name):
+    page = sign_in(cast.officer).get(reverse(name)).content.decode()
+
+    assert re.findall(r'aria-current="true"><svg.*?</svg>(\w+)</a></li>', page) == ["Groups"]
 
 
 def test_details():
