@@ -96,6 +96,8 @@ def join(invitation, *, name, password):
     if post := post_of(invitation):
         # Lock it before the person, as everywhere. `locked()` would fail if erasing them has just deleted it.
         Post.objects.select_for_update(no_key=True).filter(pk=post.pk).first()
+    elif refusal := why_too_late(invitation):
+        raise ValidationError(refusal)
     user = accounts.accept(invitation, name=name, password=password)
     if post:
         accept(post, by=user)
@@ -105,6 +107,12 @@ def join(invitation, *, name, password):
 def post_of(invitation):
     """The offered post that `invitation` is for; None if it's for something else."""
     return next((each for each in Post.objects.offered_to(invitation.user) if label_of(each) == invitation.about), None)
+
+
+def why_too_late(invitation):
+    """Says so if the post that `invitation` is for has ended, which it can do before the link expires; else empty."""
+    post = Post.objects.labelled(invitation.about).first()
+    return post.problem if post and post.is_over else ""
 
 
 @transaction.atomic

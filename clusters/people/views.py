@@ -327,7 +327,7 @@ def join(request):
             str(opened.pk),
             "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
         ),
-        refusal=members.why_not_in_force(post) if (post := actions.post_of(opened)) else "",
+        refusal=members.why_not_in_force(post) if (post := actions.post_of(opened)) else actions.why_too_late(opened),
         button="Accept and join",
         done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
         back="home",

@@ -5,6 +5,7 @@ import re
 from datetime import timedelta
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -13,11 +14,12 @@ from accounts import actions
 from accounts.models import Invitation, User
 from clusters.grants import actions as grants
 from clusters.models import Grant
+from clusters.people import actions as posts
 from outbox.models import label_of
 from tests import factories
 from tests.factories import PASSWORD
 from tests.pages import hidden, text
-from tests.present import NOW
+from tests.present import NOW, in_days
 from tests.together import at_once
 
 JOINING = {"name": "Head teacher, Moss Bank", "password": PASSWORD}
@@ -197,3 +199,23 @@ def test_another_invitation_that_was_opened_meanwhile_is_not_accepted_unseen(cas
 
     assert "opened another invitation" in text(again)
     assert not Invitation.objects.filter(accepted_at__isnull=False, user__email="auditor@firm.example").exists()
+
+
+def test_the_link_makes_no_account_once_the_role_has_ended(cast, client, time_machine):
+    post = posts.offer(
+        cast.moss_bank, job="deputy", email="new@moss.example", name="Jo", ends_on=in_days(3), by=cast.officer
+    )
+    _, token = actions.invite(post.user.email, "Jo", purpose=post.title, about=post, by=cast.officer)
+    opened = client.get(reverse("clusters:open_invitation", args=[token]), follow=True)
+    time_machine.move_to(timezone.now() + timedelta(days=3))
+    client.cookies.clear()
+
+    shown = client.get(reverse("clusters:open_invitation", args=[token]), follow=True)
+    client.post(OPENED, JOINING)
+
+    assert not User.objects.get(email="new@moss.example").has_joined
+    assert "Accept and join" in text(opened)
+    assert "Accept and join" not in text(shown)
+    assert "is no longer open" in text(shown)
+    with pytest.raises(ValidationError, match="is no longer open"):
+        posts.join(post.user.invitations.latest("pk"), **JOINING)
