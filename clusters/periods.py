@@ -31,6 +31,13 @@ def ends_after_it_starts(name):
     )
 
 
+def starts_before_it_ends(name):
+    """The constraint that a period has at least one day."""
+    later = Q(ends_on__isnull=True) | Q(ends_on__gt=F("starts_on"))
+    sentence = "The last day must be on or after the first day."
+    return models.CheckConstraint(condition=later, name=name, violation_error_message=sentence)
+
+
 class Dated:
     """For models with `starts_on` and `ends_on`."""
 

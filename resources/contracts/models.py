@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Group, Membership, Post, School
-from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet
+from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet, starts_before_it_ends
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
@@ -32,13 +32,6 @@ def a_year_after(day):
         return day.replace(year=day.year + 1)
     except ValueError:
         return day.replace(year=day.year + 1, month=3, day=1)
-
-
-def starts_before_it_ends(name):
-    """The constraint that a period has at least one day."""
-    later = Q(ends_on__isnull=True) | Q(ends_on__gt=F("starts_on"))
-    sentence = "The last day must be on or after the first day."
-    return models.CheckConstraint(condition=later, name=name, violation_error_message=sentence)
 
 
 class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
@@ -332,12 +325,17 @@ class ContractMember(Dated, models.Model):
 
     def owed_after(self, last_day, *, comes_back_on=None):
         """Pence that the school still owes if it leaves after `last_day`, because the group has signed until the end:
-        its price for the days that are left and not invoiced yet, of 365. Nothing if it closes then. Needs the contract
-        and the school."""
+        its price for the days that are left and not invoiced yet, year by year as they would be invoiced. Nothing if it
+        closes then. Needs the contract and the school."""
         if last_day == self.school.closes_on:
             return 0
         first = max(last_day + DAY, self.invoiced_until or last_day, self.contract.starts_on)
-        return self.price_of(max(((comes_back_on or self.contract.ends_on) - first).days, 0), 365)
+        after, pence = min(comes_back_on or self.contract.ends_on, self.contract.ends_on), 0
+        while first < after:
+            year_starts, year_ends = self.contract.year_of(first)
+            pence += self.price_of((min(after, year_ends) - first).days, (a_year_after(year_starts) - year_starts).days)
+            first = year_ends
+        return pence
 
     @property
     def owed_for_leaving(self):

@@ -14,11 +14,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import School
-from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet
+from clusters.periods import EQUAL, OVERLAPS, PERIOD, Dated, DatedQuerySet, starts_before_it_ends
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
-from resources.contracts.models import starts_before_it_ends
 from resources.cover.models import Weekday, Work
 from resources.prices import Priced
 

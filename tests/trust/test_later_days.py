@@ -176,7 +176,8 @@ def test_no_school_owes_for_days_before_a_postponed_contract(cast, member, contr
     Contract.objects.update(starts_on=APRIL)
     member = ContractMember.objects.get()
 
-    assert contracts.owed(member, JANUARY) == member.price_of((contract.ends_on - APRIL).days, 365)
+    # As it would be invoiced: the year from that April has a 29 February.
+    assert contracts.owed(member, JANUARY) == member.price_of((contract.ends_on - APRIL).days, 366)
 
 
 def test_a_school_that_comes_back_to_a_contract_counts_once_and_owes_again_if_it_does_not(

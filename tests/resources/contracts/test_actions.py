@@ -290,6 +290,8 @@ def test_whoever_leaves_owes_no_day_twice(member, invoices):
     member.refresh_from_db()
 
     assert member.owed_after(date(2027, 3, 31)) == 0
+    member.contract.ends_on = date(2028, 9, 1)
+    assert member.owed_after(date(2027, 8, 31)) == 60_000  # the price of a year, though it has 366 days
 
 
 def test_a_school_that_has_closed_pays_until_then_and_no_more(cast, contract, member, join, third, invoices):
