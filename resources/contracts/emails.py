@@ -45,7 +45,7 @@ def left(member, owed_pence, *, by):
     if member.ends_on:
         line = f"{member.school} is leaving on {dates.day(member.last_day)}"
     if owed_pence:
-        line += f". It still owes {pounds(owed_pence)} for the rest of the term"
+        line += f". It still owes {pounds(owed_pence)} for the rest of the contract"
         line += ", which it pays the supplier itself" if member.pays_supplier else ": add a shared invoice for it"
     if member.is_payer:
         line += ". It goes on paying the supplier for the others, unless an organiser changes who pays"

@@ -76,7 +76,7 @@ def test_a_school_that_leaves_owes_the_days_that_are_left(cast, contract, member
     member.refresh_from_db()
     assert member.last_day == last_day
     assert "Moss Bank Primary School is leaving on" in news_to(cast.organiser)[-1]
-    assert f"It still owes {owed}" in news_to(cast.organiser)[-1]
+    assert f"It still owes {owed} for the rest of the contract" in news_to(cast.organiser)[-1]
     assert "already" in refusal_of(actions.leave, member, last_day=last_day, by=cast.sbm)
 
 
