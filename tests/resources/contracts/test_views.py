@@ -8,8 +8,9 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters.models import HistoryLine
-from ledger.models import SharedInvoice
-from resources import tasks
+from ledger.actions import cancel, issue
+from ledger.corrections.actions import correct
+from ledger.shares.actions import agree
 from resources.contracts import actions
 from resources.models import Contract
 from tests import factories
@@ -132,16 +133,21 @@ def test_the_pages_take_few_queries(cast, contract, member, draft, join, sign_in
     assert [queries(sign_in(cast.organiser), url) for url in theirs] == [5, 6, 5, 5]
 
 
-def test_a_contract_says_which_of_its_invoices_were_withdrawn(cast, draft, join, sign_in):
-    contract = actions.record(draft(payer=cast.ferndale), schools=[], by=cast.organiser)
+def test_a_contract_says_which_of_its_invoices_were_withdrawn_or_change_another(cast, draft, join, sign_in):
+    contract = actions.record(draft(payer=cast.brook_lane, vat_percent=20), schools=[], by=cast.organiser)
     join(contract, cast.moss_bank, cast.sbm, starts_on=contract.starts_on)
-    tasks.invoice_contracts()
+    invoice = actions.invoice(contract)
+    agree(invoice.shares.get(), by=cast.sbm)
+    less = {"totals": (60_000, 12_000), "parts": {cast.moss_bank: 60_000}, "reason": "Discount"}
+    correction = correct(issue(invoice, by=cast.organiser), **less, by=cast.organiser)
     client = sign_in(cast.organiser)
-    submit(client, "ledger:withdraw", SharedInvoice.objects.get().pk)
-    said = words(client.get(contract.get_absolute_url())).partition("Shared invoices")[2][:120]
-    assert "Withdrawn" in said
+    submit(client, "ledger:withdraw", correction.pk)
+    cancel(invoice, reason="Twice", by=cast.organiser)
+    said = words(client.get(contract.get_absolute_url())).partition("Shared invoices")[2]
+    assert "(correction): −£50.00 and −£10.00 VAT Withdrawn" in said
+    assert "(cancellation): −£650.00 and −£130.00 VAT" in said
     cast.moss_bank.memberships.update(ends_on="2026-11-01")
-    assert SharedInvoice.objects.get().get_absolute_url() not in text(sign_in(cast.sbm).get(page("contract", contract)))
+    assert invoice.get_absolute_url() not in text(sign_in(cast.sbm).get(page("contract", contract)))
 
 
 def test_an_earlier_last_day_is_checked_first_and_the_schools_are_told(cast, contract, member, sign_in, news_to):
