@@ -8,7 +8,16 @@ from resources.actions import remind_to_renew, take_out_of_former_groups, withdr
 from resources.bookings import actions as bookings
 from resources.contracts import actions
 from resources.cover import actions as cover
-from resources.models import Booking, Contract, ContractMember, CoverRequest, Gate, Resource, SharedPerson
+from resources.models import (
+    Booking,
+    Contract,
+    ContractMember,
+    CoverRequest,
+    Gate,
+    Resource,
+    SharedPerson,
+    SharingSchool,
+)
 from resources.staff import actions as staff
 from resources.uses.actions import charge
 
@@ -52,6 +61,7 @@ def withdraw_from_closed_schools():
     if tasks.is_daytime():
         tasks.for_each(Resource.objects.of_closed_schools().for_guard(), withdraw_with_school)
         tasks.for_each(SharedPerson.objects.of_closed_schools(), staff.stop_with_school)
+        tasks.for_each(SharingSchool.objects.of_closed_schools(), staff.leave_with_school)
         tasks.for_each(CoverRequest.objects.lent_by_closed_schools(), cover.withdraw_with_school)
         tasks.for_each(Booking.objects.of_deserted_schools().for_guard(), bookings.cancel_with_school)
 

@@ -223,6 +223,16 @@ def stop_with_school(shared):
 
 
 @transaction.atomic
+def leave_with_school(sharing):
+    """Take out a school that has closed, and tell those who may still count on its times. A second run does nothing."""
+    shared, sharing = _locked(sharing)
+    school = sharing.school
+    if shared.schools.of_closed_schools().filter(school=school).update(ends_on=school.closes_on + DAY):
+        _record(f"took {school}, which has closed, out of sharing someone", shared, school, by=None)
+        emails.school_closed(shared, school)
+
+
+@transaction.atomic
 def be_away(absence, *, by):
     """Keep that the person doesn't come on some days, and tell the other side. Nobody pays for these. Raises
     ValidationError for days that are charged already, and if a school other than the employer enters more than two

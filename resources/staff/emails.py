@@ -4,6 +4,7 @@ from django.utils import timezone
 
 from clusters import members
 from clusters.permissions.table import Permission
+from common import dates
 from outbox import actions as outbox
 from outbox.models import Email
 from resources.cover.models import CoverRequest
@@ -44,6 +45,17 @@ def ended(shared, times, last_day, *, by):
         # An officer who ends the person's job would read who was shared in the emails sent on their behalf.
         sender = by if by and by.has_perm(Permission.STAFF_VIEW, shared) else None
         _send("ended", shared, to=to, by=sender, shared=shared, times=times, last_day=last_day, **rest)
+
+
+def school_closed(shared, school):
+    """The employer, the person and the schools that join a lesson at `school`. Where it has become an academy, the
+    visits would otherwise go on unpaid."""
+    hosted = [each for time, those in shared.times.items() if time.place == school for each in those]
+    guests = {each.school for each in hosted if each.counts_on(timezone.localdate())} - {school}
+    to = [*members.budget_holders([shared.employer, *guests]), *filter(None, [shared.person])]
+    line = f"{school} has closed. Its times, and any held there, aren’t charged after {dates.day(school.closes_on)}"
+    line += ". To carry on, the employer ends them and adds new ones"
+    outbox.tell(line, to=to, about=shared, must_act=True)
 
 
 def away(absence, *, by, is_back=False):

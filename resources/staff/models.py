@@ -280,8 +280,13 @@ class SharingSchoolQuerySet(ScopedQuerySet):
     def to_answer(self, schools):
         """Questions that wait for one of `schools`, the first to begin first."""
         asked = self.filter(school__in=schools, asked_at__isnull=False, agreed_at=None, declined_at=None)
-        asked = asked.filter(shared__ends_on__gt=timezone.localdate())
-        return asked.order_by("shared__starts_on", "pk")
+        return asked.filter(shared__ends_on__gt=timezone.localdate()).order_by("shared__starts_on", "pk")
+
+    def of_closed_schools(self):
+        """Agreed ones that would go on though their school, which isn't the employer, is gone."""
+        gone = School.objects.already_gone().filter(pk=OuterRef("school")).exclude(pk=OuterRef("shared__employer"))
+        agreed = self.filter(Exists(gone), agreed_at__isnull=False, shared__ends_on__gt=timezone.localdate())
+        return agreed.filter(Q(ends_on=None) | Q(ends_on__gt=F("school__closes_on") + DAY))
 
 
 class SharingSchool(models.Model):

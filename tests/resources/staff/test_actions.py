@@ -371,12 +371,19 @@ def test_sharing_ends_only_with_the_persons_own_job_at_the_employer(cast, therap
 
 @pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])
 @pytest.mark.parametrize(("status", "visits"), [(School.Status.CLOSED, 2), (School.Status.PROPOSED_TO_CLOSE, 4)])
-def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now, who, status, visits):
-    add(cast.moss_bank)
+def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now, news_to, who, status, visits):
+    time = add(cast.moss_bank, cast.ferndale)
     agree()
     School.objects.filter(pk=getattr(cast, who).pk).update(status=status, closes_on="2027-01-14")
+    now.move_to("2027-01-29T09:00Z")
+    for _ in range(2):
+        tasks.withdraw_from_closed_schools()
 
-    assert charged_in(now, 2) == {"Moss Bank Primary School": visits * 3 * 3800}
+    assert charged_in(now, 2) == {str(school): visits * 3 * 1900 for school in (cast.moss_bank, cast.ferndale)}
+    has_left = (who, status) == ("moss_bank", School.Status.CLOSED)
+    assert time.schools.get(school=cast.moss_bank).last_day == (date(2027, 1, 14) if has_left else None)
+    for person in (cast.lender, time.shared.person, cast.third):
+        assert sum("aren’t charged after Thursday 14 January 2027" in line for line in news_to(person)) == has_left
 
 
 def test_a_school_that_leaves_gives_up_the_times_that_were_added_later_too(cast, therapist, add, agree, now):
