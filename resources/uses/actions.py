@@ -130,7 +130,11 @@ def _charge(school, lender, rows, *, is_old):
 
 def issue(items, *, to, lender, agreed_by, by, title, **said):
     """Issue to the school `to` one recharge from `lender` for `items`: the text, net_pence and vat_pence of each.
-    `agreed_by` is who agreed for which school, and `said` the rest of the shared invoice, which is returned."""
+    `agreed_by` is who agreed for which school, and `said` the rest of the shared invoice, which is returned.
+
+    Its author, who can correct it, is `by` or, if they have left, someone who leads `lender` now."""
+    if (leaders := members.budget_holders([lender])) and by not in leaders:
+        by = leaders[0]
     net, vat = (sum(item[name] for item in items) for name in ("net_pence", "vat_pence"))
     # The group's lists have one for each school that used the same.
     said["title"] = f"{title}, for {to.short_name}"[: SharedInvoice._meta.get_field("title").max_length]

@@ -443,7 +443,7 @@ def test_whoever_alone_leads_the_school_that_they_would_ask_is_warned(cast, ther
     assert "Only you can agree for Ferndale" in text(shown)
 
 
-def test_the_month_is_charged_though_a_partner_has_lost_its_leader(cast, therapist, add, now):
+def test_the_month_is_charged_though_those_who_agreed_it_have_left(cast, therapist, add, now):
     leaders = {cast.moss_bank: cast.sbm, cast.college: cast.principal}
     for weekday, school in enumerate(leaders):
         add(school, weekday=weekday)
@@ -451,11 +451,14 @@ def test_the_month_is_charged_though_a_partner_has_lost_its_leader(cast, therapi
         actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=leaders[sharing.school])
     now.move_to("2027-01-29T09:00Z")
     person_leaves(cast.principal, cast.college)
+    person_leaves(cast.lender, cast.brook_lane)
     now.move_to("2027-02-08T09:00Z")
 
     charge_for_shared_staff()
 
     assert {each.debtor for each in Recharge.objects.all()} == set(leaders)
+    # Its author can correct it, so that is someone who still leads the employer.
+    assert {each.drafted_by for each in SharedInvoice.objects.all()} == {cast.organiser}
 
 
 def test_shared_staff_download_where_they_work_and_when_they_were_away(cast, therapist, add, agree, sign_in):
