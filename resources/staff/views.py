@@ -226,9 +226,9 @@ def _why(shared, sharing):
     """(when, where and why it costs so much) for each time of a school."""
     for time, schools in shared.times.items():
         if sharing in schools:
-            text, (net, _) = f"{time.place}, {amount(round(time.hours, 2), 'hour')}", shared.cost_of(time.hours)
+            text, (net, vat) = f"{time.place}, {amount(round(time.hours, 2), 'hour')}", shared.cost_of(time.hours)
             if not shared.is_free:
-                text += f" at {shared.price}: {pounds(net)}"
+                text += f" at {shared.price}: {pounds(net)}" + (" without VAT" if vat else "")
             if len(schools) > 1:
                 text += f", shared equally by {len(schools)} schools"
             yield time.when, text

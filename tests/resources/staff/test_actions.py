@@ -177,6 +177,8 @@ def test_holidays_closed_days_and_days_away_cost_nothing(cast, therapist, add, a
 
 
 def test_a_month_is_charged_once_a_week_later(cast, therapist, add, agree, now, sign_in):
+    SharedPerson.objects.update(vat_percent=20)
+    School.objects.filter(pk=cast.moss_bank.pk).update(type="Academy converter")
     add(cast.moss_bank)
     agree()
 
@@ -187,7 +189,7 @@ def test_a_month_is_charged_once_a_week_later(cast, therapist, add, agree, now, 
     assert invoice.items[0]["text"] == "Thursdays, 9am to midday, Moss Bank Primary School: 4 times, 12 hours"
 
     cancel(invoice, reason="It was free", by=cast.lender)
-    assert "£456.00 (cancelled)" in text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
+    assert "£547.20 (cancelled)" in text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
 
 
 def test_a_month_that_costs_one_school_nothing_is_still_charged_to_the_other(cast, therapist, add, agree, now):

@@ -52,7 +52,7 @@ def test_from_the_first_form_to_the_first_week(cast, sign_in, third):
 
     (asked,) = home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk))
     costs = text(school.get(asked.url))
-    assert "2.5 hours at £24 an hour plus 20% VAT: £60.00, shared equally by 2 schools" in costs
+    assert "2.5 hours at £24 an hour plus 20% VAT: £60.00 without VAT, shared equally by 2 schools" in costs
     assert "4 times, £120.00<" in costs
     assert "Moss Bank Primary School shares Chloe Barnes." in text(send(school, asked.url))
     assert home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk)) == []
@@ -257,6 +257,7 @@ def test_vat_is_quoted_only_to_a_school_that_pays_it(cast, therapist, add, sign_
     shown = text(sign_in(cast.sbm).get(page("agree_to_share", sharing)))
 
     assert (".00 plus £" in shown) == has_vat
+    assert "3 hours at £38 an hour plus 20% VAT: £114.00 without VAT" in shown
 
 
 def test_an_academy_can_share_the_person_whom_the_old_school_shared(cast, therapist, add, agree, now, sign_in):
