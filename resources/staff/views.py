@@ -140,7 +140,11 @@ def change_price(request, shared):
 @requires(Permission.STAFF_RUN, on=SharedPerson)
 def add_weekly_time(request, shared):
     """Add one time after the other."""
-    times = [(time.when, listed([each.school.short_name for each in those])) for time, those in shared.times.items()]
+    times = [
+        (time.when, listed([each.school.short_name for each in those]))
+        for time, those in shared.times.items()
+        if not time.is_over
+    ]
 
     def add(form):
         said = form.cleaned_data

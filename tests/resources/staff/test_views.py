@@ -277,7 +277,7 @@ def test_an_academy_can_share_the_person_whom_the_old_school_shared(cast, therap
     assert SharedPerson.objects.filter(employer=academy).exists()
 
 
-def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, sign_in, emails_to):
+def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, now, sign_in, emails_to):
     tuesday, _ = add(cast.moss_bank, weekday=1), add(cast.moss_bank)
     agree()
 
@@ -285,6 +285,9 @@ def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, s
 
     assert "the timetable changes" in emails_to(cast.sbm)[-1].subject
     assert "Any other times go on as before" in emails_to(cast.sbm)[-1].text
+    now.move_to("2027-02-01T09:00Z")
+    form = words(sign_in(cast.lender).get(page("add_weekly_time", tuesday.shared)))
+    assert ("Tuesdays" in form, "Thursdays" in form) == (False, True)
 
 
 def test_the_timetable_of_someone_who_never_came_is_not_linked(cast, therapist, add, agree, sign_in, emails_to):
