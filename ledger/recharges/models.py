@@ -400,7 +400,7 @@ class Recharge(models.Model):
     def status(self):
         """Such as Paid, Cancelled, To be confirmed, Late or To pay; "£114.29 left" if that is less than it was of.
         Needs the invoice's `credit_note`."""
-        if self.cancelled_at:
+        if self.cancelled_at or (self.included_in_id and self.is_cancelled):
             return "Cancelled"
         if self.included_in_id:
             return "Deducted" if self.payable_pence < 0 else "Included in another"

@@ -165,6 +165,7 @@ def test_nothing_is_left_once_a_correction_and_its_invoice_are_both_cancelled(se
 
     assert not Recharge.objects.unpaid().exists()
     assert set(Statement(school, years(school, timezone.localdate())[0]).sums.values()) == {0}
+    assert lower.recharges.get(debtor_school=school).status == "Cancelled"  # as its sheet says
 
 
 def test_a_cancellation_leaves_the_year_before_as_it_was(seven, everyones, time_machine):
