@@ -76,7 +76,7 @@ def test_a_school_that_leaves_owes_the_days_that_are_left(cast, contract, member
     member.refresh_from_db()
     assert member.last_day == last_day
     assert "Moss Bank Primary School is leaving on" in news_to(cast.organiser)[-1]
-    assert f"It still owes {owed}" in news_to(cast.organiser)[-1]
+    assert f"It still owes {owed} for the rest of the contract" in news_to(cast.organiser)[-1]
     assert "already" in refusal_of(actions.leave, member, last_day=last_day, by=cast.sbm)
 
 
@@ -290,6 +290,8 @@ def test_whoever_leaves_owes_no_day_twice(member, invoices):
     member.refresh_from_db()
 
     assert member.owed_after(date(2027, 3, 31)) == 0
+    member.contract.ends_on = date(2028, 9, 1)
+    assert member.owed_after(date(2027, 8, 31)) == 60_000  # the price of a year, though it has 366 days
 
 
 def test_a_school_that_has_closed_pays_until_then_and_no_more(cast, contract, member, join, third, invoices):

@@ -177,6 +177,8 @@ def test_holidays_closed_days_and_days_away_cost_nothing(cast, therapist, add, a
 
 
 def test_a_month_is_charged_once_a_week_later(cast, therapist, add, agree, now, sign_in):
+    SharedPerson.objects.update(vat_percent=20)
+    School.objects.filter(pk=cast.moss_bank.pk).update(type="Academy converter")
     add(cast.moss_bank)
     agree()
 
@@ -187,7 +189,7 @@ def test_a_month_is_charged_once_a_week_later(cast, therapist, add, agree, now, 
     assert invoice.items[0]["text"] == "Thursdays, 9am to midday, Moss Bank Primary School: 4 times, 12 hours"
 
     cancel(invoice, reason="It was free", by=cast.lender)
-    assert "£456.00 (cancelled)" in text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
+    assert "£547.20 (cancelled)" in text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
 
 
 def test_a_month_that_costs_one_school_nothing_is_still_charged_to_the_other(cast, therapist, add, agree, now):
@@ -371,12 +373,19 @@ def test_sharing_ends_only_with_the_persons_own_job_at_the_employer(cast, therap
 
 @pytest.mark.parametrize("who", ["moss_bank", "brook_lane"])
 @pytest.mark.parametrize(("status", "visits"), [(School.Status.CLOSED, 2), (School.Status.PROPOSED_TO_CLOSE, 4)])
-def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now, who, status, visits):
-    add(cast.moss_bank)
+def test_nothing_is_charged_for_days_after_a_school_has_closed(cast, add, agree, now, news_to, who, status, visits):
+    time = add(cast.moss_bank, cast.ferndale)
     agree()
     School.objects.filter(pk=getattr(cast, who).pk).update(status=status, closes_on="2027-01-14")
+    now.move_to("2027-01-29T09:00Z")
+    for _ in range(2):
+        tasks.withdraw_from_closed_schools()
 
-    assert charged_in(now, 2) == {"Moss Bank Primary School": visits * 3 * 3800}
+    assert charged_in(now, 2) == {str(school): visits * 3 * 1900 for school in (cast.moss_bank, cast.ferndale)}
+    has_left = (who, status) == ("moss_bank", School.Status.CLOSED)
+    assert time.schools.get(school=cast.moss_bank).last_day == (date(2027, 1, 14) if has_left else None)
+    for person in (cast.lender, time.shared.person, cast.third):
+        assert sum("aren’t charged after Thursday 14 January 2027" in line for line in news_to(person)) == has_left
 
 
 def test_a_school_that_leaves_gives_up_the_times_that_were_added_later_too(cast, therapist, add, agree, now):
@@ -436,7 +445,7 @@ def test_whoever_alone_leads_the_school_that_they_would_ask_is_warned(cast, ther
     assert "Only you can agree for Ferndale" in text(shown)
 
 
-def test_the_month_is_charged_though_a_partner_has_lost_its_leader(cast, therapist, add, now):
+def test_the_month_is_charged_though_those_who_agreed_it_have_left(cast, therapist, add, now):
     leaders = {cast.moss_bank: cast.sbm, cast.college: cast.principal}
     for weekday, school in enumerate(leaders):
         add(school, weekday=weekday)
@@ -444,11 +453,14 @@ def test_the_month_is_charged_though_a_partner_has_lost_its_leader(cast, therapi
         actions.agree(sharing, asked_at=sharing.asked_at.isoformat(), by=leaders[sharing.school])
     now.move_to("2027-01-29T09:00Z")
     person_leaves(cast.principal, cast.college)
+    person_leaves(cast.lender, cast.brook_lane)
     now.move_to("2027-02-08T09:00Z")
 
     charge_for_shared_staff()
 
     assert {each.debtor for each in Recharge.objects.all()} == set(leaders)
+    # Its author can correct it, so that is someone who still leads the employer.
+    assert {each.drafted_by for each in SharedInvoice.objects.all()} == {cast.organiser}
 
 
 def test_shared_staff_download_where_they_work_and_when_they_were_away(cast, therapist, add, agree, sign_in):

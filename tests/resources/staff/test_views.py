@@ -52,7 +52,7 @@ def test_from_the_first_form_to_the_first_week(cast, sign_in, third):
 
     (asked,) = home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk))
     costs = text(school.get(asked.url))
-    assert "2.5 hours at £24 an hour plus 20% VAT: £60.00, shared equally by 2 schools" in costs
+    assert "2.5 hours at £24 an hour plus 20% VAT: £60.00 without VAT, shared equally by 2 schools" in costs
     assert "4 times, £120.00<" in costs
     assert "Moss Bank Primary School shares Chloe Barnes." in text(send(school, asked.url))
     assert home.waiting_for(type(cast.sbm).objects.get(pk=cast.sbm.pk)) == []
@@ -257,6 +257,7 @@ def test_vat_is_quoted_only_to_a_school_that_pays_it(cast, therapist, add, sign_
     shown = text(sign_in(cast.sbm).get(page("agree_to_share", sharing)))
 
     assert (".00 plus £" in shown) == has_vat
+    assert "3 hours at £38 an hour plus 20% VAT: £114.00 without VAT" in shown
 
 
 def test_an_academy_can_share_the_person_whom_the_old_school_shared(cast, therapist, add, agree, now, sign_in):
@@ -276,7 +277,7 @@ def test_an_academy_can_share_the_person_whom_the_old_school_shared(cast, therap
     assert SharedPerson.objects.filter(employer=academy).exists()
 
 
-def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, sign_in, emails_to):
+def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, now, sign_in, emails_to):
     tuesday, _ = add(cast.moss_bank, weekday=1), add(cast.moss_bank)
     agree()
 
@@ -284,6 +285,9 @@ def test_ending_one_of_two_times_says_that_the_other_goes_on(cast, add, agree, s
 
     assert "the timetable changes" in emails_to(cast.sbm)[-1].subject
     assert "Any other times go on as before" in emails_to(cast.sbm)[-1].text
+    now.move_to("2027-02-01T09:00Z")
+    form = words(sign_in(cast.lender).get(page("add_weekly_time", tuesday.shared)))
+    assert ("Tuesdays" in form, "Thursdays" in form) == (False, True)
 
 
 def test_the_timetable_of_someone_who_never_came_is_not_linked(cast, therapist, add, agree, sign_in, emails_to):
