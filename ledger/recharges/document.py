@@ -127,8 +127,12 @@ def _vat_number(recharge):
 
 
 def _vat_rate(recharge):
-    """20 or 5, if its VAT is that many per cent but for the pennies of splitting; otherwise None."""
-    fitting = (rate for rate in (20, 5) if abs(recharge.net_pence * rate - recharge.vat_pence * 100) <= 200)
+    """20 or 5, if its VAT is that many per cent but for the pennies of rounding; otherwise None. In an item of a
+    monthly charge, each of up to five visits was rounded."""
+    items = (recharge.invoice.cancels or recharge.invoice).items
+    amounts = [(item["net_pence"], item["vat_pence"]) for item in items] or [(recharge.net_pence, recharge.vat_pence)]
+    pennies = 5 if items else 2
+    fitting = (rate for rate in (20, 5) if all(abs(net * rate - vat * 100) <= pennies * 100 for net, vat in amounts))
     return next(fitting, None) if recharge.vat_pence else None
 
 

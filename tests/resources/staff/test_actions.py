@@ -26,6 +26,7 @@ from resources.staff import actions
 from resources.tasks import charge_for_shared_staff
 from tests import factories
 from tests.leaving import person_leaves
+from tests.ledger.recharges.test_recharges import on_paper
 from tests.pages import press, submit, text
 from tests.resources.helpers import refusal_of
 
@@ -190,6 +191,17 @@ def test_a_month_is_charged_once_a_week_later(cast, therapist, add, agree, now, 
 
     cancel(invoice, reason="It was free", by=cast.lender)
     assert "£547.20 (cancelled)" in text(sign_in(cast.sbm).get(therapist.get_absolute_url()))
+
+
+def test_vat_that_is_rounded_for_each_visit_still_has_its_rate(cast, add, agree, now):
+    SharedPerson.objects.update(rate_pence=1567, vat_percent=20)
+    School.objects.filter(pk=cast.moss_bank.pk).update(type="Academy converter")
+    for weekday in range(5):
+        add(cast.moss_bank, weekday=weekday)
+    agree()
+
+    assert charged_in(now, 2) == {"Moss Bank Primary School": 940_20}
+    assert "VAT at 20% £188.00" in on_paper(Recharge.objects.get())
 
 
 def test_a_month_that_costs_one_school_nothing_is_still_charged_to_the_other(cast, therapist, add, agree, now):
