@@ -52,7 +52,8 @@ class Overview:
         with_silence(self.shares if invoice.is_past_answers else own, check_delivery=True)
         self.paid = list(invoice.paid_lines.all())
         recharges = list(invoice.recharges.for_listing()) if invoice.is_issued else []
-        related = list(Recharge.objects.with_changes(invoice).for_listing()) if corrections else recharges
+        changes = [*corrections, *(each.credit_note for each in corrections if each.is_cancelled)]
+        related = list(Recharge.objects.filter(invoice__in=[invoice, *changes]).for_listing()) if changes else recharges
         unpaid = [each for each in related if each.left_pence]
         self.refunds = list(invoice.credit_note.recharges.unrecorded().for_listing()) if invoice.is_cancelled else []
         self.recharges, self.unpaid = self._seen(recharges), self._seen(unpaid)

@@ -115,6 +115,12 @@ def queries(client, url):
     return len(captured)
 
 
+def most_joins_around_a_union(captured):
+    """How many tables the `captured` queries join to rows that `any_of()` finds. Its docstring says why that matters."""
+    halves = [query["sql"].partition(" IN ((SELECT ") for query in captured]
+    return max((before.count(" JOIN ") for before, found, _ in halves if found), default=0)
+
+
 def submit(client, name, key, **typed):
     """Open the page `name` of the row `key`, change only what is `typed`, and press its button."""
     return press(client, client.get(reverse(name, args=[key])), **typed)

@@ -212,7 +212,10 @@ class ScopedQuerySet(models.QuerySet):
 
     def any_of(self, *conditions):
         """The rows for which any of `conditions` holds, each once. Each finds its ids by an index of its own; an OR
-        over joined tables or subqueries would read the rows of the whole country."""
+        over joined tables or subqueries would read the rows of the whole country.
+
+        Join at most six tables to these rows, unless a plain filter narrows them too. With more, PostgreSQL joins the
+        tables first, for the whole country. Then read the ids first, and the details after."""
         if not conditions:
             return self.none()
         first, *others = [self.model.objects.filter(each).order_by().values("pk") for each in conditions]

@@ -49,7 +49,8 @@ def match(request):
     if form.is_valid():
         lines, own = form.cleaned_data["file"], School.objects.where(request.user, may=Permission.STATEMENT_VIEW)
         payments = matching.payments_near(lines, recharges)
-        unpaid = recharges.unrecorded().for_paying()
+        ids = list(recharges.unrecorded().values_list("pk", flat=True))  # first: see any_of()
+        unpaid = Recharge.objects.these(ids).for_paying()
         neighbours = School.objects.in_groups({each.invoice.group_id for each in unpaid})
         matches = matching.match(lines, unpaid, own=own, payments=payments, neighbours=neighbours)
         matched = {id(each.line) for each in matches}  # a transfer that was made twice has two equal lines

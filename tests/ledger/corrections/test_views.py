@@ -9,7 +9,7 @@ from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
-from tests.pages import confirm, queries, text, words
+from tests.pages import confirm, most_joins_around_a_union, queries, text, words
 
 
 @pytest.fixture
@@ -143,10 +143,15 @@ def test_what_cannot_be_corrected_says_why_and_offer_no_form(seven, sign_in):
 
 
 @pytest.mark.parametrize("schools", [1, 5])
-def test_queries_of_correcting(seven, sign_in, late, schools):
-    invoice = seven.issued(parts=dict.fromkeys(seven.schools[:schools], 1))
+def test_queries_of_correcting(seven, sign_in, late, schools, django_assert_num_queries):
+    parts, client = dict.fromkeys(seven.schools[1 : 1 + schools], 1), sign_in(seven.organiser)
+    invoice = seven.issued(parts=parts)
+    assert queries(client, page("correct", invoice)) == 9
 
-    assert queries(sign_in(seven.organiser), page("correct", invoice)) == 9
+    seven.issued(correct(invoice, parts=parts, totals=(700, 140), reason="Less", by=seven.organiser))
+    with django_assert_num_queries(13) as captured:
+        client.get(invoice.get_absolute_url())
+    assert most_joins_around_a_union(captured) <= 6
 
 
 def test_a_figure_for_a_school_that_is_not_ticked_is_pointed_out(seven, sign_in, invoice, typed):

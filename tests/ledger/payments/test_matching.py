@@ -15,7 +15,7 @@ from ledger.payments.actions import confirm, record, undo
 from ledger.payments.bank_file import BankLine
 from ledger.payments.matching import match
 from tests.ledger.pages import of
-from tests.pages import press, queries, text, words
+from tests.pages import most_joins_around_a_union, press, queries, text, words
 
 
 @pytest.fixture
@@ -147,8 +147,9 @@ def test_nobody_records_what_they_may_not(seven, recharges, sign_in):
 def test_queries_of_the_preview(seven, recharges, sign_in, lines, django_assert_num_queries):
     client = sign_in(seven.organiser)
     assert queries(client, reverse("ledger:match")) == 2
-    with django_assert_num_queries(6):
+    with django_assert_num_queries(7) as captured:
         upload(client, [f"14/01/2026,{recharge.reference},178.58" for recharge in recharges[:lines]])
+    assert most_joins_around_a_union(captured) <= 6
 
 
 @pytest.mark.parametrize("at_first", [1, 2])
