@@ -116,7 +116,7 @@ def queries(client, url):
 
 
 def most_joins_around_a_union(captured):
-    """How many tables the `captured` queries join to rows that `any_of()` finds. Its docstring says why that matters."""
+    """How many tables the `captured` queries join to rows that `any_of()` finds. Its docstring says why."""
     halves = [query["sql"].partition(" IN ((SELECT ") for query in captured]
     return max((before.count(" JOIN ") for before, found, _ in halves if found), default=0)
 
