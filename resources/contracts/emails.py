@@ -106,6 +106,8 @@ def closed(member):
     line = f"{member.school} has closed, so it left on {dates.day(member.last_day)}"
     if member.invoiced_until and member.invoiced_until > member.ends_on:
         line += ". It was invoiced for longer: correct that shared invoice if another school takes its place"
+    if member.is_payer:
+        line += ". It paid the supplier for the others: change who pays"
     outbox.tell(line, to=people_with(MONEY_MANAGERS, on=member.contract), about=member.contract, must_act=True)
 
 

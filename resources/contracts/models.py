@@ -82,11 +82,8 @@ class ContractQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def to_invoice(self):
         """Those with a payer and a school that is in it today and hasn't been invoiced for today yet."""
-        due = ContractMember.objects.current().filter(
-            Q(invoiced_until=None) | Q(invoiced_until__lte=timezone.localdate())
-        )
         open_ = self.current().filter(payer__isnull=False, group__in=Group.objects.active())
-        return open_.filter(pk__in=due.values("contract"))
+        return open_.filter(pk__in=ContractMember.objects.not_invoiced().values("contract"))
 
 
 def _not_reminded_since(field, ahead):
@@ -263,6 +260,10 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def starting_before(self, day):
         return self.filter(starts_on__lt=day)
+
+    def not_invoiced(self):
+        """Those that are in their contract today, and have no shared invoice for today."""
+        return self.current().filter(Q(invoiced_until=None) | Q(invoiced_until__lte=timezone.localdate()))
 
     def invoiced_beyond(self, ends_on):
         """Those whose shared invoices include the day `ends_on`."""

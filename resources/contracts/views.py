@@ -4,6 +4,7 @@ import copy
 
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group
@@ -143,9 +144,9 @@ def change_contract(request, contract):
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
             happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]
-        if leavers := new.leavers_paying_another(contract):
+        if new.payer != contract.payer and (follows := _what_follows_another_payer(new, contract)):
             rows.append(("Who pays the supplier", new.payer or "Each school itself"))
-            happens += [who_is_owed_now(each, contract) for each in leavers]
+            happens += follows
         dearer = contract.members.paying_more_than(new.together_pence).starting_before(new.ends_on)
         if form.cleaned_data["lowers_prices"] and not new.is_over and dearer:
             price = pounds(new.together_pence)
@@ -168,6 +169,17 @@ def change_contract(request, contract):
         button="Save",
         back=contract,
     )
+
+
+def _what_follows_another_payer(contract, before):
+    sentences = [who_is_owed_now(each, before) for each in contract.leavers_paying_another(before)]
+    if contract.payer and not contract.is_over and contract.members.not_invoiced().exists():
+        first, _ = contract.year_of(timezone.localdate())
+        sentences += [
+            f"Schools will be asked to pay {contract.payer} for the contract’s year from {dates.day(first)}",
+            "If they’ve already paid the supplier for that year, go back and choose the payer once it has ended",
+        ]
+    return sentences
 
 
 @requires(Permission.CONTRACT_JOIN, on=Contract)

@@ -342,6 +342,17 @@ def test_nobody_is_asked_to_pay_a_school_that_has_closed(cast, member, invoices,
     assert "Brook Lane Primary School has closed" in news_to(cast.organiser)[-1]
 
 
+@pytest.mark.parametrize("pays", [True, False])
+def test_managers_are_asked_for_another_payer_when_theirs_has_closed(cast, member, invoices, news_to, pays):
+    Contract.objects.update(payer=cast.moss_bank if pays else cast.brook_lane)
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2026-12-31")
+
+    invoices("2027-01-04")
+
+    (line,) = (line for line in news_to(cast.organiser) if "so it left" in line)
+    assert ("change who pays" in line) == pays
+
+
 def test_a_closed_school_leaves_even_if_it_gave_notice_or_had_not_begun(
     cast, contract, member, join, third, invoices, news_to
 ):

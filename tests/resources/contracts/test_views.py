@@ -278,3 +278,22 @@ def test_a_school_leaves_before_its_first_day(cast, contract, join, sign_in):
     assert not contract.members.exists()
     assert "Moss Bank Primary School won’t start on Tuesday 1 December 2026" in text(asked)
     assert "Still owed for days not yet invoiced £0.00" in words(asked)
+
+
+def test_choosing_a_payer_first_says_that_the_whole_year_is_invoiced(cast, contract, member, sign_in):
+    client = sign_in(cast.organiser)
+
+    asked = submit(client, "resources:change_contract", contract.pk, payer=cast.brook_lane.pk)
+    assert "for the contract’s year from Tuesday 1 September 2026" in words(asked)
+    assert Contract.objects.get().payer is None
+
+    confirm(client, asked)
+    assert actions.invoice(contract).delivered_on == date(2026, 9, 1)
+
+
+def test_choosing_a_payer_again_asks_nothing_if_the_year_is_invoiced(cast, contract, member, sign_in):
+    contract.members.update(invoiced_until=date(2027, 9, 1))
+
+    submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, payer=cast.brook_lane.pk)
+
+    assert Contract.objects.get().payer == cast.brook_lane
