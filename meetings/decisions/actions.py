@@ -137,8 +137,9 @@ def reply(decision, school, *, choice, reason="", by):
 
 def _replaced_by(school, decision, away):
     """The replies of the closed schools for which `school` speaks now. After a split, the old school's reply stands
-    until each new school among those `away` has given its own."""
-    links = Succession.objects.completed()
+    until each new school among those `away` has given its own. A school that was itself invited to the meeting,
+    and has taken in another since, replies only for itself."""
+    links = Succession.objects.completed().exclude(successor__in=decision.meeting.attendances.values("school"))
     waiting = links.filter(successor__in=away).exclude(successor__in=decision.replies.values("school"))
     former = links.filter(successor=school).exclude(predecessor__in=waiting.values("predecessor"))
     return decision.replies.filter(school__in=former.values("predecessor"))

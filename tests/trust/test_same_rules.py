@@ -150,6 +150,25 @@ def test_an_objection_stands_until_each_school_of_a_split_has_replied(cast, now,
         assert any("no longer objects" in line for line in news_to(cast.organiser)) != stands
 
 
+def test_a_school_that_takes_in_another_replies_only_for_itself(cast, now, sign_in, news_to):
+    head = cast.third
+    minutes.send(missed_meeting(cast, now), by=cast.organiser)
+    decision = Decision.objects.get()
+    decisions.reply(decision, cast.moss_bank, choice=Reply.Choice.OBJECT, reason="Too dear", by=cast.member)
+    cast.moss_bank.closes_on = date(2026, 11, 24)
+    cast.moss_bank.save()
+    link = Succession.objects.create(
+        predecessor=cast.moss_bank, successor=cast.ferndale, successor_urn=cast.ferndale.urn
+    )
+    successions.confirm(link, by=cast.officer)
+    now.shift(timedelta(days=3))
+
+    decisions.reply(decision, cast.ferndale, choice=Reply.Choice.AGREE, by=head)
+
+    assert "Too dear" in words(sign_in(cast.organiser).get(decision.get_absolute_url()))
+    assert not any("no longer objects" in line for line in news_to(cast.organiser))
+
+
 @pytest.mark.parametrize("lowers", [True, False])
 def test_schools_can_cancel_free_when_a_course_runs_with_fewer_people(cast, opened, on, now, sign_in, lowers):
     course = opened(on(), minimum=10, maximum=12)
