@@ -12,7 +12,7 @@ class SuccessionForm(forms.Form):
     on = DateField(
         called="the day on which the new school takes over",
         label="When does the new school take over?",
-        help_text="The register does not say when it opened",
+        help_text="The register doesn’t give the day",
         validators=[refuse_unlikely],
     )
     people = forms.ModelMultipleChoiceField(

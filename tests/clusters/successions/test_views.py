@@ -113,3 +113,12 @@ def test_the_page_says_that_a_role_which_ends_before_the_move_is_left_out(cast, 
 
     assert f"{cast.governor}, governor until 31 August 2027" in page
     assert "Anyone whose role ends before the move isn’t invited" in page
+
+
+def test_the_page_asks_for_the_day_if_a_school_joins_an_older_one_and_has_no_closing_date(cast, sign_in):
+    link = follows(factories.school("Juniors", opened_on=date(1990, 9, 1)), cast.moss_bank)
+
+    page = words(sign_in(cast.officer).get(link.get_absolute_url()))
+
+    assert "The register doesn’t say when it takes over" in page
+    assert "when it opened" not in page
