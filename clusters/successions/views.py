@@ -1,12 +1,14 @@
 """Academy conversions and mergers: what the register proposes, and deciding about it."""
 
+from datetime import date
+
 from django.shortcuts import render
 from django.urls import reverse
 
 from clusters import emails
-from clusters.models import LocalAuthority, Succession
+from clusters.models import LocalAuthority, Post, Succession
 from clusters.permissions.guard import requires
-from clusters.permissions.table import Permission
+from clusters.permissions.table import SOLE, Permission
 from clusters.successions import actions
 from clusters.successions.forms import SuccessionForm
 from common import dates
@@ -37,6 +39,7 @@ def succession(request, succession):
         lambda form: actions.confirm(succession, **form.cleaned_data, by=request.user),
         title=f"Which school follows {school}?",
         about="clusters/successions/_about.html",
+        warnings=[] if decided_at else _shared_jobs(plan),
         happens=[
             "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then",
             "A new school of another council is invited instead. Other councils’ groups decide who they invite",
@@ -64,6 +67,19 @@ def succession(request, succession):
         school=school,
         plan=plan,
     )
+
+
+def _shared_jobs(plan):
+    """A sentence for each person who would share a job at the new school that one person usually has."""
+    held = Post.objects.not_ended().filter(school__in=plan.successors, job__in=SOLE)
+    held = held.select_related("user", "school").order_by("pk")
+    staying = [post for post in held if not post.ends_on or post.ends_on > (plan.successors[post.school] or date.min)]
+    return [
+        f"If you tick {post.user}, they and {other.holder} will both be {post.job_in_text} at {other.school}."
+        for post in plan.people
+        for other in staying
+        if other.job == post.job and other.user != post.user
+    ]
 
 
 def _confirmed(school, successors):

@@ -66,7 +66,7 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         factories.membership(cast.cluster, closed)
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
-    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 8]
+    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 9]
 
 
 def follows(successor, old):
@@ -122,3 +122,16 @@ def test_the_page_asks_for_the_day_if_a_school_joins_an_older_one_and_has_no_clo
 
     assert "The register doesn’t say when it takes over" in page
     assert "when it opened" not in page
+
+
+def test_the_page_says_who_already_leads_the_school_that_another_joins(cast, sign_in):
+    cast.moss_bank.closes_on = date(2027, 3, 31)
+    cast.moss_bank.save()
+    factories.post(factories.person(name="Leaves first"), cast.brook_lane, "sbm", ends_on=date(2027, 4, 1))
+    factories.post(cast.sbm, cast.brook_lane, "sbm")
+    factories.post(factories.person(), cast.brook_lane, "governor")
+
+    page = words(sign_in(cast.officer).get(follows(cast.brook_lane, cast.moss_bank).get_absolute_url()))
+
+    assert f"If you tick {cast.member}, they and {cast.organiser} will both be head teacher at Brook Lane" in page
+    assert page.count("If you tick") == 1
