@@ -58,9 +58,13 @@ def schools_of(user):
 
 def schools_spoken_for(user, group):
     """The schools in `group` for which `user` sits there or holds the budget, by name."""
+    return [school for school in schools_of(user) if speaks_in(group, school, user)]
+
+
+def speaks_in(group, school, user):
+    """Whether `user` sits in `group` for `school`, or holds its budget there."""
     roles = roles_of(user)
-    allowed = roles.seats.get(group.pk, set()) | roles.budgets.get(group.pk, set())
-    return [school for school in schools_of(user) if school.pk in allowed]
+    return school.pk in roles.seats.get(group.pk, ()) or school.pk in roles.budgets.get(group.pk, ())
 
 
 def schools_answered_for(user, group):

@@ -6,6 +6,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_POST
 from django_htmx.http import HttpResponseClientRefresh
 
+from clusters import members
 from clusters.permissions.guard import gone_or_hidden, requires
 from clusters.permissions.table import Permission
 from common.money import pounds
@@ -69,7 +70,9 @@ def request(request, asks):
     if asks.decided_at or asks.reason:  # the reason stays while it is decided again
         context["instalments"] = instalments = list(asks.instalments.for_listing())
         context["has_unpaid"] = not all(each.is_paid for each in instalments)
-        context["budgets"] = asks.budget.open_to_requests() if is_in_group else []
+        context["budgets"] = (
+            asks.budget.open_to_requests() if members.speaks_in(asks.budget.group, asks.school, user) else []
+        )
         context["review"] = getattr(asks, "review", None)
         context["disagreement"] = disagreement = getattr(asks, "disagreement", None)
         context["can_answer"] = disagreement and not (disagreement.answered_at or why_not_answered_by(user, asks))

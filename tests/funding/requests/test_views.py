@@ -58,6 +58,19 @@ def test_a_childs_name_is_asked_about_before_anything_is_saved(money, cast, sign
     assert FundingRequest.objects.get().not_names == ["Callum"]
 
 
+@pytest.mark.parametrize("has_moved", [False, True])
+def test_no_copy_is_offered_once_the_school_has_left_the_group(money, cast, sign_in, has_moved):
+    earlier = money.award(money.request(), by=cast.organiser)
+    factories.post(cast.member, cast.ferndale if has_moved else cast.cluster)
+    assert "with a copy" in words(sign_in(cast.member).get(earlier.get_absolute_url()))
+
+    cast.moss_bank.memberships.update(ends_on="2026-11-01")
+
+    client = sign_in(cast.member)
+    assert client.get(at("ask", money.budget), {"copy": earlier.pk}).status_code == (404 if has_moved else 403)
+    assert "with a copy" not in words(client.get(earlier.get_absolute_url()))
+
+
 def test_last_terms_request_is_copied(money, cast, sign_in):
     earlier = money.request()
 
