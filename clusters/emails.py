@@ -90,23 +90,25 @@ def school_closed(membership, *, by):
     _tell_organisers(line, membership, by=by)
 
 
-def _tell_organisers(line, membership, *, by):
+def _tell_organisers(line, membership, *, staying=(), by):
     """If the school's people still have roles in the group, the officers hear it too: they may have moved to another
-    school, so a person decides."""
+    school, so a person decides. `staying` are the ids of people who are known to stay in the group."""
     group, to = membership.group, members.organisers(membership.group)
-    if offices := leaving.offices_of_school(membership):
+    if offices := leaving.offices_of_school(membership).exclude(user__in=staying):
         names = listed(sorted({str(office.user) for office in offices}))
         line += f". Please check the roles that its staff still have in the group: {names}"
         to = [*to, *members.officers_of(group.authority)]
     outbox.tell(line, to=to, about=group, must_act=bool(offices), by=by)
 
 
-def school_followed(membership, *, successors, by):
-    """Those who organise the group hear which schools take the place of one of its own: {school: day}."""
+def school_followed(membership, *, successors, moving, by):
+    """Those who organise the group hear which schools take the place of one of its own: {school: day}. `moving`
+    are the posts whose holders are invited there."""
     new = listed([f"{school} from {dates.short_day(day)}" for school, day in successors.items()])
     line = f"{membership.school} is followed by {new}. Its places on courses, bookings and awards don’t move"
     line = ". ".join([line, *only_invited(membership.school, successors)])
-    outbox.tell(line, to=members.organisers(membership.group), about=membership.group, by=by)
+    there = [post for school in successors for post in school.posts.not_ended()]
+    _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)
 
 
 def only_invited(school, successors):

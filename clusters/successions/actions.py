@@ -105,7 +105,7 @@ def confirm(succession, *, on=None, people=(), by):
         if not membership.ends_on or membership.ends_on > max(first, membership.starts_on):
             _end(membership, max(first, membership.starts_on), by=by)
         if is_own:
-            emails.school_followed(membership, successors=days, by=by)
+            emails.school_followed(membership, successors=days, moving=people, by=by)
         else:
             emails.school_left(membership, successors=days, by=by)
     _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)

@@ -135,3 +135,14 @@ def test_the_page_says_who_already_leads_the_school_that_another_joins(cast, sig
 
     assert f"If you tick {cast.member}, they and {cast.organiser} will both be head teacher at Brook Lane" in page
     assert page.count("If you tick") == 1
+
+
+@pytest.mark.parametrize("moves", [False, True])
+def test_a_group_hears_of_an_organiser_who_does_not_move_to_the_new_school(cast, academy, sign_in, news_to, moves):
+    other = factories.post(factories.person(), cast.cluster).user
+    ticked = [cast.brook_lane.posts.get().pk] if moves else []
+
+    submit(sign_in(cast.officer), "clusters:succession", follows(academy, cast.brook_lane).pk, people=ticked)
+
+    (line,) = news_to(other)
+    assert line.endswith(f"roles that its staff still have in the group: {cast.organiser}") != moves
