@@ -83,7 +83,7 @@ def write(request, asks):
     """Go on with a draft, or change what was sent until the last day to ask."""
     prefetch_related_objects([asks], "lines")
     is_left_over = asks.budget.why_closed and not asks.sent_at
-    may_copy = is_left_over and request.user.has_perm(Permission.FUNDING_ASK, asks.budget)
+    may_copy = is_left_over and members.speaks_in(asks.budget.group, asks.school, request.user)
     return _request_page(
         request,
         asks,

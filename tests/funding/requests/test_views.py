@@ -71,6 +71,22 @@ def test_no_copy_is_offered_once_the_school_has_left_the_group(money, cast, sign
     assert "with a copy" not in words(client.get(earlier.get_absolute_url()))
 
 
+def test_no_copy_of_a_left_over_draft_is_offered_once_the_school_has_left_the_group(money, cast, sign_in):
+    draft = money.draft()
+    following = Budget(group=cast.cluster, name="Next", amount_pence=100)
+    following.first_day, following.last_day = money.budget.first_day, money.budget.last_day
+    set_up(following, by=cast.organiser)
+    Budget.objects.filter(pk=money.budget.pk).update(last_day="2027-01-01")
+    factories.post(cast.member, cast.ferndale)
+    assert "with a copy" in words(sign_in(cast.member).get(at("write", draft)))
+
+    cast.moss_bank.memberships.update(ends_on="2026-11-01")
+
+    client = sign_in(cast.member)
+    assert client.get(at("ask", following), {"copy": draft.pk}).status_code == 404
+    assert "with a copy" not in words(client.get(at("write", draft)))
+
+
 def test_last_terms_request_is_copied(money, cast, sign_in):
     earlier = money.request()
 
