@@ -7,6 +7,7 @@ from django.db.models import F, Q, Sum
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import School, Succession
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
@@ -101,11 +102,14 @@ class BudgetQuerySet(ScopedQuerySet):
 
     def with_due(self, groups, *, own=()):
         """Those of open `groups` from which something is to be paid now, with `due_pence`, and of that `own_pence` to
-        the schools `own`."""
+        the schools `own` and the closed ones that they follow."""
+        links = Succession.objects.confirmed().filter(successor__in=own, predecessor__status=School.Status.CLOSED)
+        is_own = Q(requests__instalments__school__in=own)
+        is_own |= Q(requests__instalments__school__in=links.values("predecessor"))
         due = Q(requests__instalments__due_on__lte=timezone.localdate()) & unpaid("requests__instalments__")
         rows = self.filter(group__in=groups, group__closed_at=None).annotate(
             due_pence=Sum("requests__instalments__pence", filter=due),
-            own_pence=Sum("requests__instalments__pence", filter=due & Q(requests__instalments__school__in=own)),
+            own_pence=Sum("requests__instalments__pence", filter=due & is_own),
         )
         return rows.filter(due_pence__gt=0).select_related("group").order_by("pk")
 

@@ -57,8 +57,9 @@ def schools_of(instalments):
 def why_not_paid_by(user, due):
     """Why `user` can't pay the instalments that are `due`; empty if they can."""
     if own := [each.school for each in due if works_at(each.school, user)]:
+        you = "You work at" if own[0].pk in roles_of(user).jobs else "Your school took the place of"
         return (
-            f"You work at {own[0]}, which gets some of this money. Someone else who manages the group’s money, or the "
+            f"{you} {own[0]}, which gets some of this money. Someone else who manages the group’s money, or the "
             "council’s officer, must pay it."
         )
     return "" if due else "Nothing is due now."

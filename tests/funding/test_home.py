@@ -7,6 +7,9 @@ from django.test.utils import CaptureQueriesContext
 from clusters.permissions.roles import roles_of
 from funding.home import waiting_for
 from funding.requests.actions import send_back
+from tests import factories
+from tests.closing import converts
+from tests.pages import pages_in, words
 
 
 def said(user):
@@ -43,3 +46,14 @@ def test_someone_whose_school_is_paid_is_asked_to_find_a_colleague(money, cast):
     roles_of(cast.organiser)
 
     assert said(cast.organiser) == ["Ask a colleague to pay £2,000.00 to schools"]
+
+
+def test_someone_whose_school_follows_one_that_is_paid_is_asked_to_find_a_colleague(money, cast, sign_in):
+    money.award(money.request(), by=cast.of_cluster.chair)
+    academy = converts(cast.moss_bank, by=cast.officer)
+    factories.post(cast.organiser, academy, "sbm")
+    client = sign_in(cast.organiser)
+
+    assert "Ask a colleague to pay £1,000.00 to schools" in words(client.get("/"))
+    refusal = words(client.get(pages_in("funding")("pay", money.budget)))
+    assert "Your school took the place of Moss Bank Primary School, which gets some of this money" in refusal
