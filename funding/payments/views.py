@@ -30,7 +30,7 @@ def pay(request, budget):
         None,
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
-        lead=f"{budget.held_by} holds the money.",
+        lead=_who_holds_it(budget),
         warnings=[*_schools_gone(budget, due), *_paid_before(request.user, budget, due)],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
@@ -44,6 +44,12 @@ def pay(request, budget):
         done=f"We’re telling the schools. Once the money has gone, {who} each payment.",
         back=budget,
     )
+
+
+def _who_holds_it(budget):
+    if budget.holder and budget.holder.is_closed:
+        return f"{budget.holder}, which held the money, has closed. Change the budget to say who holds it now."
+    return f"{budget.held_by} holds the money."
 
 
 def _schools_gone(budget, due):

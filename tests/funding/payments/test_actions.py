@@ -203,6 +203,18 @@ def test_whoever_pays_is_warned_of_a_school_that_has_closed(money, cast, sign_in
     assert "Moss Bank Primary School has closed" in text(sign_in(cast.organiser).get(at("pay", money.budget)))
 
 
+def test_whoever_pays_is_warned_that_the_school_which_held_the_money_has_closed(money, cast, sign_in):
+    money.budget.holder = cast.ferndale
+    money.budget.save()
+    money.award(money.request(), by=cast.organiser)
+    converts(cast.ferndale, by=cast.officer)
+
+    shown = words(sign_in(cast.organiser).get(at("pay", money.budget)))
+
+    assert "Ferndale Primary School, which held the money, has closed" in shown
+    assert "holds the money" not in shown
+
+
 def test_an_award_is_not_taken_away_by_a_form_on_which_nothing_was_chosen(cast, money, sign_in):
     asks = money.award(money.request(), by=cast.organiser)
     client = sign_in(cast.organiser)
