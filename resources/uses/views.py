@@ -4,12 +4,14 @@ from django.utils import timezone
 
 from clusters import members
 from common.pages import form_page
+from ledger.parties import is_deserted
 from resources.prices import Unit, amount
 from resources.uses import actions
 from resources.uses.forms import UsedForm
 
 USUAL_MILES, HOURS_A_DAY = 500, 10
 ALONE = "Only you lead these two schools, and a second person has to confirm this. Invite a business manager first."
+DESERTED = "{} has closed, so nobody there can confirm a new figure. Settle any difference with its council or trust."
 
 
 def used_page(request, row, *, title, rows):
@@ -18,6 +20,9 @@ def used_page(request, row, *, title, rows):
     other = row.other_side(actions.side_of(request.user, row))
     leads_both = len(row.sides_of(request.user)) > 1
     is_alone = leads_both and not (answers or row.is_free) and members.budget_holders([other]) == [request.user]
+    warnings = [ALONE] if is_alone else []
+    if not (row.is_free or row.why_not_used) and is_deserted(other):
+        warnings = [DESERTED.format(other)]
     happens = [f"{other} confirms it or enters its own figure. Nothing is charged until you both agree"]
     if answers:
         happens = [
@@ -53,7 +58,7 @@ def used_page(request, row, *, title, rows):
         lead=f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else "",
         shows=(row.used_amount if row.stated_for else "nothing", "Someone has entered another figure since. Check it."),
         rows=rows,
-        warnings=[ALONE] if is_alone else [],
+        warnings=warnings,
         happens=happens,
         button="Confirm" if answers else "Save",
         check=check,
@@ -66,4 +71,6 @@ def used_page(request, row, *, title, rows):
 def _what_was_saved(row, other):
     if row.is_free:
         return "Saved."
-    return "Both schools have agreed it." if row.agreed_at else f"Saved. {other} is asked to confirm it."
+    if row.agreed_at:
+        return "Both schools have agreed it."
+    return f"Saved. {DESERTED.format(other)}" if is_deserted(other) else f"Saved. {other} is asked to confirm it."
