@@ -38,6 +38,11 @@ def works_at(party, user):
     return is_member(party) and (party.pk in roles_of(user).jobs or (party.is_closed and party.pk in _former(user)))
 
 
+def you_work_at(school, user):
+    """How a sentence begins that tells `user` why they count as working at `school`."""
+    return f"You work at {school}" if school.pk in roles_of(user).jobs else f"Your school took the place of {school}"
+
+
 def _former(user):
     """The ids of the schools that those of `user` follow. Fetched once a request: a list asks for each row."""
     if not hasattr(user, "former_schools"):

@@ -10,6 +10,7 @@ from ledger.parties import (
     paid_supplier,
     speaks_for,
     works_at,
+    you_work_at,
 )
 from ledger.shares import asking
 
@@ -85,7 +86,7 @@ def why_not_cancelled(invoice, recharges, *, by):
         return "Ask an organiser or the business manager of the group to cancel it."
     let_off = [recharge.payer for recharge in recharges if isinstance(recharge.payee, Fund)]
     if let_off and all(works_at(school, by) for school in let_off):
-        return f"You work at {let_off[0]}, which pays this. Ask an organiser at another school, or invite one."
+        return f"{you_work_at(let_off[0], by)}, which pays this. Ask an organiser at another school, or invite one."
     return ""
 
 

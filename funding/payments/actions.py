@@ -19,7 +19,7 @@ from funding.payments.sharing import parts
 from funding.terms import terms_from
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
-from ledger.parties import works_at
+from ledger.parties import works_at, you_work_at
 from outbox.models import label_of
 
 
@@ -57,10 +57,9 @@ def schools_of(instalments):
 def why_not_paid_by(user, due):
     """Why `user` can't pay the instalments that are `due`; empty if they can."""
     if own := [each.school for each in due if works_at(each.school, user)]:
-        you = "You work at" if own[0].pk in roles_of(user).jobs else "Your school took the place of"
         return (
-            f"{you} {own[0]}, which gets some of this money. Someone else who manages the group’s money, or the "
-            "council’s officer, must pay it."
+            f"{you_work_at(own[0], user)}, which gets some of this money. Someone else who manages the group’s money, "
+            "or the council’s officer, must pay it."
         )
     return "" if due else "Nothing is due now."
 

@@ -21,14 +21,15 @@ def used_page(request, row, *, title, rows):
     leads_both = len(row.sides_of(request.user)) > 1
     is_alone = leads_both and not (answers or row.is_free) and members.budget_holders([other]) == [request.user]
     warnings = [ALONE] if is_alone else []
-    if not (row.is_free or row.why_not_used) and is_deserted(other):
-        warnings = [DESERTED.format(other)]
     happens = [f"{other} confirms it or enters its own figure. Nothing is charged until you both agree"]
     if answers:
         happens = [
             "It goes on this month’s recharge between the two schools, which is issued on the 1st of next month",
             f"If you change it, {other} is asked to confirm that",
         ]
+    if not (row.is_free or row.why_not_used) and is_deserted(other):
+        warnings = [DESERTED.format(other)]
+        happens = happens[:1] if answers else ["Nothing is charged in the portal"]
     if row.is_free:
         happens = ["Nothing is charged"]
     if row.ends_at > timezone.now():  # only cover can be agreed before its end

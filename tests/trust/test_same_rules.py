@@ -67,7 +67,7 @@ def test_nobody_cancels_the_fee_of_the_school_that_their_academy_was(cast, now):
     converts(cast.brook_lane, by=cast.officer)
     now.shift(timedelta(days=125))
 
-    with pytest.raises(ValidationError, match="You work at"):
+    with pytest.raises(ValidationError, match="Your school took the place of Brook Lane"):
         ledger.cancel(fee, reason="No need", by=fresh(cast.organiser))
 
 

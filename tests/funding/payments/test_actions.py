@@ -213,6 +213,7 @@ def test_whoever_pays_is_warned_that_the_school_which_held_the_money_has_closed(
 
     assert "Ferndale Primary School, which held the money, has closed" in shown
     assert "holds the money" not in shown
+    assert "held it, but has closed" in words(sign_in(cast.organiser).get(money.budget.get_absolute_url()))
 
 
 def test_an_award_is_not_taken_away_by_a_form_on_which_nothing_was_chosen(cast, money, sign_in):

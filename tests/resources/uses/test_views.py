@@ -185,7 +185,9 @@ def test_a_lender_is_warned_that_nobody_at_a_deserted_school_can_confirm_a_new_f
 
     cast.moss_bank.posts.update(ends_on="2026-11-01")
 
-    assert warning in text(client.get(page("used", used)))
+    opened = text(client.get(page("used", used)))
+    assert warning in opened
+    assert "is asked to confirm" not in opened
     saved = text(send(client, page("used", used), quantity="2"))
     assert warning in saved
     assert "is asked to confirm" not in saved
