@@ -181,6 +181,10 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         """With their people, by job and name."""
         return self.select_related("user").order_by("job", "user__name", "pk")
 
+    def usually_held_alone_at(self, schools):
+        """The jobs at `schools` that one person usually has, such as head teacher, each with its person and school."""
+        return self.filter(school__in=schools, job__in=SOLE).select_related("user", "school").order_by("pk")
+
     def at_address(self, email):
         """Those of the person who signs in with `email`."""
         return self.filter(user__email__iexact=email).select_related("user")

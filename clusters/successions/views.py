@@ -8,7 +8,7 @@ from django.urls import reverse
 from clusters import emails
 from clusters.models import LocalAuthority, Post, Succession
 from clusters.permissions.guard import requires
-from clusters.permissions.table import SOLE, Permission
+from clusters.permissions.table import Permission
 from clusters.successions import actions
 from clusters.successions.forms import SuccessionForm
 from common import dates
@@ -71,8 +71,7 @@ def succession(request, succession):
 
 def _shared_jobs(plan):
     """A sentence for each person who would share a job at the new school that one person usually has."""
-    held = Post.objects.not_ended().filter(school__in=plan.successors, job__in=SOLE)
-    held = held.select_related("user", "school").order_by("pk")
+    held = Post.objects.not_ended().usually_held_alone_at(plan.successors)
     staying = [post for post in held if not post.ends_on or post.ends_on > (plan.successors[post.school] or date.min)]
     return [
         f"If you tick {post.user}, they and {other.holder} will both be {post.job_in_text} at {other.school}."

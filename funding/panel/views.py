@@ -70,9 +70,8 @@ def request(request, asks):
     if asks.decided_at or asks.reason:  # the reason stays while it is decided again
         context["instalments"] = instalments = list(asks.instalments.for_listing())
         context["has_unpaid"] = not all(each.is_paid for each in instalments)
-        context["budgets"] = (
-            asks.budget.open_to_requests() if members.speaks_in(asks.budget.group, asks.school, user) else []
-        )
+        may_copy = members.speaks_in(asks.budget.group, asks.school, user)
+        context["budgets"] = asks.budget.open_to_requests() if may_copy else []
         context["review"] = getattr(asks, "review", None)
         context["disagreement"] = disagreement = getattr(asks, "disagreement", None)
         context["can_answer"] = disagreement and not (disagreement.answered_at or why_not_answered_by(user, asks))
