@@ -111,6 +111,19 @@ def school_followed(membership, *, successors, moving, by):
     _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)
 
 
+def takes_place(school, old, day, *, by):
+    """Those who lead `school` hear that it takes over the membership `old` on `day`. They didn't ask for it, and a
+    group may cost money."""
+    line = f"Your school takes the place of {old.school} in {old.group} from {dates.day(day)}"
+    outbox.tell(line, to=members.leaders_of(school), about=school, must_act=True, by=by)
+
+
+def leaves_as_planned(school, old, last_day, *, by):
+    """Those who lead `school` hear that the membership `old`, which it takes over, was going to end."""
+    line = f"{old.school} was leaving {old.group}, so your school’s last day there is {dates.day(last_day)}"
+    outbox.tell(line, to=members.leaders_of(school), about=school, must_act=True, by=by)
+
+
 def only_invited(school, successors):
     """A sentence about each of `successors` that isn't simply put into the groups of `school`."""
     others = [each for each in successors if each.authority_id != school.authority_id]

@@ -158,10 +158,14 @@ def _join(successor, old, day, *, by):
         ends_later.update(ends_on=ends_on)
         text = f"noted that {successor} leaves {old.group} after {short_day(ends_on - ONE_DAY)}, as {old.school} would"
         history.record(text, by=by, group=old.group, school=successor)
+        emails.leaves_as_planned(successor, old, ends_on - ONE_DAY, by=by)
     elif not held.exists():
-        Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
+        new = Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
         text = f"put {successor} into {old.group} from {short_day(starts_on)}, in the place of {old.school}"
         history.record(text, by=by, group=old.group, school=successor)
+        emails.takes_place(successor, old, new.starts_on, by=by)
+        if ends_on:
+            emails.leaves_as_planned(successor, old, new.last_day, by=by)
 
 
 def _invite(held, days, *, by):

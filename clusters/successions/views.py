@@ -41,7 +41,8 @@ def succession(request, succession):
         about="clusters/successions/_about.html",
         warnings=[] if decided_at else _shared_jobs(plan),
         happens=[
-            "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then",
+            "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then. "
+            "Its leaders are told, if they have signed up",
             "A new school of another council is invited instead. Other councils’ groups decide who they invite",
             "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
             "manager keep their roles there for about 4 months, to finish its business",

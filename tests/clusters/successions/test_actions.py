@@ -238,3 +238,26 @@ def test_organisers_hear_which_school_follows_one_of_theirs(cast, news_to):
     converts(cast.moss_bank, by=cast.officer)
 
     assert "is followed by Moss Bank Academy from 24 November 2026" in news_to(cast.organiser)[0]
+
+
+def test_the_head_of_a_school_that_takes_in_another_hears_which_groups_it_joins(old, academy, cast, news_to):
+    head = factories.post(factories.person(), academy, "head").user
+    factories.membership(cast.governors, academy)
+
+    actions.confirm(follows(academy, old), by=cast.officer)
+
+    line = f"Your school takes the place of {old} in North cluster from Tuesday 1 September 2026"
+    assert news_to(head) == [f"{academy}: {line}"]
+
+
+@pytest.mark.parametrize("is_second", [False, True])
+def test_that_head_hears_if_the_old_school_was_leaving_a_group(old, academy, cast, news_to, is_second):
+    head = factories.post(factories.person(), academy, "head").user
+    old.memberships.filter(group=cast.cluster).update(ends_on=date(2027, 4, 1))
+    if is_second:
+        actions.confirm(follows(academy, cast.brook_lane), by=cast.officer)
+
+    actions.confirm(follows(academy, old), by=cast.officer)
+
+    line = f"{old} was leaving North cluster, so your school’s last day there is Wednesday 31 March 2027"
+    assert news_to(head).count(f"{academy}: {line}") == 1
