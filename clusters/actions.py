@@ -233,6 +233,8 @@ def take_out(membership, *, ends_on, by):
         constraints.save(membership)
     text = f"took {membership.school} out of {group} from {dates.day(ends_on)}"
     history.record(text, by=by, group=group, school=membership.school, about=group)
+    if membership.is_over:
+        emails.relink_news(group, [membership.school])
 
 
 @transaction.atomic

@@ -20,10 +20,10 @@ def tell_members(line, *, to, about, **options):
     outbox.tell(line, to=to - can_open, about=about, url=about.group.get_absolute_url(), **options)
 
 
-def relink_news(group):
-    """Link news that was waiting when `group` closed to the group's page, for those who can no longer open what it's
-    about."""
-    posts = Post.objects.current().filter(school__in=members.member_schools(group))
+def relink_news(group, schools):
+    """Link waiting news of `group` to the group's page, for the people of `schools` who can no longer open what it's
+    about: the group has closed, or their school has left."""
+    posts = Post.objects.current().filter(school__in=schools)
     waiting = News.objects.filter(reader__in=posts.values("user"))
     for label in set(waiting.values_list("about", flat=True)):
         about = row_of(label)

@@ -3,6 +3,7 @@
 from django.db import transaction
 
 from clusters import actions as groups
+from clusters import members
 from clusters.emails import relink_news
 from home.rooms import actions as rooms
 from meetings import emails as meeting_emails
@@ -37,7 +38,7 @@ def close_group(group, *, reason, by):
             events.cancel(event, reason=why, by=by)
         else:
             training.cancel(course, reason=why, by=by)
-    relink_news(group)
+    relink_news(group, members.member_schools(group))
     return group
 
 

@@ -12,6 +12,8 @@ from ledger.models import SharedInvoice
 from ledger.shares.actions import agree
 from meetings.actions import schedule
 from meetings.models import Meeting
+from outbox import actions as outbox
+from outbox.models import News
 from tests import factories
 from tests.pages import day_in, press, queries, send, submit, text, today_in
 from tests.present import NOW, in_days
@@ -162,3 +164,15 @@ def test_leaving_keeps_a_note_that_was_saved_in_another_tab(cast, sign_in):
 
     post.refresh_from_db()
     assert (post.is_over, post.note) == (True, "Ask the caretaker")
+
+
+def test_news_that_waits_when_a_school_leaves_leads_to_a_page_that_its_head_can_open(cast, sign_in, page):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
+    outbox.tell("The agenda has changed", to=[cast.member, cast.organiser], about=meeting)
+    client = sign_in(cast.member)
+
+    send(client, page, **today_in("ends_on"))
+
+    links = dict(News.objects.filter(line="The agenda has changed").values_list("reader", "url"))
+    assert client.get(links[cast.member.pk]).status_code == 200
+    assert links[cast.organiser.pk] == meeting.get_absolute_url()
