@@ -20,6 +20,16 @@ def read_token(token, *, purpose):
     return person, signing.loads(signed, salt=_salt(person, purpose))
 
 
+def is_signed_by(signer, token):
+    """Whether `signer` made `token`, also with one of SECRET_KEY_FALLBACKS. Unlike `==`, it takes the same time however
+    much of a guess is right."""
+    try:
+        signer.unsign(token)
+    except signing.BadSignature:
+        return False
+    return True
+
+
 def _salt(person, purpose):
     """With the person's number, because an address such as head@ passes to the next head teacher."""
     return f"{purpose} {person.pk} {person.email}"

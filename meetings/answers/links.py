@@ -47,13 +47,14 @@ def read_reply_address(text):
     the address, or if they no longer answer for a school."""
     found = REPLY_TOKEN.search(text)
     person = found and User.objects.filter(pk=found[2]).first()
-    is_ours = person and compare_digest(found[3].lower(), _signature(found[1], person))
+    keys = [settings.SECRET_KEY, *settings.SECRET_KEY_FALLBACKS]
+    is_ours = person and any(compare_digest(found[3].lower(), _signature(found[1], person, key)) for key in keys)
     return _questions(person, found[1]) if is_ours else []
 
 
-def _signature(meeting, person):
+def _signature(meeting, person, key=None):
     """Short and in small letters, because it stands before the @ of an address."""
-    signed = signing.Signer(salt=f"{PURPOSE}.reply{person.email}").sign(f"{meeting}-{person.pk}")
+    signed = signing.Signer(key=key, salt=f"{PURPOSE}.reply{person.email}").sign(f"{meeting}-{person.pk}")
     return hashlib.sha256(signed.encode()).hexdigest()[:24]
 
 

@@ -4,12 +4,13 @@ from django.core import signing
 from django.urls import reverse
 
 from common.links import absolute
+from outbox.tokens import is_signed_by
 from training.models import Place
 
 
 def link_to_answer(place):
     """The address of the questions for whoever had `place`. It works while they have the same email address."""
-    return absolute(reverse("training:feedback", args=[_token_of(place)]))
+    return absolute(reverse("training:feedback", args=[_signer(place).sign(place.pk)]))
 
 
 def place_of(token):
@@ -18,9 +19,9 @@ def place_of(token):
     places = Place.objects.select_related("person", "ticket__user", "course__group", "session", "feedback")
     places = places.exclude(person__is_active=False).exclude(ticket__user__is_active=False)
     place = places.filter(pk=number).first() if number.isdecimal() and len(number) < 19 else None
-    return place if place and token == _token_of(place) else None
+    return place if place and is_signed_by(_signer(place), token) else None
 
 
-def _token_of(place):
+def _signer(place):
     address = place.person.email if place.person else place.guest_email
-    return signing.Signer(salt=f"training.feedback{address}").sign(place.pk)
+    return signing.Signer(salt=f"training.feedback{address}")

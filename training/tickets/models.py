@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from common.links import absolute
+from outbox.tokens import is_signed_by
 
 
 class TicketQuerySet(models.QuerySet):
@@ -21,7 +22,7 @@ class TicketQuerySet(models.QuerySet):
         number = token.partition(":")[0]
         tickets = self.for_page().exclude(user__is_active=False)
         ticket = tickets.filter(pk=number).first() if number.isdecimal() and len(number) < 19 else None
-        return ticket if ticket and ticket.token == token else None
+        return ticket if ticket and is_signed_by(ticket.signer, token) else None
 
     def of_person(self, user):
         """Also one that they booked as a guest before their account had that address."""
@@ -95,7 +96,11 @@ class Ticket(models.Model):
     @property
     def token(self):
         """Lets whoever has it see and change the ticket. It stops working once the person's address changes."""
-        return signing.Signer(salt=f"training.ticket{self.address}").sign(self.pk)
+        return self.signer.sign(self.pk)
+
+    @property
+    def signer(self):
+        return signing.Signer(salt=f"training.ticket{self.address}")
 
     @property
     def link(self):

@@ -487,3 +487,12 @@ def test_what_is_typed_with_a_reply_reaches_the_organiser_once(cast, meeting, pr
     replies.take(reply)
 
     assert str(news_to(cast.organiser)).count("for Moss Bank, wrote: “Ofsted are in”") == 1
+
+
+@pytest.mark.parametrize(("is_fallback", "answers"), [(True, {"Moss Bank": COMING}), (False, {})])
+def test_a_reply_outlasts_a_new_secret_key_only_as_a_fallback(cast, meeting, pressed, settings, is_fallback, answers):
+    settings.SECRET_KEY, settings.SECRET_KEY_FALLBACKS = "another", [settings.SECRET_KEY] if is_fallback else []
+
+    replies.take(pressed(cast.member))
+
+    assert given() == answers

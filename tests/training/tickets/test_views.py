@@ -345,3 +345,14 @@ def test_an_event_leaves_your_places_even_if_nobody_was_checked_in(cast, event, 
     for moment, is_listed in ((event.session.starts_at, True), (event.session.ends_at, False)):
         now.move_to(moment)
         assert ("Your places" in text(sign_in(cast.member).get(reverse("training:list")))) == is_listed
+
+
+def test_links_outlast_a_new_secret_key_only_while_the_old_one_is_a_fallback(cast, event, client, settings):
+    ticket = actions.book(event, [], by=cast.member)
+    links = [ticket.link, link_to_answer(ticket.place)]
+
+    settings.SECRET_KEY, settings.SECRET_KEY_FALLBACKS = "another", [settings.SECRET_KEY]
+    assert [client.get(link).status_code for link in links] == [200, 200]
+
+    settings.SECRET_KEY_FALLBACKS = []
+    assert [client.get(link).status_code for link in links] == [404, 404]
