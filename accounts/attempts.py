@@ -55,5 +55,8 @@ def _place(request, email):
 
 
 def _network(address):
-    """The part of an IPv6 address that its owner cannot change at will; an IPv4 address as it is."""
-    return ipaddress.ip_network(f"{address}/64", strict=False) if ":" in address else address
+    """The part of an IPv6 address that its owner cannot change at will; an IPv4 address as it is, also where a load
+    balancer writes it as ::ffff:192.0.2.1."""
+    if ":" not in address:
+        return address
+    return ipaddress.IPv6Address(address).ipv4_mapped or ipaddress.ip_network(f"{address}/64", strict=False)

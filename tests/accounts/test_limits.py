@@ -91,6 +91,14 @@ def test_one_network_is_counted_once_however_many_addresses_it_has(head):
     assert try_to_sign_in(head.email, PASSWORD, Client(REMOTE_ADDR="2001:db8:9::1")).status_code == 302
 
 
+def test_ipv4_addresses_that_are_written_as_ipv6_are_not_one_network(head):
+    for _ in range(10):
+        try_to_sign_in(head.email, "wrong password", Client(REMOTE_ADDR="::ffff:192.0.2.1"))
+
+    assert TOO_MANY in try_to_sign_in(head.email, PASSWORD, Client(REMOTE_ADDR="::ffff:192.0.2.1")).content.decode()
+    assert try_to_sign_in(head.email, PASSWORD, Client(REMOTE_ADDR="::ffff:198.51.100.7")).status_code == 302
+
+
 def test_an_address_that_tries_without_end_is_told_to_wait(head, settings):
     settings.ACCOUNT_RATE_LIMITS = {"login": "2/m/ip"}
     for _ in range(2):
