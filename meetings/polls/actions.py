@@ -214,7 +214,8 @@ def choose(date, *, reason="", by):
         place=poll.place,
         starts_at=date.starts_at,
         ends_at=date.ends_at,
-        **poll.facts,
+        # The poll may come from another release, whose meetings had other fields.
+        **{name: poll.facts[name] for name in simple_fields(Meeting) if name in poll.facts},
     )
     if has_lost_host(poll):
         meeting.place = cut(meeting.where_with_postcode, Meeting._meta.get_field("place").max_length)

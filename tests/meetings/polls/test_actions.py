@@ -291,3 +291,11 @@ def test_dates_that_are_added_together_need_one_email(
     actions.offer(second, by=cast.organiser)
 
     assert len(told().get(cast.third.email, [])) == emails
+
+
+def test_a_date_can_be_chosen_after_a_fact_was_removed_from_meetings(cast, poll):
+    Poll.objects.update(facts={"join_link": "https://meet.example/spring", "removed_since": "Behind the hall"})
+
+    meeting = actions.choose(poll.dates.first(), by=cast.organiser)
+
+    assert meeting.join_link == "https://meet.example/spring"
