@@ -153,6 +153,10 @@ def _join(successor, old, day, *, by):
             groups.put_in(old.group, [successor], starts_on=starts_on, by=by)
         return
     held = successor.memberships.filter(Q(ends_on=None) | Q(ends_on__gt=day), group=old.group)
+    held = held.filter(starts_on__lt=ends_on or date.max)
+    if (first := held.order_by("starts_on").first()) and first.starts_on > starts_on:
+        held.filter(pk=first.pk).update(starts_on=starts_on)
+        _note_place_taken(successor, old, starts_on, by=by)
     ends_later = ends_on and held.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), starts_on=starts_on)
     if ends_later:
         ends_later.update(ends_on=ends_on)
@@ -161,11 +165,15 @@ def _join(successor, old, day, *, by):
         emails.leaves_as_planned(successor, old, ends_on - ONE_DAY, by=by)
     elif not held.exists():
         new = Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
-        text = f"put {successor} into {old.group} from {short_day(starts_on)}, in the place of {old.school}"
-        history.record(text, by=by, group=old.group, school=successor)
-        emails.takes_place(successor, old, new.starts_on, by=by)
+        _note_place_taken(successor, old, starts_on, by=by)
         if ends_on:
             emails.leaves_as_planned(successor, old, new.last_day, by=by)
+
+
+def _note_place_taken(successor, old, day, *, by):
+    text = f"put {successor} into {old.group} from {short_day(day)}, in the place of {old.school}"
+    history.record(text, by=by, group=old.group, school=successor)
+    emails.takes_place(successor, old, day, by=by)
 
 
 def _invite(held, days, *, by):

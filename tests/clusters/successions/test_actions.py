@@ -261,3 +261,17 @@ def test_that_head_hears_if_the_old_school_was_leaving_a_group(old, academy, cas
 
     line = f"{old} was leaving North cluster, so your school’s last day there is Wednesday 31 March 2027"
     assert news_to(head).count(f"{academy}: {line}") == 1
+
+
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize("notice", [None, date(2027, 4, 1)])
+def test_schools_that_merge_on_different_days_are_confirmed_in_either_order(old, cast, order, notice):
+    School.objects.filter(pk=cast.brook_lane.pk).update(closes_on=date(2027, 8, 31))
+    old.memberships.update(ends_on=notice)
+    neighbour = factories.school("Neighbour")
+
+    for school in [old, cast.brook_lane][::order]:
+        actions.confirm(follows(neighbour, school), by=cast.officer)
+
+    expected = [(AUTUMN, notice), (date(2027, 9, 1), None)] if notice else [(AUTUMN, None)]
+    assert [period[1:] for period in periods(neighbour)] == expected * 2
