@@ -46,7 +46,7 @@ class Plan:
 def plan(succession, *, by):
     """The Plan of `succession`, as `by` may confirm it. Where a school splits, it has all new schools that nobody has
     decided about. Closed schools on the way are passed over."""
-    school, successors, missing = succession.predecessor, [], []
+    school, successors, missing = succession.predecessor, {}, []
     others = school.successions.undecided().exclude(pk=succession.pk).for_listing()
     links, met = [succession, *others], {school.pk}
     while links:
@@ -56,7 +56,10 @@ def plan(succession, *, by):
                 missing.append(link.successor_urn)
             elif link.successor.pk not in met:
                 met.add(link.successor.pk)
-                (closed if link.successor.is_closed else successors).append(link.successor)
+                if link.successor.is_closed:
+                    closed.append(link.successor)
+                else:
+                    successors[link.successor] = _day_of_move(link.predecessor, link.successor)
         links = Succession.objects.not_dismissed().filter(predecessor__in=closed).for_listing() if closed else []
     memberships = Membership.objects.movable().filter(school=school).select_related("group")
     people = Post.objects.not_ended().accepted().filter(school=school).exclude(user=by).select_related("user", "school")
@@ -64,7 +67,7 @@ def plan(succession, *, by):
         people = people.none()
     return Plan(
         list(memberships.order_by("group__name", "pk")),
-        {successor: _day_of_move(school, successor) for successor in successors},
+        successors,
         missing,
         people.order_by("user__name", "pk"),
     )

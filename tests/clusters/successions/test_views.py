@@ -146,3 +146,14 @@ def test_a_group_hears_of_an_organiser_who_does_not_move_to_the_new_school(cast,
 
     (line,) = news_to(other)
     assert line.endswith(f"roles that its staff still have in the group: {cast.organiser}") != moves
+
+
+def test_a_school_that_an_academy_merged_into_takes_over_when_the_academy_closed(old, cast, sign_in):
+    between = factories.school("Between", status="closed", opened_on=AUTUMN, closes_on=date(2026, 10, 31))
+    neighbour = factories.school("Neighbour", opened_on=date(1990, 9, 1))
+    follows(neighbour, between)
+    client, page = sign_in(cast.officer), follows(between, old).get_absolute_url()
+
+    assert "Takes over on Sunday 1 November 2026" in words(client.get(page))
+    send(client, page)
+    assert neighbour.memberships.get(group=cast.cluster).starts_on == date(2026, 11, 1)
