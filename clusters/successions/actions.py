@@ -92,6 +92,10 @@ def confirm(succession, *, on=None, people=(), by):
     """
     succession = _locked(succession)
     school, planned = succession.predecessor, plan(succession, by=by)
+    if not planned.successors and not planned.missing:
+        raise ValidationError(
+            f"{succession.successor} has closed, and no open school follows it. Dismiss this, or import newer links."
+        )
     if not planned.successors:
         raise ValidationError(
             "The new school is not in the portal yet. Import a register file that has it, then confirm."

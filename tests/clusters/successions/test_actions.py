@@ -73,7 +73,7 @@ def test_a_circle_of_closed_schools_ends(old, cast):
     succession = follows(other, old)
     follows(old, other)
 
-    with pytest.raises(ValidationError, match="not in the portal yet"):
+    with pytest.raises(ValidationError, match="Other has closed, and no open school follows it"):
         actions.confirm(succession, by=cast.officer)
 
 

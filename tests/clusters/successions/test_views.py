@@ -157,3 +157,11 @@ def test_a_school_that_an_academy_merged_into_takes_over_when_the_academy_closed
     assert "Takes over on Sunday 1 November 2026" in words(client.get(page))
     send(client, page)
     assert neighbour.memberships.get(group=cast.cluster).starts_on == date(2026, 11, 1)
+
+
+def test_a_new_school_that_has_closed_too_is_not_said_to_be_missing(old, cast, sign_in):
+    succession = follows(factories.school("Short Lived Academy", status="closed", closes_on=AUTUMN), old)
+    client, page = sign_in(cast.officer), succession.get_absolute_url()
+
+    assert f"Short Lived Academy , URN {succession.successor_urn} Closed" in words(client.get(page))
+    assert "Short Lived Academy has closed, and no open school follows it" in words(send(client, page))
