@@ -165,3 +165,9 @@ def test_a_new_school_that_has_closed_too_is_not_said_to_be_missing(old, cast, s
 
     assert f"Short Lived Academy , URN {succession.successor_urn} Closed" in words(client.get(page))
     assert "Short Lived Academy has closed, and no open school follows it" in words(send(client, page))
+
+
+def test_an_officer_is_not_left_waiting_for_a_school_that_they_cannot_import(old, cast, sign_in):
+    page = Succession.objects.create(predecessor=old, successor_urn=7).get_absolute_url()
+
+    assert "You can’t import another council’s school" in words(sign_in(cast.officer).get(page))
