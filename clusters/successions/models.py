@@ -34,6 +34,10 @@ class SuccessionQuerySet(ScopedQuerySet):
         memberships = apps.get_model("clusters", "Membership").objects.movable()
         return self.filter(Exists(memberships.filter(school=OuterRef("predecessor"))))
 
+    def opposite_to(self, succession):
+        """The one between the same two schools that points the other way."""
+        return self.filter(predecessor=succession.successor_id, successor=succession.predecessor_id)
+
     def of_authority(self, authority):
         return self.filter(predecessor__authority=authority)
 

@@ -39,7 +39,7 @@ def succession(request, succession):
         lambda form: actions.confirm(succession, **form.cleaned_data, by=request.user),
         title=f"Which school follows {school}?",
         about="clusters/successions/_about.html",
-        warnings=[] if decided_at else _shared_jobs(plan),
+        warnings=[] if decided_at else [*_points_back(succession), *_shared_jobs(plan)],
         happens=[
             "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then. "
             "Its leaders are told, if they have signed up",
@@ -68,6 +68,14 @@ def succession(request, succession):
         school=school,
         plan=plan,
     )
+
+
+def _points_back(succession):
+    """A sentence in a list if the register has the link the other way round too: confirming both swaps them back."""
+    if not Succession.objects.not_dismissed().opposite_to(succession).exists():
+        return []
+    also = f"The register also says that {succession.predecessor} follows {succession.successor}."
+    return [f"{also} Confirm only the one that’s right, and dismiss the other."]
 
 
 def _shared_jobs(plan):

@@ -66,7 +66,7 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         factories.membership(cast.cluster, closed)
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
-    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 9]
+    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 10]
 
 
 def follows(successor, old):
@@ -171,3 +171,13 @@ def test_an_officer_is_not_left_waiting_for_a_school_that_they_cannot_import(old
     page = Succession.objects.create(predecessor=old, successor_urn=7).get_absolute_url()
 
     assert "You can’t import another council’s school" in words(sign_in(cast.officer).get(page))
+
+
+def test_the_page_warns_of_a_link_that_points_back(cast, academy, sign_in):
+    client, page = sign_in(cast.officer), follows(academy, cast.moss_bank).get_absolute_url()
+    back = follows(cast.moss_bank, academy)
+    warning = "The register also says that Moss Bank Primary School follows Moss Bank Academy"
+
+    assert warning in words(client.get(page))
+    send(client, back.get_absolute_url(), instead="yes")
+    assert warning not in words(client.get(page))
