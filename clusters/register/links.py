@@ -63,6 +63,8 @@ def _in_order(own, other, link_type, held):
         return other, own
     if link_type == EITHER_WAY:
         closed = [urn for urn in (own, other) if urn in held and held[urn].is_closed]
+        if not closed and own in held and other in held:  # it is still to come
+            closed = [urn for urn in (own, other) if held[urn].closes_on]
         if len(closed) == 1:
             return (own, other) if closed == [own] else (other, own)
     return None

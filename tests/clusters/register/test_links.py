@@ -167,3 +167,13 @@ def test_the_notice_of_one_of_two_schools_that_merge_stands(cast, bring_in, read
         successions.confirm(succession, by=cast.officer)
 
     assert cast.cluster.memberships.get(school__urn=7).ends_on == spring
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_result_of_amalgamation_follows_a_school_that_is_about_to_close(bring_in, read_links, cast, order):
+    closing = {"EstablishmentStatus (name)": "Open, but proposed to close", "CloseDate": "31-12-2026"}
+    bring_in(school(1, **closing), school(2, OpenDate="01-01-2027"))
+
+    read_links((*[1, 2][::order], "Result of Amalgamation"))
+
+    assert pairs() == {(1, 2)}
