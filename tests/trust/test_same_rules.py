@@ -285,3 +285,14 @@ def test_free_days_arent_promised_for_a_place_that_is_on_an_invoice(cast, opened
     body = " ".join(emails_to(cast.sbm)[-1].body.split())
     assert "costs more than planned" in body
     assert "cancel for free" not in body
+
+
+def test_nobody_cancels_the_fee_of_their_school_after_it_was_followed_twice(cast, now):
+    fee = fee_of(cast, cast.brook_lane)
+    academy = converts(cast.brook_lane, by=cast.officer)
+    now.shift(timedelta(days=125))
+    converts(academy, by=cast.officer)
+    now.shift(timedelta(days=125))
+
+    with pytest.raises(ValidationError, match="Your school took the place of Brook Lane"):
+        ledger.cancel(fee, reason="No need", by=fresh(cast.organiser))
