@@ -11,6 +11,7 @@ from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page, press
 from ledger.models import Payment, Recharge
+from ledger.parties import is_deserted
 from ledger.payments import actions, matching
 from ledger.payments.forms import BankFileForm, PaymentForm, UndoForm
 
@@ -93,16 +94,21 @@ def to_confirm(request):
 def undo_payment(request, payment):
     """Undo a payment, with the reason that both sides read."""
     amount = payment.amount
+    closed = [side for side in (payment.payer, payment.payee) if is_deserted(side)]
+    told = [f"{school} has closed, so nobody there gets an email" for school in closed]
     return form_page(
         request,
         UndoForm(request.POST or None),
         lambda form: actions.undo(payment, **form.cleaned_data, by=request.user).recharge,
         title="Undo the payment?",
         lead=f"{payment.payer} paid {payment.payee} {amount} for {payment.recharge.invoice}.",
-        happens=[f"{payment.payer} owes {payment.payee} {amount} again", "Both get an email with your reason"],
+        happens=[
+            f"{payment.payer} owes {payment.payee} {amount} again",
+            *(told or ["Both get an email with your reason"]),
+        ],
         refusal=actions.why_not_undone_by(request.user, payment),
         button="Undo the payment",
         stops=True,
-        done="The payment has been undone. We’re telling both sides.",
+        done="The payment has been undone." + ("" if closed else " We’re telling both sides."),
         back=payment.recharge,
     )

@@ -213,3 +213,15 @@ def test_a_recharge_says_when_to_pay_only_until_it_is_paid(seven, sign_in):
     seven.pay(recharge)
 
     assert "To be paid by" not in words(client.get(recharge.get_absolute_url()))
+
+
+def test_a_closed_school_is_not_said_to_hear_that_its_payment_is_undone(seven, sign_in, steward, time_machine):
+    payment = seven.pay(seven.issued().recharges.get(debtor_school=seven.schools[1]))
+    converts(seven.schools[1], by=seven.organiser)
+    time_machine.move_to(LATER)
+    client = sign_in(steward)
+
+    opened = client.get(page("undo_payment", payment))
+
+    assert "School 102 has closed, so nobody there gets an email" in words(opened)
+    assert "both" not in words(opened).lower() + words(press(client, opened, reason="Returned"))
