@@ -58,7 +58,7 @@ def _differences_to_check(form, user):
         "differences": [(line, before[line.school], before[line.school] + cost_of(line)) for line in lines],
         "happens": [
             "Each school pays or gets back only the difference",
-            "Schools that would pay more are asked to agree. The others are told when you issue the correction",
+            "Schools that would pay more, or refund others, are asked to agree. The rest are told when you issue it",
             *(f"By saving, you agree that {line.school} pays {pounds(cost_of(line))} more" for line in own),
             "Until then you can withdraw it",
             *members.not_signed_up(members.budget_holders_by_school(pay_more)),

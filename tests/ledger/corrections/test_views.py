@@ -167,3 +167,14 @@ def test_a_share_that_falls_is_not_called_nothing_to_pay(seven, sign_in, invoice
     change = correct(invoice, totals=(125_000, 25_000), parts=parts, reason="One more", by=seven.organiser)
 
     assert "No need to agree" in row_of(sign_in(seven.organiser).get(change.get_absolute_url()), "School 102")
+
+
+def test_the_check_says_that_the_school_which_refunds_the_others_is_asked(seven, sign_in, steward, invoice, typed):
+    client = sign_in(steward)
+    del typed["takes_school_108"], typed["figure_school_108"]
+
+    checked = client.post(page("correct", invoice), typed | {"net": "700", "vat": "140"})
+    confirm(client, checked)
+
+    assert [share.school for share in invoice.corrections.get().shares.needing_agreement()] == [seven.schools[0]]
+    assert "or refund others, are asked to agree" in words(checked)
