@@ -164,7 +164,8 @@ def _join(successor, old, day, *, by):
     if (first := held.order_by("starts_on").first()) and first.starts_on > starts_on:
         held.filter(pk=first.pk).update(starts_on=starts_on)
         _note_place_taken(successor, old, starts_on, by=by)
-    ends_later = ends_on and held.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on), starts_on=starts_on)
+    inherited = held.filter(starts_on=starts_on, added_at=None)
+    ends_later = ends_on and inherited.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on))
     if ends_later:
         ends_later.update(ends_on=ends_on)
         text = f"noted that {successor} leaves {old.group} after {short_day(ends_on - ONE_DAY)}, as {old.school} would"

@@ -275,3 +275,12 @@ def test_schools_that_merge_on_different_days_are_confirmed_in_either_order(old,
 
     expected = [(AUTUMN, notice), (date(2027, 9, 1), None)] if notice else [(AUTUMN, None)]
     assert [period[1:] for period in periods(neighbour)] == expected * 2
+
+
+def test_a_school_that_joins_a_group_by_itself_does_not_leave_it_with_the_old_one(old, academy, cast):
+    old.memberships.filter(group=cast.cluster).update(ends_on=date(2027, 4, 1))
+    groups.put_in(cast.cluster, [academy], starts_on=date(2027, 1, 1), by=cast.officer)
+
+    actions.confirm(follows(academy, old), by=cast.officer)
+
+    assert periods(academy) == BOTH_GROUPS
