@@ -26,7 +26,7 @@ def why_not_issued(invoice, shares):
         return "Ask the schools to agree first."
     if closed := [share.school for share in missing if is_deserted(share.school)]:
         return f"{closed[0]} has closed, so nobody there can agree. Change the shared invoice, and leave it out."
-    return f"Wait until {wording.listed(str(share.school) for share in missing)} agreed."
+    return f"Wait for {wording.listed(str(share.school) for share in missing)} to agree."
 
 
 def why_ask_again(invoice, shares, recharges):

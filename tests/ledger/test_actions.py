@@ -258,7 +258,7 @@ def test_they_wait_until_every_school_agreed_whatever_decision_is_named(seven):
     actions.ask(invoice, by=seven.organiser)
     for share in invoice.shares.needing_agreement().by_member()[:4]:
         shares.agree(share, by=seven.organiser)
-    with pytest.raises(ValidationError, match="Wait until School 106 and School 107 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 106 and School 107 to agree"):
         actions.issue(invoice, by=seven.organiser)
 
     shares.query(share_of(invoice, seven.schools[2]), reason="We booked one place", by=seven.heads[2])

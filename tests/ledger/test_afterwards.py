@@ -264,7 +264,7 @@ def test_a_school_is_asked_again_if_vat_that_it_reclaims_becomes_cost(seven, of_
 
     assert "It was £1,000.00 plus £200.00 VAT before" in emails_to(seven.heads[1])[-1].text
     assert "lowered" not in str(news_to(seven.heads[1]))
-    with pytest.raises(ValidationError, match="Wait until"):
+    with pytest.raises(ValidationError, match="Wait for"):
         actions.issue(of_academy, by=seven.organiser)
 
 
@@ -323,7 +323,7 @@ def test_a_school_is_asked_again_if_a_change_of_council_adds_vat(seven, sign_in,
     submit(client, "ledger:change", invoice.pk, step="save")
 
     assert "£120.00" in emails_to(seven.heads[1])[-1].text
-    with pytest.raises(ValidationError, match="Wait until"):
+    with pytest.raises(ValidationError, match="Wait for"):
         actions.issue(invoice, by=seven.organiser)
     agree(SharedInvoice.objects.get().shares.get(), by=seven.heads[1])
     assert actions.issue(invoice, by=seven.organiser).recharges.get().left_pence == 120_00

@@ -399,7 +399,7 @@ def test_what_cannot_be_done_yet_says_why_and_offers_no_button(seven, sign_in):
     invoice, client = seven.asked(), sign_in(seven.organiser)
 
     for response in (client.get(page("issue", invoice)), client.post(page("issue", invoice))):
-        assert "Wait until School 102, School 103" in words(response)
+        assert "Wait for School 102, School 103" in words(response)
         assert "Issue the recharges</button>" not in text(response)
     assert not SharedInvoice.objects.issued().exists()
 

@@ -206,7 +206,7 @@ def test_the_others_are_asked_again_if_an_organiser_lowers_their_own_schools_fee
     ledger.redraft(fee, parts={cast.moss_bank: 1}, payers={}, by=cast.organiser)
 
     assert cast.sbm.email in told()
-    with pytest.raises(ValidationError, match="Wait until"):
+    with pytest.raises(ValidationError, match="Wait for"):
         ledger.issue(fee, by=cast.organiser)
 
 

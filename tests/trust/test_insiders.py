@@ -49,7 +49,7 @@ def test_schools_are_asked_again_before_a_fund_pays_more(cast, emails_to):
     ledger.redraft(invoice, parts=parts, payers={cast.brook_lane: (9020_00, 0)}, by=cast.organiser)
 
     assert "Fund pays £9,000.00 of it" in emails_to(cast.sbm)[-1].text
-    with pytest.raises(ValidationError, match="Wait until Moss Bank"):
+    with pytest.raises(ValidationError, match="Wait for Moss Bank"):
         ledger.issue(invoice, by=cast.organiser)
 
 

@@ -138,12 +138,12 @@ def test_silence_doesnt_count_if_the_email_was_held_up_for_over_a_week(seven, in
     let_the_day_pass()
     Email.objects.update(created_at=F("sent_at") - timedelta(days=8))
 
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(invoice, by=seven.organiser)
 
 
 def test_silence_counts_once_the_last_day_is_over(seven, invoice):
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(invoice, by=seven.organiser)
     assert not SharedInvoice.objects.ready_to_issue()
 
@@ -197,7 +197,7 @@ def test_the_limit_is_for_all_that_12_months_bring_and_credits_make_no_room(seve
 
     for invoice in (first, credit):
         actions.issue(invoice, by=seven.organiser)
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(second, by=seven.organiser)
 
     with time_machine.travel(timezone.now() + timedelta(days=366)):
@@ -221,7 +221,7 @@ def test_a_correction_always_needs_an_answer(seven):
     actions.ask(change, by=seven.organiser)
     let_the_day_pass()
 
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(change, by=seven.organiser)
 
 

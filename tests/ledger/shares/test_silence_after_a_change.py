@@ -161,7 +161,7 @@ def test_a_school_that_is_left_out_and_put_back_must_answer(seven, time_machine,
     deliver()
     go_past(time_machine)
 
-    with pytest.raises(ValidationError, match=f"Wait until {seven.schools[1]}"):
+    with pytest.raises(ValidationError, match=f"Wait for {seven.schools[1]}"):
         actions.issue(invoice, by=seven.organiser)
 
 
@@ -175,7 +175,7 @@ def test_adding_the_invoice_again_does_not_get_round_an_objection(seven, time_ma
     time_machine.move_to(second.answer_by + timedelta(days=2))
 
     assert "It can’t go ahead until School 102 has agreed" in asks(seven.heads[1]).last().body
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(second, by=seven.organiser)
 
 
@@ -186,7 +186,7 @@ def test_a_question_also_stops_a_copy_of_the_invoice_that_was_added_before(seven
     time_machine.move_to(copy.answer_by + timedelta(days=2))
     agree(share_of(first, seven.schools[1]), by=seven.heads[1])
 
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(copy, by=seven.organiser)
     for page in ("/", "/costs/", f"/groups/{seven.cluster.slug}/costs/"):  # they fetch only some of its columns
         assert sign_in(seven.organiser).get(page).status_code == 200
@@ -232,7 +232,7 @@ def test_a_questioned_share_that_is_lowered_agreed_and_raised_again_needs_an_ans
     deliver()
     go_past(time_machine)
 
-    with pytest.raises(ValidationError, match="Wait until School 102 agreed"):
+    with pytest.raises(ValidationError, match="Wait for School 102 to agree"):
         actions.issue(invoice, by=seven.organiser)
 
 
