@@ -99,6 +99,7 @@ def prepare():
 def load_demo():
     """Load the demo, which says how to sign in, while the programs start."""
     if settings.DEBUG:
+        print("Loading the demo. The first time this takes another minute or two.", flush=True)
         call_command("demo")
     connections.close_all()
 
