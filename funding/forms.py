@@ -57,6 +57,8 @@ class BudgetForm(SharedForm, forms.ModelForm):
         holders = [*(each.pk for each in self.schools), instance.holder_id]
         self.fields["holder"].queryset = School.objects.filter(pk__in=holders)
         self.fields["holder"].empty_label = "The council"
+        # An academy often keeps the name of the school that it was.
+        self.fields["holder"].label_from_instance = lambda each: f"{each} (closed)" if each.is_closed else str(each)
 
     @staticmethod
     def of_this_year():

@@ -1,5 +1,8 @@
 """Pay what was awarded, and change where it goes."""
 
+from django.urls import reverse
+from django.utils.html import format_html
+
 from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
@@ -20,6 +23,7 @@ def pay(request, budget):
     due = Instalment.objects.of_budget(budget).due().for_listing()
     records = request.user.has_perm(Permission.RECHARGE_RECORD, budget.group)
     who = "you record" if records else "the group’s organiser or business manager records"
+    holder_gone = _holder_gone(budget)
 
     def act(_):
         invoice = actions.pay(budget, by=request.user)
@@ -30,12 +34,12 @@ def pay(request, budget):
         None,
         act,
         title=f"Pay {pounds(sum(each.pence for each in due))} to the schools?" if due else "Pay the schools",
-        lead=_who_holds_it(budget),
-        warnings=[*_schools_gone(budget, due), *_paid_before(request.user, budget, due)],
+        lead="" if holder_gone else f"{budget.held_by} holds the money.",
+        warnings=[*holder_gone, *_schools_gone(budget, due), *_paid_before(request.user, budget, due)],
         rows=[(each.school, pounds(each.pence)) for each in due],
         happens=[
             "Each school gets an email about what it is paid",
-            "Those who hold or manage the money read of it in their daily summary",
+            "Those who hold or manage the money see it in their daily summary",
             f"Once the money has gone, {who} it. It counts when the school confirms it",
             "It can’t be undone, only cancelled and credited",
         ],
@@ -46,10 +50,12 @@ def pay(request, budget):
     )
 
 
-def _who_holds_it(budget):
-    if budget.holder and budget.holder.is_closed:
-        return f"{budget.holder}, which held the money, has closed. Change the budget to say who holds it now."
-    return f"{budget.held_by} holds the money."
+def _holder_gone(budget):
+    """A warning if the school that held the money has closed."""
+    if not (budget.holder and budget.holder.is_closed):
+        return []
+    warning = '{}, which held the money, has closed. <a href="{}#id_holder">Say who holds it now</a> before you pay.'
+    return [format_html(warning, budget.holder, reverse("funding:change_budget", args=[budget.pk]))]
 
 
 def _schools_gone(budget, due):

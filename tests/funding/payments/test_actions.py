@@ -216,6 +216,19 @@ def test_whoever_pays_is_warned_that_the_school_which_held_the_money_has_closed(
     assert "held it, but has closed" in words(sign_in(cast.organiser).get(money.budget.get_absolute_url()))
 
 
+def test_whoever_may_change_a_budget_is_led_to_replace_a_holder_that_has_closed(money, cast, sign_in):
+    money.budget.holder = cast.ferndale
+    money.budget.save()
+    converts(cast.ferndale, by=cast.officer)
+    client, change = sign_in(cast.organiser), at("change_budget", money.budget)
+    link = f'<a href="{change}#id_holder">Say who holds it now</a>'
+
+    assert link in text(client.get(at("pay", money.budget)))
+    assert link in text(client.get(money.budget.get_absolute_url()))
+    assert link not in text(sign_in(cast.member).get(money.budget.get_absolute_url()))
+    assert "Ferndale Primary School (closed)" in words(client.get(change))
+
+
 def test_an_award_is_not_taken_away_by_a_form_on_which_nothing_was_chosen(cast, money, sign_in):
     asks = money.award(money.request(), by=cast.organiser)
     client = sign_in(cast.organiser)
