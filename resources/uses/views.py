@@ -11,7 +11,7 @@ from resources.uses.forms import UsedForm
 
 USUAL_MILES, HOURS_A_DAY = 500, 10
 ALONE = "Only you lead these two schools, and a second person has to confirm this. Invite a business manager first."
-DESERTED = "{} has closed, so nobody there can confirm a new figure. Settle any difference with its council or trust."
+DESERTED = "{} has closed, so nobody there can confirm your own figure. Arrange payment with its council or trust."
 
 
 def used_page(request, row, *, title, rows):
@@ -29,7 +29,10 @@ def used_page(request, row, *, title, rows):
         ]
     if not (row.is_free or row.why_not_used) and is_deserted(other):
         warnings = [DESERTED.format(other)]
-        happens = happens[:1] if answers else ["Nothing is charged in the portal"]
+        if answers:
+            happens = [happens[0], "If you change it, nothing at all is charged in the portal"]
+        else:
+            happens = ["Nothing is charged in the portal"]
     if row.is_free:
         happens = ["Nothing is charged"]
     if row.ends_at > timezone.now():  # only cover can be agreed before its end

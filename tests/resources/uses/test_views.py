@@ -180,7 +180,7 @@ def test_a_school_is_asked_to_confirm_vat_only_if_it_pays_it(cast, covered, sign
 def test_a_lender_is_warned_that_nobody_at_a_deserted_school_can_confirm_a_new_figure(cast, used, sign_in):
     send(sign_in(cast.sbm), page("used", used), quantity="3")
     School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.CLOSED)
-    client, warning = sign_in(cast.lender), "has closed, so nobody there can confirm a new figure"
+    client, warning = sign_in(cast.lender), "has closed, so nobody there can confirm your own figure"
     assert warning not in text(client.get(page("used", used)))
 
     cast.moss_bank.posts.update(ends_on="2026-11-01")
@@ -188,6 +188,7 @@ def test_a_lender_is_warned_that_nobody_at_a_deserted_school_can_confirm_a_new_f
     opened = text(client.get(page("used", used)))
     assert warning in opened
     assert "is asked to confirm" not in opened
+    assert "If you change it, nothing at all is charged" in opened
     saved = text(send(client, page("used", used), quantity="2"))
     assert warning in saved
     assert "is asked to confirm" not in saved
