@@ -83,7 +83,8 @@ def _shared_jobs(plan):
     held = Post.objects.not_ended().usually_held_alone_at(plan.successors)
     staying = [post for post in held if not post.ends_on or post.ends_on > (plan.successors[post.school] or date.min)]
     return [
-        f"If you tick {post.user}, they and {other.holder} will both be {post.job_in_text} at {other.school}."
+        f"{other.school} already has a {post.job_in_text}, {other.holder}. "
+        f"If you tick {post.user} below, it will have two."
         for post in plan.people
         for other in staying
         if other.job == post.job and other.user != post.user

@@ -133,7 +133,8 @@ def test_the_page_says_who_already_leads_the_school_that_another_joins(cast, sig
 
     page = words(sign_in(cast.officer).get(follows(cast.brook_lane, cast.moss_bank).get_absolute_url()))
 
-    assert f"If you tick {cast.member}, they and {cast.organiser} will both be head teacher at Brook Lane" in page
+    assert f"Brook Lane Primary School already has a head teacher, {cast.organiser}." in page
+    assert f"If you tick {cast.member} below, it will have two." in page
     assert page.count("If you tick") == 1
 
 
