@@ -42,6 +42,14 @@ def test_what_there_is_to_do_is_listed_by_kind(seven, sign_in):
     assert "You’re up to date." not in shown
 
 
+def test_the_number_of_an_invoice_does_not_run_into_its_date(seven, sign_in):
+    invoice = seven.asked()
+
+    shown = words(sign_in(seven.organiser).get(reverse("ledger:list")))
+
+    assert f"{invoice.invoiced_on:%B %Y}, {invoice.group}, number {invoice.number} " in shown
+
+
 def test_older_ones_are_a_link_away(seven, sign_in):
     for number in range(21):
         seven.drafted(title=f"Course number {number}", parts={seven.schools[0]: 1})
