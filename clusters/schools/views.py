@@ -3,7 +3,7 @@
 from django.shortcuts import get_object_or_404, render
 
 from clusters import members
-from clusters.models import HistoryLine, School, Succession
+from clusters.models import Group, HistoryLine, School, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission, job_rank
 from clusters.schools import actions
@@ -24,6 +24,7 @@ def school(request, pk):
     school = get_object_or_404(School.objects.select_related("authority"), pk=pk)
     memberships = list(school.memberships.with_groups())
     groups = [each for each in memberships if not each.is_over and not each.group.closed_at]
+    groups.sort(key=lambda each: each.group.kind != Group.Kind.CLUSTER)  # what most people have come to find
     context = {
         "school": school,
         "groups": groups,

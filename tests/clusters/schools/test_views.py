@@ -200,3 +200,11 @@ def test_a_chair_of_governors_is_offered_no_change_that_would_be_refused(cast, s
 
 def test_the_link_to_correct_the_name_reads_well_aloud(cast, sign_in):
     assert "Correct the name used locally" in words(sign_in(cast.member).get(cast.moss_bank.get_absolute_url()))
+
+
+def test_a_schools_cluster_stands_before_its_other_groups(client, cast):
+    factories.partnership("Ashworth Together", cast.moss_bank)
+
+    page = page_of(client, cast.moss_bank)
+
+    assert page.index("North cluster") < page.index("Ashworth Together") < page.index("North governors")
