@@ -54,7 +54,7 @@ PAGES = {  # who opens it: {address: (heading, (role and name of what it is ther
     "officer": {
         "/area/801/terms/": ("Term dates for Ashworth", ("button", "Continue")),
         "/area/801/successions/": ("Academy conversions and mergers", ("link", "{old}")),
-        "/area/successions/{succession.pk}/": ("Which school follows {old}?", ("button", "Confirm")),
+        "/area/successions/{succession.pk}/": ("Is {old} followed by {succession.successor}?", ("button", "Confirm")),
         "/groups/{closed.slug}/reopen/": ("Reopen Closed cluster", ("button", "Reopen the group")),
         "/groups/{cluster.slug}/close/": ("Close North cluster", ("button", "Close the group")),
         "/groups/{cluster.slug}/people/new/": ("Invite someone to North cluster", ("button", "Continue")),
