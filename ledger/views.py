@@ -26,6 +26,7 @@ from ledger.emails import schools_told
 from ledger.forms import AskForm, CancelForm, ChangeForm, InvoiceForm, IssueForm
 from ledger.models import Fund, InvoiceFile, Recharge, SharedInvoice, with_status
 from ledger.overview import Overview
+from ledger.parties import is_deserted
 from ledger.preview import Preview
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import asking
@@ -335,16 +336,21 @@ def cancel(request, invoice):
     """Cancel issued recharges, and credit what was paid."""
     recharges = invoice.recharges.for_listing().with_paid()
     told, _ = _who_is_told(invoice.shares.all(), recharges)
+    closed = [school for school in schools_told(invoice.shares.all(), recharges) if is_deserted(school)]
     return form_page(
         request,
         CancelForm(
             request.POST or None, invoice=invoice, may_backdate=request.user.has_perm(Permission.INVOICE_ISSUE, invoice)
         ),
         lambda form: actions.cancel(invoice, **form.cleaned_data, by=request.user),
+        warnings=[
+            f"{school} has closed, so nobody there is told. Settle any payment or refund with its council or trust."
+            for school in closed
+        ],
         told=told,
         refusal=refusals.why_not_cancelled(invoice, recharges, by=request.user),
         stops=True,
-        done="It’s been cancelled. We’re telling each school.",
+        done=f"It’s been cancelled. We’re telling each {'open ' if closed else ''}school.",
         back=invoice,
         **_cancelling(invoice),
     )

@@ -10,6 +10,7 @@ from ledger.models import SharedInvoice
 from ledger.shares import actions as shares
 from ledger.shares.table import key_of
 from outbox.models import Email
+from tests.closing import LATER, converts
 from tests.ledger.pages import of, page, share_of
 from tests.pages import press, submit, words
 
@@ -98,3 +99,16 @@ def test_a_school_put_back_under_a_new_title_does_not_read_that_it_has_nothing_t
 
 def test_the_page_that_changes_an_invoice_does_not_say_that_figures_are_missing(seven, sign_in):
     assert "figures that are missing" not in words(sign_in(seven.organiser).get(page("change", seven.asked())))
+
+
+def test_whoever_cancels_is_warned_of_a_school_that_has_closed(seven, sign_in, time_machine):
+    cancel = page("cancel", seven.issued())
+    converts(seven.schools[1], by=seven.organiser)
+    assert "has closed" not in words(sign_in(seven.heads[0]).get(cancel))
+    time_machine.move_to(LATER)
+    client = sign_in(seven.heads[0])
+
+    opened = client.get(cancel)
+
+    assert "School 102 has closed, so nobody there is told" in words(opened)
+    assert "We’re telling each open school" in words(press(client, opened, reason="Wrong schools"))
