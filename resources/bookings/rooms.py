@@ -75,13 +75,14 @@ def follow(thing, *, before, by):
     lost, held = [], list(Booking.objects.held_for(thing).order_by("starts_at"))
     times = [(start, end) for start, end in thing.times if start > timezone.now()]
     left = sorted(set(times) - {(booking.starts_at, booking.ends_at) for booking in held})
+    new_times = _new_times([booking for booking in held if (booking.starts_at, booking.ends_at) not in times], left)
     for booking in held:
         was = booking.starts_at, booking.ends_at
         if was not in times:
-            if not left:
+            if booking not in new_times:
                 _give_back(booking, reason=f"“{_purpose_of(thing)}” isn’t on that day any more.", by=by)
                 continue
-            start, booking.ends_at = left.pop(0)
+            start, booking.ends_at = new_times[booking]
             keeps_setting_up = start in dict(before.times) and booking.starts_at.date() == start.date()
             booking.starts_at = min(booking.starts_at, start) if keeps_setting_up else start
         try:
@@ -95,6 +96,18 @@ def follow(thing, *, before, by):
             reason = f"“{_purpose_of(thing)}” was moved. {' '.join(refusal.messages)}"
             lost.append(_give_back(booking, reason=reason[:300], by=by).resource)
     return lost
+
+
+def _new_times(bookings, times):
+    """{booking: one of `times`}, as far as they go. Each stays on its day if it can: another that moved there would
+    find the room taken."""
+    found, left = {}, list(times)
+    for booking in bookings:
+        day = timezone.localdate(booking.starts_at)
+        if same_day := [each for each in left if timezone.localdate(each[0]) == day]:
+            found[booking] = same_day[0]
+            left.remove(same_day[0])
+    return found | dict(zip([booking for booking in bookings if booking not in found], left, strict=False))
 
 
 def _skips_approval(booking, starts_at, ends_at, *, by):

@@ -138,6 +138,49 @@ def test_a_room_is_held_for_each_day(cast, weekly):
     assert list(held) == [start for start, _ in weekly.days[1:]]
 
 
+@pytest.fixture
+def hall(cast, weekly):
+    """Brook Lane's hall, held for the three Thursdays."""
+    room = Resource(owner=cast.brook_lane, kind=Resource.Kind.ROOM, name="Hall")
+    room = resources.offer(room, groups=[cast.cluster], by=cast.organiser)
+    actions.hold_room(weekly, room, by=cast.organiser)
+    return room
+
+
+def test_the_days_that_stay_keep_their_room_when_their_hours_change(cast, weekly, hall, sign_in):
+    client = sign_in(cast.organiser)
+    page = client.get(reverse("training:change_session", args=[weekly.pk]))
+
+    press(client, page, date_day="21", end="3pm", further_days="28 1 2027")
+
+    assert [each.when for each in Booking.objects.held_for(weekly).order_by("starts_at")] == [
+        "Thursday 21 January 2027, 9am to 3pm",
+        "Thursday 28 January 2027, 9am to 3pm",
+    ]
+
+
+def test_a_day_without_a_room_does_not_take_that_of_a_later_day(cast, weekly, hall):
+    bookings.cancel(Booking.objects.held_for(weekly).earliest("starts_at"), reason="Exams", by=cast.organiser)
+    shorter = [(start, end - timedelta(hours=1)) for start, end in weekly.times]
+
+    change_session(weekly, by=cast.organiser, days=shorter, ends_at=shorter[-1][1])
+
+    held = Booking.objects.held_for(weekly).order_by("starts_at").values_list("starts_at", "ends_at")
+    assert list(held) == shorter[1:]
+
+
+def test_a_morning_and_an_afternoon_of_one_day_each_keep_their_room(cast, weekly, hall, sign_in):
+    client, address = sign_in(cast.organiser), reverse("training:change_session", args=[weekly.pk])
+    press(client, client.get(address), end="12pm", further_days="14 1 2027, 2pm to 4pm")
+
+    press(client, client.get(address), end="11am", further_days="14 1 2027, 2pm to 3pm")
+
+    assert [each.when for each in Booking.objects.held_for(weekly).order_by("starts_at")] == [
+        "Thursday 14 January 2027, 9am to 11am",
+        "Thursday 14 January 2027, 2pm to 3pm",
+    ]
+
+
 def test_whoever_loses_the_room_of_one_day_is_led_to_the_session(cast, weekly, emails_to):
     hall = Resource(owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False)
     resources.offer(hall, groups=[cast.cluster], by=cast.lender)
