@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
+from clusters.models import Succession
 from common import dates
 from outbox import actions as outbox
 from training.models import Course, Place, Swap
@@ -18,10 +19,13 @@ SCHOOLS_WAIT = "Schools are waiting for a place. Cancel yours, and the first of 
 
 
 def could_take(place):
-    """The other schools on the course that can have one place more."""
+    """The other schools on the course that can have one place more. An academy's include those of the school it was."""
     course = place.course
     numbers = Counter(course.places.not_cancelled().order_by().values_list("school", flat=True))
     others = [school for school in course.schools() if school != place.school]
+    links = Succession.objects.completed().filter(predecessor__in=list(numbers), successor__in=others)
+    for former, academy in links.values_list("predecessor", "successor"):
+        numbers[academy] += numbers[former]
     return [school for school in others if course.confirmed_at or numbers[school.pk] < course.places_per_school]
 
 

@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from tests import factories
+from tests.closing import converts
 from tests.pages import send, text, words
 from tests.together import at_once
 from tests.training.changing import change_session, fresh, name, numbers
@@ -120,6 +121,21 @@ def test_what_cannot_be_offered(cast, course, days, ours, theirs, reserve):
         actions.offer(ours, cast.brook_lane, by=cast.sbm)
     with pytest.raises(ValidationError, match="can reserve no more: each school can have 2"):
         actions.accept(swap, by=cast.organiser)
+
+
+def test_no_place_is_offered_to_an_academy_that_has_its_places_under_its_old_name(cast, theirs, reserve, now, sign_in):
+    reserve(cast.moss_bank, 2)
+    academy = converts(cast.moss_bank, by=cast.officer)
+    now.move_to("2026-11-25T10:00Z")
+    assert academy in theirs.course.schools()
+    with pytest.raises(ValidationError, match="can reserve no more"):
+        reserve(academy)
+
+    page = sign_in(cast.organiser).get(reverse("training:give_place", args=[theirs.pk]))
+
+    assert academy.name not in text(page)
+    with pytest.raises(ValidationError, match="has all the places it can have"):
+        actions.offer(theirs, academy, by=cast.organiser)
 
 
 def test_nobody_is_passed_over_who_waits_for_a_place(cast, opened, on):
