@@ -149,7 +149,7 @@ def ruled_out_before(grid):
     poll, since = grid.poll, timezone.now() - LOOKED_BACK
     earlier = Poll.objects.before(poll).filter(asked_at__gt=since)
     refused = PollAnswer.objects.filter(date__poll__in=earlier, choice=PollAnswer.Choice.NO)
-    away = Answer.objects.filter(
+    away = Answer.objects.up_to_date().filter(
         meeting__group=poll.group,
         meeting__starts_at__range=(since, poll.asked_at),
         choice=Answer.Choice.CANT_COME,

@@ -8,7 +8,9 @@ from django.utils import timezone
 
 from accounts.models import User
 from meetings import tasks
-from meetings.models import Meeting, Poll, PollAnswer
+from meetings.actions import schedule
+from meetings.answers import actions as answers
+from meetings.models import Answer, Meeting, Poll, PollAnswer
 from meetings.polls import actions, home
 from meetings.polls.grid import Grid, ruled_out_before
 from meetings.tasks import invite_newcomers
@@ -155,6 +157,20 @@ def test_the_weekdays_that_ruled_out_the_same_schools_before_are_named(cast, pol
         Poll.objects.filter(pk=earlier.pk).update(asked_at=datetime(2026, 9, 1, tzinfo=UTC))
         for each in earlier.dates.all():
             PollAnswer.objects.create(date=each, school=cast.moss_bank, choice="no", given_by=cast.member)
+
+    assert ruled_out_before(Grid(poll)) == ["Moss Bank couldn’t come on 2 earlier Thursdays"]
+
+
+def test_an_answer_from_before_a_meeting_moved_does_not_count_against_its_new_weekday(cast, draft, times, now):
+    for day, is_moved in ((1, True), (8, True), (10, False), (17, False)):
+        start = datetime(2026, 12, day, 13, 30, tzinfo=UTC)
+        meeting = schedule(draft(starts_at=start, ends_at=start + timedelta(hours=1)), by=cast.organiser)
+        answers.answer(meeting, cast.moss_bank, choice=Answer.Choice.CANT_COME, by=cast.member)
+        if is_moved:
+            move(meeting, hours=24, by=cast.organiser)  # from Tuesday to Wednesday
+    now.move_to(datetime(2026, 12, 18, 9, tzinfo=UTC))
+
+    poll = actions.ask(draft(), times=times, answer_by=date(2027, 1, 6), by=cast.organiser)
 
     assert ruled_out_before(Grid(poll)) == ["Moss Bank couldn’t come on 2 earlier Thursdays"]
 
