@@ -94,8 +94,8 @@ def _decisions(user):
     seats = roles_of(user).seats
     if not seats:
         return
-    missed = Decision.objects.missed_by(set().union(*seats.values())).select_related("meeting__group")
-    for decision in missed[:AT_MOST]:
+    missed = Decision.objects.missed_by(set().union(*seats.values())).filter(meeting__group__in=list(seats))
+    for decision in missed.select_related("meeting__group")[:AT_MOST]:
         if decision.missed_by in seats.get(decision.meeting.group_id, ()):
             url = f"{reverse('meetings:reply', args=[decision.pk])}?school={decision.missed_by}"
             group = decision.meeting.group

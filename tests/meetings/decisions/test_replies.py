@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from common.todo import AT_MOST
 from meetings import actions as meetings
 from meetings.actions import schedule
 from meetings.attendance import actions as attendance
@@ -164,6 +165,18 @@ def test_a_reply_is_given_once_and_can_be_changed(cast, sign_in, decision):
         assert (words in said) == is_there
     assert decision.replies.count() == 1
     assert "Reply for your school" not in text(head.get("/"))
+
+
+def test_what_a_school_missed_in_other_groups_does_not_hide_a_decision_from_its_governor(cast, sign_in, begun, draft):
+    of_governors = draft(group=cast.governors, booked_by=cast.officer)
+    of_governors.save()
+    for meeting, by, number in ((begun, cast.organiser, AT_MOST), (of_governors, cast.officer, 1)):
+        attendance.record(meeting, cast.moss_bank, is_here=False, by=by)
+        for each in range(number):
+            actions.record(meeting, text=f"Plan {each} of {meeting.group}", by=by)
+        minutes.send(meeting, by=by)
+
+    assert "Decided: Plan 0 of North governors" in text(sign_in(cast.governor).get("/"))
 
 
 @pytest.mark.parametrize("rows", [1, 5])
