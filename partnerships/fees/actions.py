@@ -118,7 +118,7 @@ def collect(partnership, *, year, seen_pence, by, decision=None):
         raise ValidationError("The members, their pupils or the rates have changed. Check the amounts again.")
     for name in ("school_pence", "pupil_pence", "partner_pence"):
         setattr(fee, name, getattr(bill.scheme, name))
-    fee.collected_by = by
+    fee.collected_by, fee.collected_at = by, timezone.now()
     parts = {school: pence for school, pence in bill.amounts.items() if pence}
     fee.invoice = ledger.draft(_invoice(fee, bill, decision, by=by), parts=parts, payers={}, by=by)
     constraints.save(fee)

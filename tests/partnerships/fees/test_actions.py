@@ -88,6 +88,7 @@ def test_a_year_is_collected_once_until_it_is_cancelled(cast, collect):
     ledger.withdraw(first.invoice, by=cast.lead)
     second = collect()
     assert (second.pk, second.invoice == first.invoice) == (first.pk, False)
+    assert second.collected_at > first.collected_at
 
     for share in second.invoice.shares.all():
         agree(share, by=cast.member)
