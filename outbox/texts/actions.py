@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from django.conf import settings
+from django.contrib.auth import get_user_model
 from django.core import signing
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -57,6 +58,7 @@ def _when(needed_at):
 def choose(number, *, by):
     """Text a link to `number`. Once it is pressed, `by` gets texts there. Raises ValidationError if they do already,
     and after several tries in a day: the number may be a stranger's."""
+    get_user_model().objects.select_for_update(no_key=True).get(pk=by.pk)
     if Mobile.objects.filter(user=by, number=number, confirmed_at__isnull=False).exists():
         raise ValidationError("You already get texts at this number.")
     if Text.objects.about(by).since_yesterday().count() >= TRIES_A_DAY:

@@ -15,6 +15,7 @@ from outbox.texts import delivery
 from outbox.texts.forms import MobileForm
 from tests import factories, notify_server
 from tests.pages import press, text
+from tests.together import overlapping
 
 MOBILE = "/emails/mobile/"
 
@@ -241,3 +242,11 @@ def test_stopping_the_texts_on_a_page_left_open_does_not_save_the_number_again(t
 
     assert not Mobile.objects.exists()
     assert "nothing was done" in text(late)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_of_two_numbers_that_are_entered_at_once_the_later_one_stays(reader):
+    overlapping(lambda: texts.choose("+447700900123", by=reader), lambda: texts.choose("+447700900456", by=reader))
+
+    assert Mobile.objects.get().number == "+447700900456"
+    assert list(Text.objects.order_by("pk").values_list("state", flat=True)) == ["withdrawn", "queued"]
