@@ -117,7 +117,7 @@ def _record_late_change(note, minutes, *, by):
 @transaction.atomic
 def take_over(meeting, notes, found, *, by):
     """Add what was written elsewhere: `notes`, {item: text}, below what is there, and the decisions and actions that
-    were `found`. Raises ValidationError once the minutes have gone out."""
+    were `found`. Raises ValidationError once the minutes are agreed or, if any were found, have gone out."""
     stored = dict(Note.objects.filter(item__in=notes).values_list("item", "text"))
     before = {item: stored.get(item.pk, "") for item in notes}
     write(meeting, {item.pk: (before[item], f"{before[item]}\n{text}".strip()) for item, text in notes.items()}, by=by)
