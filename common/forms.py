@@ -94,7 +94,10 @@ class LinkField(forms.URLField):
         if len(value or "") > LONGEST_LINK:
             raise ValidationError("This link is too long. Enter a shorter one")
         link = super().to_python(value and value.strip().removeprefix("<").removesuffix(">"))
-        parts = urlsplit(link)
+        try:
+            parts = urlsplit(link)
+        except ValueError as broken:  # such as for "[to follow]"
+            raise ValidationError(self.error_messages["invalid"], code="invalid") from broken
         if parts.netloc.endswith(".safelinks.protection.outlook.com"):
             return parse_qs(parts.query).get("url", [link])[0]
         return link

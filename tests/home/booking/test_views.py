@@ -41,6 +41,16 @@ def test_a_meeting_is_booked_with_one_press(cast, sign_in, booking):
     assert [str(answer) for answer in meeting.answers.all()] == ["Brook Lane is coming"]
 
 
+@pytest.mark.parametrize("link", ["[Join the meeting](https://meet.example/north)", "[to follow]"])
+def test_a_link_in_square_brackets_is_refused(cast, sign_in, booking, link):
+    client = sign_in(cast.organiser)
+
+    refused = press(client, client.get(booking), "save", where="online", join_link=link)
+
+    assert "join_link" in refused.context["form"].errors
+    assert not Meeting.objects.exists()
+
+
 def test_the_groups_meeting_within_a_week_is_pointed_out(cast, sign_in, booking):
     factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day="2027-01-14")
     cast.ashworth.terms.create(first_day="2027-01-04", last_day="2027-02-12")
