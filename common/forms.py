@@ -266,7 +266,8 @@ class LinesField(forms.CharField):
 
     def to_python(self, value):
         """The lines that say something."""
-        lines = [" ".join(line.split()) for line in super().to_python(value).splitlines()]
+        text = super().to_python(value).replace("\0", "")  # Django's own check doesn't find them in a list
+        lines = [" ".join(line.split()) for line in text.splitlines()]
         lines = [line for line in lines if line]
         if len(lines) > self.most:
             raise ValidationError(f"Enter {self.most} lines or fewer. You entered {len(lines)}")

@@ -21,6 +21,12 @@ def test_a_null_character_in_the_minutes(cast, sign_in, field):
     assert "Rowan" in text(sign_in(cast.organiser).post(url, {"do": "save", field: "Ro\0wan"}, follow=True))
 
 
+def test_a_null_character_in_a_list_of_lines(cast, sign_in):
+    sign_in(cast.governor).post(reverse("clusters:declare"), {"interests": "Director of Ro\0wan Ltd since 2019"})
+
+    assert cast.governor.declarations.get().interests == ["Director of Rowan Ltd since 2019"]
+
+
 def test_a_very_long_number_of_an_agenda_item(cast, sign_in):
     meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
     url = reverse("meetings:arrange", args=[meeting.pk])
