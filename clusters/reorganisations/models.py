@@ -105,6 +105,10 @@ class ReorganisationPartQuerySet(ScopedQuerySet):
         """The authority itself, where it keeps something, after the others."""
         return self.for_guard().order_by("is_own", "pk")
 
+    def of_others(self):
+        """Without what the authority that is reorganised keeps."""
+        return self.filter(is_own=False)
+
     def had_by(self, authority):
         """What `authority` took over from others, the latest first."""
         parts = self.for_guard().filter(authority=authority, is_own=False, reorganisation__done_at__isnull=False)

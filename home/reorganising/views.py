@@ -135,7 +135,7 @@ def add_council(request, plan):
     return _council(request, plan, title="Add a council")
 
 
-@requires(Permission.AREA_RUN, on=PlannedPart)
+@requires(Permission.AREA_RUN, on=PlannedPart.objects.of_others().for_guard())
 def change_council(request, part):
     """Change which schools a council takes over, or leave it out."""
     plan = part.reorganisation

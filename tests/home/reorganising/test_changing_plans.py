@@ -186,6 +186,15 @@ def test_the_only_council_cannot_be_left_out_and_its_form_stays(cast, sign_in):
     assert "List of schools" in shown
 
 
+def test_what_the_council_keeps_has_no_page_to_change_it(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank])
+    page = reverse("change_council", args=[plan.parts.get(is_own=True).pk])
+
+    sent = sign_in(cast.officer).post(page, {"which": "named", "text": cast.brook_lane.urn, "step": "save"})
+
+    assert sent.status_code == 404
+
+
 def test_a_plan_that_only_waits_for_the_worker_is_still_agreed(cast, sign_in):
     plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
     Reorganisation.objects.update(takes_effect_on=timezone.localdate())
