@@ -87,7 +87,7 @@ def add(request, group):
         AddForm(request.POST or None, request.FILES or None, instance=Document(group=group)),
         act,
         title="Add a document",
-        happens=["If governors can read it, they see it in their daily summary"],
+        happens=["If you choose “Members and governors”, governors see it in their daily summary"],
         told=actions.who_is_told(Document(group=group)),
         in_summary=True,
         button="Add it",

@@ -30,6 +30,15 @@ def test_a_governor_finds_it_from_the_home_page_and_hears_of_it(cast, sign_in, n
     assert "added this document for North cluster" in news_to(cast.governor)[0]
 
 
+def test_nobody_is_promised_that_governors_hear_of_a_public_document(cast, sign_in, news_to):
+    actions.add(Document(group=cast.cluster, title="Constitution", reach="public"), checked(), by=cast.organiser)
+
+    shown = text(sign_in(cast.organiser).get(reverse("documents:add", args=[cast.cluster.slug])))
+
+    assert not news_to(cast.governor)
+    assert "If you choose “Members and governors”, governors see it in their daily summary" in shown
+
+
 def test_the_page_for_a_new_version_counts_the_governors_who_hear_of_it(cast, sign_in, told):
     client, page = sign_in(cast.organiser), reverse("documents:replace", args=[share(cast).pk])
     told()
