@@ -167,7 +167,10 @@ class SessionForm(HoursMixin, forms.ModelForm):
     def clean_further_days(self):
         """The start and end of each, at the hours of the first day unless its line says others."""
         start, end = (self.cleaned_data.get(name) for name in ("start", "end"))
-        return [_read(line, start, end) for line in self.cleaned_data["further_days"]] if start and end else []
+        days = [_read(line, start, end) for line in self.cleaned_data["further_days"]] if start and end else []
+        for starts_at, _ in days:
+            refuse_unlikely(starts_at.date())
+        return days
 
 
 def _on(day, start, end):

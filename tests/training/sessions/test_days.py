@@ -215,3 +215,12 @@ def test_whoever_leaves_passes_on_each_place_once_whatever_its_days_and_title(ca
         name(place, person=cast.member, by=cast.sbm)
     shown = text(sign_in(cast.member).get(reverse("end_post", args=[cast.member.posts.get().pk])))
     assert shown.count("Your place on Managing safely") == 2
+
+
+@pytest.mark.parametrize("typed", ["21 1 2072", "31 12 9999"])
+def test_a_further_day_with_a_mistyped_year_is_refused(cast, weekly, sign_in, typed):
+    client = sign_in(cast.organiser)
+
+    page = press(client, client.get(reverse("training:change_session", args=[weekly.pk])), further_days=typed)
+
+    assert "Check the year" in text(page)
