@@ -23,7 +23,8 @@ def could_take(place):
     course = place.course
     numbers = Counter(course.places.not_cancelled().order_by().values_list("school", flat=True))
     others = [school for school in course.schools() if school != place.school]
-    links = Succession.objects.completed().filter(predecessor__in=list(numbers), successor__in=others)
+    gone = numbers.keys() - {school.pk for school in others} - {place.school_id}  # mostly none, which takes no query
+    links = Succession.objects.completed().filter(predecessor__in=gone, successor__in=others)
     for former, academy in links.values_list("predecessor", "successor"):
         numbers[academy] += numbers[former]
     return [school for school in others if course.confirmed_at or numbers[school.pk] < course.places_per_school]
