@@ -111,7 +111,7 @@ def school_followed(membership, *, successors, moving, by):
     _tell_organisers(line, membership, staying=[post.user_id for post in [*moving, *there]], by=by)
 
 
-def takes_place(school, old, day, *, by):
+def membership_taken_over(school, old, day, *, by):
     """Those who lead `school` hear that it takes over the membership `old` on `day`. They didn't ask for it, and a
     group may cost money."""
     line = f"Your school takes the place of {old.school} in {old.group} from {dates.day(day)}"

@@ -181,7 +181,7 @@ def _join(successor, old, day, *, by):
 def _note_place_taken(successor, old, day, *, by):
     text = f"put {successor} into {old.group} from {short_day(day)}, in the place of {old.school}"
     history.record(text, by=by, group=old.group, school=successor)
-    emails.takes_place(successor, old, day, by=by)
+    emails.membership_taken_over(successor, old, day, by=by)
 
 
 def _invite(held, days, *, by):
