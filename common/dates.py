@@ -67,10 +67,11 @@ def near_day(value):
     """ "Thursday 14 January", from a date or a datetime. A day that is far from today has its year, so that a mistyped
     one shows."""
     local = in_london(value)
-    return _without_year(local) if _is_near(local) else day(local)
+    return _without_year(local) if is_near(local) else day(local)
 
 
-def _is_near(value):
+def is_near(value):
+    """Whether a day is close enough to today to be shown without its year."""
     return abs(value.toordinal() - timezone.localdate().toordinal()) <= DAYS_WITHOUT_YEAR
 
 
@@ -83,7 +84,7 @@ def near_days(first, last):
     today, or from each other."""
     if first == last:
         return near_day(first)
-    if not (_is_near(first) and _is_near(last)) or (last - first).days > DAYS_WITHOUT_YEAR:
+    if not (is_near(first) and is_near(last)) or (last - first).days > DAYS_WITHOUT_YEAR:
         return f"{short_day(first).removesuffix(f' {last.year}')} to {short_day(last)}"
     return f"{first.day}{'' if first.month == last.month else f' {first:%B}'} to {last.day} {last:%B}"
 

@@ -67,15 +67,17 @@ def disc(icon_name):
 
 @register.simple_tag
 def tile(when, size=""):
-    """A day: "Thu 7 Jan", grey once it's over; a list of days: "Jan 4 dates". `size`: "l" at the top of a page."""
+    """A day: "Thu 7 Jan", grey once it's over, and with its year if it's far from today. A list of days: "Jan 4
+    dates". `size`: "l" at the top of a page."""
     if isinstance(when, list):
         html = '<span class="tile"><span>{}</span> <b>{}</b> <span>date{}</span></span>'
         return format_html(html, f"{dates.in_london(when[0]):%b}", len(when), "s" if len(when) > 1 else "")
     day = dates.in_london(when)
     day = day.date() if isinstance(day, datetime) else day
     css = classes("tile", size, "past" if day < timezone.localdate() else "")
+    month = f"{day:%b}" if dates.is_near(day) else format_html("{}<br> {}", f"{day:%b}", day.year)
     html = '<time class="{}" datetime="{}"><span>{}</span> <b>{}</b> <span>{}</span></time>'
-    return format_html(html, css, day.isoformat(), f"{day:%a}", day.day, f"{day:%b}")
+    return format_html(html, css, day.isoformat(), f"{day:%a}", day.day, month)
 
 
 def _number_of(school):

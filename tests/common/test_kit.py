@@ -6,6 +6,7 @@ from datetime import UTC, date, datetime
 import pytest
 from django.template import engines
 from django.test import RequestFactory
+from django.utils.html import strip_tags
 
 from accounts.models import User
 from common.components import LONG_ROLL, ROLL, SCHOOLS, ExampleSchool
@@ -24,6 +25,12 @@ def test_a_tile_reads_as_one_says_the_date(time_machine):
         '<time class="tile" datetime="2027-01-07"><span>Thu</span> <b>7</b> <span>Jan</span></time>'
     )
     assert 'class="tile tile--l tile--past"' in draw('{% tile day size="l" %}', day=date(2027, 1, 6))
+
+
+def test_a_tile_of_a_day_long_ago_has_its_year(time_machine):
+    time_machine.move_to(datetime(2027, 1, 7, 12, tzinfo=UTC))
+
+    assert strip_tags(draw("{% tile day %}", day=date(2026, 1, 8))) == "Thu 8 Jan 2026"
 
 
 def test_a_tile_shows_the_day_in_london():
