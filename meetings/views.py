@@ -23,7 +23,7 @@ from meetings.calendars import month
 from meetings.forms import CancelForm
 from meetings.home import replies_to, state_of
 from meetings.invited import invited_to
-from meetings.models import Meeting, Poll
+from meetings.models import Decision, Meeting, Poll
 from meetings.schools import by_answer, by_area, by_attendance, roll_of_attendance, rows_of
 from outbox.models import Email
 
@@ -36,11 +36,12 @@ def list_(request):
     mine = Meeting.objects.concerning(request.user).for_listing()
     own = Meeting.objects.concerning(request.user, to_read=False).for_listing()
     page = page_of(mine.past() if is_past else mine.not_over(), request)
-    replies, first = replies_to(list(page), request.user), page[0].starts_at if page else timezone.now()
+    replies = {} if is_past else replies_to(list(page), request.user)
+    first = page[0].starts_at if page else timezone.now()
     closed = {"schools": members.schools_of(request.user), "authorities": roles_of(request.user).authority}
     context = {
         "page": page,
-        "meetings": [(meeting, *state_of(meeting, each)) for meeting, each in replies.items()],
+        "meetings": _with_outcomes(page) if is_past else [(each, *state_of(each, replies[each])) for each in replies],
         "is_past": is_past,
         "is_next": not is_past,
         "may_answer": any(replies.values()),
@@ -54,12 +55,23 @@ def list_(request):
 @requires(Permission.MEETING_VIEW, on=Group, may_see=Permission.MEETING_VIEW)
 def of_group(request, group):
     """All meetings of one group, the latest first, and the dates that it's looking for. Officers have no other list."""
+    page = page_of(Meeting.objects.of_group(group).for_listing().latest_first(), request)
     context = {
         "group": group,
-        "page": page_of(Meeting.objects.of_group(group).for_listing().latest_first(), request),
+        "page": page,
+        "meetings": _with_outcomes(page),
         "polls": group.polls.undecided().for_listing(),
     }
     return render(request, "meetings/of_group.html", context)
+
+
+def _with_outcomes(meetings):
+    """[(meeting, state, kind of state)]: that it was cancelled, or how many decisions it made."""
+    numbers = Decision.objects.numbers_in(list(meetings))
+    return [
+        (each, count(numbers[each.pk], "decision"), "") if each.pk in numbers else (each, *state_of(each, {}))
+        for each in meetings
+    ]
 
 
 @requires(Permission.MEETING_VIEW, on=Meeting)

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Count, Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -21,6 +21,11 @@ class DecisionQuerySet(ScopedQuerySet):
     def announced(self):
         """Those that members can read: the minutes were sent out."""
         return self.filter(meeting__minutes__sent_at__isnull=False)
+
+    def numbers_in(self, meetings):
+        """{meeting's id: how many members can read}, for those of `meetings` that have any."""
+        decided = self.announced().filter(meeting__in=meetings).order_by()
+        return dict(decided.values_list("meeting").annotate(Count("pk")))
 
     def open_for_replies(self):
         """Those to which schools that weren't there can still reply."""

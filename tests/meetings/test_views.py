@@ -10,11 +10,13 @@ from clusters.models import Grant, School
 from meetings import actions
 from meetings.answers.actions import answer
 from meetings.answers.actions import answer as give_answer
+from meetings.decisions.actions import record
 from meetings.emails import reminder
+from meetings.minutes.actions import send as send_minutes
 from meetings.models import Answer, Meeting
 from tests import factories
 from tests.meetings.changing import move
-from tests.pages import pages_in, press, send, text
+from tests.pages import pages_in, press, queries, send, text
 
 page = pages_in("meetings")
 
@@ -60,6 +62,29 @@ def test_beside_it_stands_the_month_of_the_next_meeting_or_the_one_asked_for(cas
     days = [day.on.day for week in month.weeks for day in week.days if day.meetings]
     assert f"{month.first:%B %Y}" == shown
     assert days == ([14] if shown == "January 2027" else [])
+
+
+def test_the_lists_count_a_meetings_decisions_once_its_minutes_have_gone_out(cast, sign_in, begun, now):
+    for decided in ("Share a therapist", "Meet earlier"):
+        record(begun, text=decided, by=cast.organiser)
+    now.move_to(begun.ends_at)
+    client, lists = sign_in(cast.member), ["/meetings/?when=past", f"/groups/{cast.cluster.slug}/meetings/"]
+    assert ["2 decisions" in text(client.get(url)) for url in lists] == [False, False]
+
+    send_minutes(begun, by=cast.organiser)
+
+    assert ["2 decisions" in text(client.get(url)) for url in lists] == [True, True]
+
+
+@pytest.mark.parametrize("count", [1, 5])
+def test_the_lists_of_past_meetings_take_few_queries(cast, sign_in, draft, now, count):
+    for _ in range(count):
+        meeting = actions.schedule(draft(), by=cast.organiser)
+    now.move_to(meeting.ends_at)
+    client = sign_in(cast.member)
+
+    assert queries(client, "/meetings/?when=past") == 10
+    assert queries(client, f"/groups/{cast.cluster.slug}/meetings/") == 6
 
 
 @pytest.mark.parametrize("count", [1, 5])
