@@ -46,11 +46,7 @@ def you_work_at(school, user):
 def _former(user):
     """The ids of the schools that those of `user` follow. Fetched once a request: a list asks for each row."""
     if not hasattr(user, "former_schools"):
-        user.former_schools, schools = set(), roles_of(user).jobs
-        while schools:  # an academy may have merged since
-            links = Succession.objects.confirmed().filter(successor__in=schools)
-            schools = set(links.values_list("predecessor", flat=True)) - user.former_schools
-            user.former_schools |= schools
+        user.former_schools = Succession.objects.former_schools(roles_of(user).jobs)
     return user.former_schools
 
 

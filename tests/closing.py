@@ -23,3 +23,8 @@ def converts(school, *, by):
     successions.confirm(link, people=list(successions.plan(link, by=by).people), by=by)
     academy.posts.update(accepted_at=timezone.now())
     return academy
+
+
+def follows(successor, old):
+    """The register says that `successor` follows `old`. Nobody has decided about it."""
+    return Succession.objects.create(predecessor=old, successor=successor, successor_urn=successor.urn)

@@ -9,7 +9,12 @@ from django.utils import timezone
 
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
-from clusters.schools.models import school_names
+from clusters.schools.models import School, school_names
+
+
+def _has_earlier_link():
+    """Whether the old school of a succession itself follows another."""
+    return Exists(Succession.objects.not_dismissed().filter(successor=OuterRef("predecessor")))
 
 
 class SuccessionQuerySet(ScopedQuerySet):
@@ -28,6 +33,23 @@ class SuccessionQuerySet(ScopedQuerySet):
 
     def not_dismissed(self):
         return self.filter(dismissed_at=None)
+
+    def confirmed_or_passed_over(self):
+        """With those from a closed school in the middle of a chain. Confirming the link before passes such a school
+        over, so nobody may ever be asked about its own."""
+        in_the_middle = Q(_has_earlier_link(), predecessor__status=School.Status.CLOSED)
+        return self.not_dismissed().filter(Q(confirmed_at__isnull=False) | in_the_middle)
+
+    def former_schools(self, school_ids):
+        """{id of a former school: which of `school_ids` it has become}. One query for each step back."""
+        found, step = {}, {pk: pk for pk in school_ids}
+        while step:  # an academy may have merged since
+            links = self.confirmed_or_passed_over().filter(successor__in=step)
+            links = links.exclude(predecessor__in=[*school_ids, *found])
+            links = links.annotate(has_earlier=_has_earlier_link()).order_by("pk")
+            found |= {link.predecessor_id: step[link.successor_id] for link in links}
+            step = {link.predecessor_id: found[link.predecessor_id] for link in links if link.has_earlier}
+        return found
 
     def that_move_memberships(self):
         """Those whose old school is in a group, or was until it closed."""

@@ -1,13 +1,14 @@
 """A rule about money, consent or telling people holds on every way to the same result."""
 
 from datetime import date, timedelta
+from itertools import pairwise
 
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts.models import User
-from clusters.models import Succession
+from clusters.models import School, Succession
 from clusters.people import actions as people
 from clusters.successions import actions as successions
 from funding.panel import actions as panel
@@ -15,13 +16,15 @@ from ledger import actions as ledger
 from ledger.corrections import actions as corrections
 from ledger.funds.actions import open_fund
 from ledger.models import Fund, SharedInvoice
+from ledger.parties import works_at
 from ledger.shares import actions as shares
 from meetings.attendance import actions as attendance
 from meetings.decisions import actions as decisions
 from meetings.minutes import actions as minutes
 from meetings.models import Decision, Reply
 from tests import factories
-from tests.closing import converts
+from tests.closing import converts, follows
+from tests.clusters.conftest import old
 from tests.funding.conftest import give_money
 from tests.pages import submit, words
 from tests.present import now
@@ -33,7 +36,7 @@ from training.costs.actions import BOOKED, share_cost
 from training.places import actions as places
 from training.tickets import actions as tickets
 
-__all__ = ["draft", "now", "on", "opened"]
+__all__ = ["draft", "now", "old", "on", "opened"]
 
 
 def fresh(user):
@@ -296,3 +299,34 @@ def test_nobody_cancels_the_fee_of_their_school_after_it_was_followed_twice(cast
 
     with pytest.raises(ValidationError, match="Your school took the place of Brook Lane"):
         ledger.cancel(fee, reason="No need", by=fresh(cast.organiser))
+
+
+@pytest.mark.parametrize("passed_over", [1, 2])
+def test_nobody_cancels_the_fee_of_their_school_after_closed_ones_were_passed_over(cast, now, passed_over):
+    fee, closed = fee_of(cast, cast.brook_lane), {"status": "closed", "closes_on": date(2026, 11, 23)}
+    School.objects.filter(pk=cast.brook_lane.pk).update(**closed)
+    chain = [cast.brook_lane, *(factories.school(**closed) for _ in range(passed_over)), factories.school("Last")]
+    first, *_ = [follows(new, old) for old, new in pairwise(chain)]
+    successions.confirm(first, people=cast.brook_lane.posts.all(), by=cast.officer)
+    people.accept(chain[-1].posts.get(), by=cast.organiser)
+    now.shift(timedelta(days=125))
+
+    with pytest.raises(ValidationError, match="Your school took the place of Brook Lane"):
+        ledger.cancel(fee, reason="No need", by=fresh(cast.organiser))
+
+
+@pytest.mark.parametrize("is_dismissed", [False, True])
+def test_a_school_that_was_passed_over_is_ones_own_unless_its_link_was_dismissed(cast, old, is_dismissed):
+    between = factories.school(status="closed", closes_on=date(2026, 10, 31))
+    first, second = follows(between, old), follows(cast.brook_lane, between)
+    successions.confirm(first, by=cast.officer)
+    if is_dismissed:
+        successions.dismiss(second, by=cast.officer)
+
+    assert works_at(between, fresh(cast.organiser)) != is_dismissed
+
+
+def test_a_school_that_is_only_proposed_to_be_followed_is_not_ones_own(cast, old):
+    follows(cast.brook_lane, old)
+
+    assert not works_at(old, fresh(cast.organiser))

@@ -11,15 +11,11 @@ from clusters.models import HistoryLine, Membership, Post, School, Succession
 from clusters.people import actions as people
 from clusters.successions import actions
 from tests import factories
-from tests.closing import converts
+from tests.closing import converts, follows
 from tests.clusters.conftest import AUTUMN, SUMMER
 from tests.together import at_once
 
 BOTH_GROUPS = [("North cluster", AUTUMN, None), ("North governors", AUTUMN, None)]
-
-
-def follows(successor, old):
-    return Succession.objects.create(predecessor=old, successor=successor, successor_urn=successor.urn)
 
 
 def periods(school):

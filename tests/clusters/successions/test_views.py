@@ -6,6 +6,7 @@ import pytest
 
 from clusters.models import Post, Succession
 from tests import factories
+from tests.closing import follows
 from tests.clusters.conftest import AUTUMN, SUMMER
 from tests.pages import queries, send, submit, text, words
 
@@ -67,10 +68,6 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
     assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 10]
-
-
-def follows(successor, old):
-    return Succession.objects.create(predecessor=old, successor=successor, successor_urn=successor.urn)
 
 
 def test_a_school_of_a_split_that_is_not_in_the_portal_can_still_be_confirmed_later(old, academy, cast, sign_in):
