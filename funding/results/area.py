@@ -19,7 +19,7 @@ SIZES = {"Under 150 pupils": 150, "150 to 300": 301, "Over 300": 10**6}
 
 @dataclass
 class Totals:
-    """All money of one school year. Six queries, however many groups there are."""
+    """All money of one school year. A few queries, however many groups there are."""
 
     budgets: list
     schools: list
@@ -82,8 +82,7 @@ class Totals:
     @cached_property
     def _academies(self):
         """{id of a former school: id of the one of `schools` that it became}."""
-        links = Succession.objects.confirmed().filter(successor__in=self.schools).exclude(predecessor__in=self.schools)
-        return dict(links.order_by("pk").values_list("predecessor", "successor"))
+        return Succession.objects.former_schools({school.pk for school in self.schools})
 
 
 def _per_pupil(kinds, got, order):

@@ -13,7 +13,7 @@ from partnerships.models import NeedsAudit
 from partnerships.plans.needs import Needs
 from tests.closing import converts
 from tests.funding.conftest import give_money
-from tests.pages import words
+from tests.pages import queries, words
 from tests.present import now
 
 __all__ = ["now"]
@@ -67,14 +67,17 @@ def test_free_school_meals_are_a_part_of_all_pupils(cast, sign_in):
     assert "1,000 53%" in words(sign_in(cast.officer).get(reverse("reach", args=[cast.ashworth.code])))
 
 
-def test_an_award_counts_for_the_academy_that_its_school_became(cast, now):
-    money = give_money(cast)
+@pytest.mark.parametrize("conversions", [1, 2])
+def test_an_award_counts_for_the_academy_that_its_school_became(cast, now, sign_in, conversions):
+    money, school = give_money(cast), cast.moss_bank
     money.award(money.request(500_000), by=cast.organiser)
-    converts(cast.moss_bank, by=cast.officer)
+    for _ in range(conversions):
+        school = converts(school, by=cast.officer)
+        now.shift(timedelta(days=2))
     School.objects.update(pupils=100)
-    now.shift(timedelta(days=2))
 
     totals = Totals.of_year(cast.ashworth, 2026)
 
     assert totals.never_asked() == [cast.brook_lane]
     assert totals.by_school()[0][1][0][2] == "£25"
+    assert queries(sign_in(cast.officer), reverse("funding:area", args=[cast.ashworth.code])) == 11 + conversions
