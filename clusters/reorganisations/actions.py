@@ -276,6 +276,7 @@ def _move(part, authority):
     """Give the schools and groups of `part`, and requests about them that nobody decided, to its authority."""
     members_ = [*part.its_schools, *part.its_partners]
     waiting = Transfer.objects.undecided().filter(school__in=members_)
+    waiting.exclude(from_authority=authority).delete()  # the school has changed council since it was asked for
     waiting.filter(to_authority=part.authority).delete()
     waiting.update(from_authority=part.authority)
     groups = Group.objects.filter(pk__in=[group.pk for group in part.its_groups])

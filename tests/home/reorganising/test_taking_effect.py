@@ -163,6 +163,19 @@ def test_a_council_joins_another_that_has_things_of_the_same_name(cast, tomorrow
     assert Transfer.objects.get().from_authority == cast.elsewhere
 
 
+@pytest.mark.parametrize("moves_back", [False, True])
+def test_a_request_for_a_school_that_has_since_changed_council_is_not_reopened(cast, tomorrow, moves_back):
+    former = cast.elsewhere if moves_back else factories.authority("803", "Third")
+    asking = factories.authority("804", "Fourth")
+    Transfer.objects.create(school=cast.moss_bank, from_authority=former, to_authority=asking, asked_by=cast.outsider)
+    assert not Transfer.objects.open().exists()
+    merge(cast, tomorrow)
+
+    midnight()
+
+    assert not Transfer.objects.open().exists()
+
+
 def test_a_register_file_with_the_old_codes_moves_nothing_back_and_asks_nobody(cast, tomorrow, tmp_path):
     merge(cast, tomorrow)
     midnight()
