@@ -1,6 +1,6 @@
 """Which schools and partners are in a group, from when until when, and which are invited to join."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django.conf import settings
 from django.contrib.postgres.constraints import ExclusionConstraint
@@ -37,6 +37,10 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
     def movable(self):
         """Those that another school can take over: they run on, or ended only because the school closed."""
         return self.filter(Q(ends_on=None) | Q(ends_on__gt=timezone.localdate()) | Q(ended_with_school=True))
+
+    def overlapping(self, starts_on, ends_on):
+        """Those that end after `starts_on` and start before `ends_on`, which may be None."""
+        return self.filter(Q(ends_on=None) | Q(ends_on__gt=starts_on), starts_on__lt=ends_on or date.max)
 
     def asking_for_training_help(self):
         """Those whose school waits for the group's business manager to agree."""
@@ -109,6 +113,11 @@ class Membership(Dated, models.Model):
 
     def __str__(self):
         return f"{self.school} in {self.group}"
+
+    @property
+    def planned_end(self):
+        """What `ends_on` would be if its school had neither closed nor been followed by another."""
+        return self.would_end_on if self.ended_with_school else self.ends_on
 
 
 class OwnMembership(Membership):

@@ -9,11 +9,11 @@ from django.db.models import Q, QuerySet, Value
 from django.db.models.functions import Greatest, Least
 from django.utils import timezone
 
-from clusters import actions as groups
 from clusters import emails, history, members
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.roles import BUDGET_HOLDERS
+from clusters.successions.joining import join
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
@@ -108,7 +108,7 @@ def confirm(succession, *, on=None, people=(), by):
         is_own = membership.group.authority_id == school.authority_id
         if is_own:
             for successor, day in days.items():
-                _join(successor, membership, day, by=by)
+                join(successor, membership, day, by=by)
         if not membership.ends_on or membership.ends_on > max(first, membership.starts_on):
             _end(membership, max(first, membership.starts_on), by=by)
         if is_own:
@@ -146,42 +146,6 @@ def _locked(succession):
         raise ValidationError("Someone else has already decided this. Nothing was changed.")
     _lock_groups_of([succession.predecessor])
     return succession
-
-
-def _join(successor, old, day, *, by):
-    """Put `successor` in the place of the membership `old` from `day`, until the day that was planned for its end.
-    Where schools merge, the earliest of these days counts, whichever is confirmed first."""
-    starts_on = max(day, old.starts_on)
-    ends_on = old.would_end_on if old.ended_with_school else old.ends_on
-    if ends_on and ends_on <= starts_on:
-        return
-    if successor.authority_id != old.school.authority_id:
-        if not old.group.closed_at:
-            groups.put_in(old.group, [successor], starts_on=starts_on, by=by)
-        return
-    held = successor.memberships.filter(Q(ends_on=None) | Q(ends_on__gt=day), group=old.group)
-    held = held.filter(starts_on__lt=ends_on or date.max)
-    if (first := held.order_by("starts_on").first()) and first.starts_on > starts_on:
-        held.filter(pk=first.pk).update(starts_on=starts_on)
-        _note_place_taken(successor, old, starts_on, by=by)
-    inherited = held.filter(starts_on=starts_on, added_at=None)
-    ends_later = ends_on and inherited.filter(Q(ends_on=None) | Q(ends_on__gt=ends_on))
-    if ends_later:
-        ends_later.update(ends_on=ends_on)
-        text = f"noted that {successor} leaves {old.group} after {short_day(ends_on - ONE_DAY)}, as {old.school} would"
-        history.record(text, by=by, group=old.group, school=successor)
-        emails.leaves_as_planned(successor, old, ends_on - ONE_DAY, by=by)
-    elif not held.exists():
-        new = Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
-        _note_place_taken(successor, old, starts_on, by=by)
-        if ends_on:
-            emails.leaves_as_planned(successor, old, new.last_day, by=by)
-
-
-def _note_place_taken(successor, old, day, *, by):
-    text = f"put {successor} into {old.group} from {short_day(day)}, in the place of {old.school}"
-    history.record(text, by=by, group=old.group, school=successor)
-    emails.membership_taken_over(successor, old, day, by=by)
 
 
 def _invite(held, days, *, by):
@@ -232,7 +196,7 @@ def end_memberships(closed, *, report, by):
             continue
         report.add("membership", f"{school} leaves {group} after {short_day(school.closes_on)}", urn=school.urn)
         ends_on = max(school.closes_on + ONE_DAY, membership.starts_on)
-        planned = membership.would_end_on if membership.ended_with_school else membership.ends_on
+        planned = membership.planned_end
         if membership.ends_on != ends_on and not (planned and planned < ends_on):
             membership.school, was_known = school, membership.ended_with_school
             _end(membership, ends_on, by=by)
