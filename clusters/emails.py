@@ -118,6 +118,13 @@ def membership_taken_over(school, old, day, *, by):
     outbox.tell(line, to=members.leaders_of(school), about=school, must_act=True, by=by)
 
 
+def school_split_off(school, old, day, *, by):
+    """Those who lead `school` and the group's organisers hear that it joins the group of the membership `old`."""
+    line = f"{school} splits from {old.school} and joins {old.group} from {dates.short_day(day)}"
+    outbox.tell(line, to=members.leaders_of(school), about=school, must_act=True, by=by)
+    outbox.tell(line, to=members.organisers(old.group), about=old.group, by=by)
+
+
 def leaves_as_planned(school, old, last_day, *, by):
     """Those who lead `school` hear that the membership `old`, which it takes over, was going to end."""
     line = f"{old.school} was leaving {old.group}, so your school’s last day there is {dates.day(last_day)}"

@@ -13,7 +13,7 @@ from clusters import emails, history, members
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.roles import BUDGET_HOLDERS
-from clusters.successions.joining import join
+from clusters.successions.joining import join, join_beside
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
@@ -41,6 +41,8 @@ class Plan:
     """URNs of schools that follow and are not in the portal yet."""
     people: QuerySet
     """The posts of the old school whose holders may be invited to the new one: never across authorities."""
+    stays_open: bool
+    """Whether the old school splits and carries on. It then keeps its `memberships`, and the new ones join it there."""
 
 
 def plan(succession, *, by):
@@ -49,6 +51,7 @@ def plan(succession, *, by):
     school, successors, missing = succession.predecessor, {}, []
     others = school.successions.undecided().exclude(pk=succession.pk).for_listing()
     links, met = [succession, *others], {school.pk}
+    stays_open = any(link.leaves_school_open for link in links)
     while links:
         closed = []
         for link in links:
@@ -62,6 +65,8 @@ def plan(succession, *, by):
                     successors[link.successor] = _day_of_move(link.predecessor, link.successor)
         links = Succession.objects.not_dismissed().filter(predecessor__in=closed).for_listing() if closed else []
     memberships = Membership.objects.movable().filter(school=school).select_related("group")
+    if stays_open:
+        memberships = memberships.filter(ends_on=None, group__authority=school.authority_id, group__closed_at=None)
     people = Post.objects.not_ended().accepted().filter(school=school).exclude(user=by).select_related("user", "school")
     if school.authority_id not in {successor.authority_id for successor in successors}:
         people = people.none()
@@ -70,6 +75,7 @@ def plan(succession, *, by):
         successors,
         missing,
         people.order_by("user__name", "pk"),
+        stays_open,
     )
 
 
@@ -84,7 +90,8 @@ def _day_of_move(school, successor):
 
 @transaction.atomic
 def confirm(succession, *, on=None, people=(), by):
-    """Put the schools that follow into the old school's groups, from the day each opened, and end the old memberships.
+    """Put the schools that follow into the old school's groups, from the day each opened, and end the old memberships,
+    unless the old school splits and stays open.
 
     `on` is that day if the register does not give it. `people` are posts of the old school whose holders are invited to
     the same ones at the new schools. A school of another authority is invited instead; groups of other authorities are
@@ -103,21 +110,14 @@ def confirm(succession, *, on=None, people=(), by):
     days = {successor: day or on for successor, day in planned.successors.items()}
     if None in days.values():
         raise ValidationError({"on": "Enter the day on which the new school takes over."})
-    first = min(days.values())
     for membership in planned.memberships:
-        is_own = membership.group.authority_id == school.authority_id
-        if is_own:
-            for successor, day in days.items():
-                join(successor, membership, day, by=by)
-        if not membership.ends_on or membership.ends_on > max(first, membership.starts_on):
-            _end(membership, max(first, membership.starts_on), by=by)
-        if is_own:
-            emails.school_followed(membership, successors=days, moving=people, by=by)
+        if planned.stays_open:
+            join_beside(membership, days, by=by)
         else:
-            emails.school_left(membership, successors=days, by=by)
+            _hand_over(membership, days, moving=people, by=by)
     _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
     if school.closes_on:
-        _leave_time_to_finish(school, max(first, school.closes_on))
+        _leave_time_to_finish(school, max(min(days.values()), school.closes_on))
     school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
     history.record(f"confirmed that {listed([str(each) for each in days])} follows {school}", by=by, school=school)
 
@@ -146,6 +146,22 @@ def _locked(succession):
         raise ValidationError("Someone else has already decided this. Nothing was changed.")
     _lock_groups_of([succession.predecessor])
     return succession
+
+
+def _hand_over(membership, days, *, moving, by):
+    """End `membership`, and give its place to each school of `days` from its day, if the group is of the old school's
+    authority. `moving` are the posts whose holders are invited there."""
+    ends_on = max(min(days.values()), membership.starts_on)
+    is_own = membership.group.authority_id == membership.school.authority_id
+    if is_own:
+        for successor, day in days.items():
+            join(successor, membership, day, by=by)
+    if not membership.ends_on or membership.ends_on > ends_on:
+        _end(membership, ends_on, by=by)
+    if is_own:
+        emails.school_followed(membership, successors=days, moving=moving, by=by)
+    else:
+        emails.school_left(membership, successors=days, by=by)
 
 
 def _invite(held, days, *, by):

@@ -52,3 +52,11 @@ def _note_place_taken(successor, old, day, *, by):
     text = f"put {successor} into {old.group} from {short_day(day)}, in the place of {old.school}"
     history.record(text, by=by, group=old.group, school=successor)
     emails.membership_taken_over(successor, old, day, by=by)
+
+
+def join_beside(old, days, *, by):
+    """Add or invite each school of `days`, from its day, to the group of the membership `old`, which carries on."""
+    for successor, day in days.items():
+        starts_on = max(day, old.starts_on)
+        if groups.put_in(old.group, [successor], starts_on=starts_on, by=by).new:
+            emails.school_split_off(successor, old, starts_on, by=by)

@@ -102,3 +102,10 @@ class Succession(models.Model):
 
     def get_absolute_url(self):
         return reverse("clusters:succession", kwargs={"pk": self.pk})
+
+    @property
+    def leaves_school_open(self):
+        """Whether the register says that the old school splits, and nothing of its closing. Other links end the old
+        school even while it's shown as open: the register can be months late."""
+        school = self.predecessor
+        return self.link_type.endswith("Split School") and school.status == School.Status.OPEN and not school.closes_on

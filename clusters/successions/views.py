@@ -41,14 +41,7 @@ def succession(request, succession):
         about="clusters/successions/_about.html",
         warnings=[] if decided_at else [*_points_back(succession), *_shared_jobs(plan)],
         happens=[
-            "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then. "
-            "Its leaders are told, if they have signed up",
-            "A new school of another council is invited instead. Other councils’ groups decide who they invite",
-            "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
-            "manager keep their roles there for about 4 months, to finish its business",
-            "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
-            "Places on courses and panels, bookings and awards don’t move. The groups’ organisers are told. Places and "
-            "bookings that are still to come when the old school’s leaders have left are cancelled",
+            *_if_confirmed(school, plan),
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
             if len(plan.successors) + len(plan.missing) < 2
             else f"If you dismiss it, only {successor} is left out",
@@ -61,13 +54,35 @@ def succession(request, succession):
             lambda _: actions.dismiss(succession, by=request.user),
             f"Dismissed. Nothing of {school} moves to {successor}.",
         ),
-        done=_confirmed(school, plan.successors),
+        done=_confirmed(school, plan),
         back=reverse("clusters:successions", args=[school.authority.code]),
         back_name="Academy conversions and mergers",
         succession=succession,
         school=school,
         plan=plan,
     )
+
+
+def _if_confirmed(school, plan):
+    """What confirming does, in sentences."""
+    if plan.stays_open:
+        return [
+            f"The register says that {school} stays open, so it stays in its groups. Its recharges, contracts, places "
+            "and bookings stay with it",
+            "If you confirm, the new school joins the groups listed here on that day. Their organisers are told, and "
+            "so are its leaders, if they have signed up",
+            "A new school of another council is invited instead. Other councils’ groups decide who they invite",
+        ]
+    return [
+        "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then. "
+        "Its leaders are told, if they have signed up",
+        "A new school of another council is invited instead. Other councils’ groups decide who they invite",
+        "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
+        "manager keep their roles there for about 4 months, to finish its business",
+        "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
+        "Places on courses and panels, bookings and awards don’t move. The groups’ organisers are told. Places and "
+        "bookings that are still to come when the old school’s leaders have left are cancelled",
+    ]
 
 
 def _points_back(succession):
@@ -91,7 +106,9 @@ def _shared_jobs(plan):
     ]
 
 
-def _confirmed(school, successors):
-    invited = emails.only_invited(school, successors)
-    moved = [f"The memberships of {school} move to the new school"] if len(invited) < len(successors) else []
+def _confirmed(school, plan):
+    invited = emails.only_invited(school, plan.successors)
+    if plan.stays_open:
+        return ". ".join(["Confirmed", f"{school} stays in its groups", *invited]) + "."
+    moved = [f"The memberships of {school} move to the new school"] if len(invited) < len(plan.successors) else []
     return ". ".join(["Confirmed", *moved, *invited]) + "."

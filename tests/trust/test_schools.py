@@ -123,6 +123,7 @@ def test_a_hand_typed_file_of_links_puts_no_school_into_a_foreign_group(here, th
     """One school of this authority is in the other's partnership; the file says that all its others follow it."""
     member, others = here.schools[0], here.schools[1:]
     factories.membership(there.partnership, member)
+    School.objects.filter(pk=member.pk).update(status=School.Status.PROPOSED_TO_CLOSE)
     School.objects.filter(pk__in=[school.pk for school in others]).update(opened_on="2026-09-01")
     links = register_files.links(*((member.urn, school.urn, "Successor - Split School") for school in others))
     upload(links, "links_edubasealldata20261101.csv")

@@ -1,0 +1,59 @@
+"""A school that splits and stays open, and a chain of schools that is confirmed from its end."""
+
+from datetime import date
+
+from clusters.models import School, SchoolInvitation
+from clusters.successions import actions
+from tests import factories
+from tests.closing import follows
+from tests.clusters.conftest import AUTUMN
+from tests.clusters.successions.test_actions import BOTH_GROUPS, periods
+from tests.pages import send, words
+
+NEXT_AUTUMN = date(2027, 9, 1)
+
+
+def splits_from(school, successor):
+    link = follows(successor, school)
+    link.link_type = "Successor - Split School"
+    link.save()
+    return link
+
+
+def test_a_school_that_splits_and_stays_open_stays_in_its_groups(academy, cast, sign_in, news_to):
+    head, before = factories.post(factories.person(), academy, "head").user, periods(cast.moss_bank)
+    client, page = sign_in(cast.officer), splits_from(cast.moss_bank, academy).get_absolute_url()
+    shown = words(client.get(page))
+
+    confirmed = words(send(client, page))
+
+    assert (periods(cast.moss_bank), periods(academy)) == (before, BOTH_GROUPS)
+    assert f"The register says that {cast.moss_bank} stays open, so it stays in its groups" in shown
+    assert f"Confirmed. {cast.moss_bank} stays in its groups." in confirmed
+    line = f"{academy} splits from {cast.moss_bank} and joins North cluster from 1 September 2026"
+    assert [line in " ".join(news_to(person)) for person in (cast.organiser, head)] == [True, True]
+
+
+def test_a_school_that_splits_and_is_going_to_close_leaves_its_groups(academy, cast):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.PROPOSED_TO_CLOSE)
+
+    actions.confirm(splits_from(cast.moss_bank, academy), by=cast.officer)
+
+    assert {ends_on for *_, ends_on in periods(cast.moss_bank)} == {AUTUMN}
+
+
+def test_a_school_that_splits_off_joins_no_foreign_group_and_none_that_the_old_one_is_leaving(academy, cast):
+    cast.moss_bank.memberships.filter(group=cast.governors).update(ends_on=NEXT_AUTUMN)
+    factories.membership(factories.cluster("Over the border", area=cast.elsewhere), cast.moss_bank)
+    before = periods(cast.moss_bank)
+
+    actions.confirm(splits_from(cast.moss_bank, academy), by=cast.officer)
+
+    assert (periods(cast.moss_bank), periods(academy)) == (before, [("North cluster", AUTUMN, None)])
+
+
+def test_a_school_that_splits_off_into_another_council_is_only_invited(cast):
+    actions.confirm(splits_from(cast.moss_bank, cast.far_away), on=NEXT_AUTUMN, by=cast.officer)
+
+    assert not cast.far_away.memberships.filter(group=cast.cluster).exists()
+    assert SchoolInvitation.objects.open().filter(school=cast.far_away, group=cast.cluster).exists()
