@@ -148,20 +148,32 @@ def _locked(succession):
     return succession
 
 
-def _hand_over(membership, days, *, moving, by):
+def _hand_over(membership, days, *, moving=(), earlier=(), by):
     """End `membership`, and give its place to each school of `days` from its day, if the group is of the old school's
-    authority. `moving` are the posts whose holders are invited there."""
+    authority. `moving` are the posts whose holders are invited there; `earlier` the schools that had the place before.
+    """
     ends_on = max(min(days.values()), membership.starts_on)
     is_own = membership.group.authority_id == membership.school.authority_id
-    if is_own:
-        for successor, day in days.items():
-            join(successor, membership, day, by=by)
+    joined = [join(successor, membership, day, by=by) for successor, day in days.items()] if is_own else []
     if not membership.ends_on or membership.ends_on > ends_on:
         _end(membership, ends_on, by=by)
     if is_own:
         emails.school_followed(membership, successors=days, moving=moving, by=by)
     else:
         emails.school_left(membership, successors=days, by=by)
+    for new in joined:
+        if new and new.school.closes_on:
+            _hand_on(new, earlier=[*earlier, membership.school], by=by)
+
+
+def _hand_on(membership, *, earlier, by):
+    """Hand a closing school's new `membership` over to the schools that were already confirmed to follow it. It never
+    goes back to an `earlier` one: the register's links can form a circle."""
+    school = membership.school
+    links = school.successions.confirmed().filter(successor__in=School.objects.not_closed())
+    links = links.exclude(successor__in=earlier).for_listing()
+    if days := {link.successor: _day_of_move(school, link.successor) for link in links}:
+        _hand_over(membership, days, earlier=earlier, by=by)
 
 
 def _invite(held, days, *, by):

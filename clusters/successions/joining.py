@@ -8,23 +8,25 @@ from common.dates import short_day
 
 def join(successor, old, day, *, by):
     """Put `successor` in the place of the membership `old` from `day`, until the day that was planned for its end.
-    Where schools merge, the earliest of these days counts, whichever is confirmed first."""
+    Where schools merge, the earliest of these days counts, whichever is confirmed first. Returns the Membership that
+    `successor` gets, or None if it gets no new one."""
     starts_on, ends_on = max(day, old.starts_on), old.planned_end
     if ends_on and ends_on <= starts_on:
-        return
+        return None
     if successor.authority_id != old.school.authority_id:
         if not old.group.closed_at:
             groups.put_in(old.group, [successor], starts_on=starts_on, by=by)
-        return
+        return None
     held = successor.memberships.filter(group=old.group).overlapping(day, ends_on)
     if held.exists():
         _start_no_later(held, old, starts_on, by=by)
         _end_no_later(held, old, starts_on, by=by)
-        return
+        return None
     new = Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
     _note_place_taken(successor, old, starts_on, by=by)
     if ends_on:
         emails.leaves_as_planned(successor, old, new.last_day, by=by)
+    return new
 
 
 def _start_no_later(held, old, starts_on, *, by):

@@ -76,6 +76,11 @@ def _if_confirmed(school, plan):
     return [
         "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then. "
         "Its leaders are told, if they have signed up",
+        *(
+            f"{successor} is closing too. Any school already confirmed to follow it takes its place in these groups"
+            for successor in plan.successors
+            if successor.closes_on
+        ),
         "A new school of another council is invited instead. Other councils’ groups decide who they invite",
         "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
         "manager keep their roles there for about 4 months, to finish its business",

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from clusters.models import School, SchoolInvitation
 from clusters.successions import actions
 from tests import factories
@@ -57,3 +59,52 @@ def test_a_school_that_splits_off_into_another_council_is_only_invited(cast):
 
     assert not cast.far_away.memberships.filter(group=cast.cluster).exists()
     assert SchoolInvitation.objects.open().filter(school=cast.far_away, group=cast.cluster).exists()
+
+
+@pytest.fixture
+def merging(academy):
+    """The academy, which is to close after one year."""
+    academy.status, academy.closes_on = School.Status.PROPOSED_TO_CLOSE, date(2027, 8, 31)
+    academy.save()
+    return academy
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_chain_of_schools_is_confirmed_in_either_order(old, merging, cast, order):
+    second = factories.school("Second", opened_on=NEXT_AUTUMN, closes_on=date(2028, 8, 31))
+    last = factories.school("Last")
+
+    for link in [follows(merging, old), follows(second, merging), follows(last, second)][::order]:
+        actions.confirm(link, by=cast.officer)
+
+    assert [period[1:] for period in periods(merging)] == [(AUTUMN, NEXT_AUTUMN)] * 2
+    assert [period[1:] for period in periods(second)] == [(NEXT_AUTUMN, date(2028, 9, 1))] * 2
+    assert [period[1:] for period in periods(last)] == [(date(2028, 9, 1), None)] * 2
+
+
+def test_groups_are_not_handed_on_to_a_school_that_nobody_has_confirmed(old, merging, cast):
+    last = follows(factories.school("Last"), merging).successor
+
+    actions.confirm(follows(merging, old), by=cast.officer)
+
+    assert (periods(merging), periods(last)) == (BOTH_GROUPS, [])
+
+
+def test_a_school_of_another_council_at_the_end_of_a_chain_is_only_invited(old, merging, cast, sign_in):
+    actions.confirm(follows(cast.far_away, merging), by=cast.officer)
+    client, page = sign_in(cast.officer), follows(merging, old).get_absolute_url()
+    assert f"{merging} is closing too" in words(client.get(page))
+
+    send(client, page)
+
+    assert not cast.far_away.memberships.filter(group=cast.cluster).exists()
+    assert SchoolInvitation.objects.open().filter(school=cast.far_away, group=cast.cluster).exists()
+
+
+def test_groups_are_not_handed_back_round_a_circle(merging, cast):
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on=date(2026, 8, 31))
+    actions.confirm(follows(cast.moss_bank, merging), by=cast.officer)
+
+    actions.confirm(follows(merging, cast.moss_bank), by=cast.officer)
+
+    assert periods(merging) == BOTH_GROUPS
