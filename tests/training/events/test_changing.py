@@ -83,3 +83,16 @@ def test_people_with_a_ticket_are_told_of_a_new_workshop(cast, sign_in, emails_t
     assert "You can now choose “Rhymes” at 11am." in told
     assert "You can now choose “Art” at 1pm." in told
     assert told.count("You can now choose") == 3
+
+
+def test_someone_whose_two_workshops_move_to_one_time_is_asked_to_keep_one(cast, sign_in, emails_to):
+    event = publish(cast.cluster, by=cast.organiser, programme="11am Rhymes\n11am Signs\n1pm Art\n1pm Music")
+    ticket = tickets.book(event, list(event.items.filter(title__in=["Rhymes", "Art"])), by=cast.member)
+
+    programme = "11am Rhymes\n11am Signs\n11am Art\n1pm Music"
+    submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=programme)
+
+    assert "at the same time, please keep only one" in emails_to(cast.member)[-1].text
+    client = sign_in(cast.member)
+    press(client, client.get(ticket.get_absolute_url()), at_1100=event.items.get(title="Art").pk)
+    assert ticket.choices.get().item.title == "Art"
