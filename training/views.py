@@ -89,7 +89,7 @@ def detail(request, course):
     course.take_numbers_from(sessions, places)
     queue = list(course.queue().select_related("school")) if course.waiting else []
     course.waiting = len(queue)
-    user, rows = request.user, schools_of(course, places)
+    user, rows = request.user, schools_of(places)
     own = own_schools(course, rows, user)
     context = {
         "course": course,

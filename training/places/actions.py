@@ -9,7 +9,7 @@ import copy
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import F, Q
+from django.db.models import F
 from django.utils import timezone
 
 from accounts.models import User
@@ -21,7 +21,7 @@ from training.costs.actions import invoice_of
 from training.models import Course, Session
 from training.places import emails
 from training.places.models import Place, last_day_to_cancel
-from training.places.schools import school_that_sends, schools_that_send
+from training.places.schools import count_by_school, school_that_sends, schools_that_send
 
 HAS_BEGUN = "Every session of this course has begun, so no more places can be reserved."
 CAME_FREE = "A place has just come free, so you haven’t joined the waiting list. You can take the place now."
@@ -285,9 +285,8 @@ def _refuse_unless_reservable(course, school, number):
 def _refuse_too_many(course, school, number):
     """Raise ValidationError where `school` would have more than each is promised. Once the course is confirmed, they
     can have whatever is left, or wait for it."""
-    former = school.predecessions.completed()
-    has = course.places.not_cancelled().filter(Q(school=school) | Q(school__in=former.values("predecessor")))
-    allowed = max(course.places_per_school - has.count(), 0)
+    has = count_by_school(course.places.not_cancelled().select_related("school"))[school.pk]
+    allowed = max(course.places_per_school - has, 0)
     if number > allowed and not course.confirmed_at:
         more = f"{allowed} more" if allowed else "no more"
         raise ValidationError(f"{school} can reserve {more}: each school can have {course.places_per_school}.")

@@ -1,11 +1,12 @@
 """The places of a course, school by school."""
 
+from collections import Counter
 from dataclasses import dataclass
 from datetime import timedelta
 from itertools import groupby
 
 from clusters import members
-from clusters.models import School
+from clusters.models import School, Succession
 from clusters.permissions.roles import roles_for
 from clusters.permissions.table import Role
 from common import dates
@@ -17,8 +18,8 @@ from training.places.models import Place
 class SchoolRow:
     school: School
     places: list[Place]
-    allowed: int
-    """How many more it can reserve."""
+    allowed: int = 0
+    """How many more it can reserve. Only `own_schools` works that out."""
 
     @property
     def held(self):
@@ -39,28 +40,41 @@ class SchoolRow:
         return any(place.is_held and not place.is_named and not place.why_closed for place in self.places)
 
 
-def schools_of(course, places):
-    """A row for each school that has some of the `places` of `course` or is on the waiting list, by name. Needs
-    `take_numbers_from`."""
+def count_by_school(places):
+    """{school's id: how many of `places` count towards what each school can have}. An academy's include those of the
+    school it was. `places` have their schools; it takes a query only if one of them closes."""
+    schools = [place.school for place in places if place.school]
+    own = Counter(school.pk for school in schools)
+    links = Succession.objects.completed().filter(predecessor__in={school for school in schools if school.closes_on})
+    numbers = own.copy()
+    for former, academy in links.values_list("predecessor", "successor"):
+        numbers[academy] += own[former]
+    return numbers
+
+
+def schools_of(places):
+    """A row for each school that has some of the `places` of a course or is on the waiting list, by name."""
     by_school = groupby(places, key=lambda place: place.school)
-    return [_row(course, school, list(theirs)) for school, theirs in by_school]
+    return [SchoolRow(school, list(theirs)) for school, theirs in by_school]
 
 
 def own_schools(course, rows, user):
     """The same for the schools for which `user` reserves places, also if they have none yet: first their own, then
-    those whose training they book. A school that has left keeps the places it holds, and gets no more."""
+    those whose training they book. A school that has left keeps the places it holds, and gets no more. Needs
+    `take_numbers_from`."""
     roles = roles_for(user, {Role.HELPER})
     budgets, helped = _in_groups_of(course, roles.budgets), _in_groups_of(course, roles.helped)
     own = [school for school in members.schools_of(user) if school.pk in budgets] if budgets else []
     own += School.objects.filter(pk__in=helped - budgets) if helped else []
-    found = {row.school: row for row in rows}
+    found = {row.school: row.places for row in rows}
+    numbers = count_by_school(place for row in rows for place in row.places) if own else {}
     booked_for = roles.places_with("school", {Role.HEAD, Role.SBM, Role.HELPER})
     left = [
         SchoolRow(row.school, [place for place in row.places if place.is_held], allowed=0)
         for row in rows
         if row.school.pk in booked_for and row.school not in own and row.held
     ]
-    return [found.get(school) or _row(course, school, []) for school in own] + left
+    return [SchoolRow(school, found.get(school, []), _allowed(course, numbers[school.pk])) for school in own] + left
 
 
 def schools_that_send(user, course):
@@ -87,11 +101,12 @@ def school_that_sends(user, course):
     return own[0] if own else None
 
 
-def _row(course, school, places):
-    allowed = course.places_per_school - len(places)
+def _allowed(course, number):
+    """How many more places a school that has `number` can reserve."""
+    allowed = max(course.places_per_school - number, 0)
     if course.confirmed_at:
         allowed = max(allowed, course.left, 1)
-    return SchoolRow(school, places, 0 if course.have_all_begun else allowed)
+    return 0 if course.have_all_begun else allowed
 
 
 def times_taken(schools, schools_of, first, last):

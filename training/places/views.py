@@ -82,7 +82,7 @@ def _what_came_of_it(school, places):
 
 def _own_row(request, course, places):
     """The person's only school on `course`, or the one of several that ?school= names; None if it isn't theirs."""
-    own = own_schools(course, schools_of(course, places), request.user)
+    own = own_schools(course, schools_of(places), request.user)
     if chosen := request.GET.get("school"):
         own = [row for row in own if str(row.school.pk) == chosen]
     return own[0] if len(own) == 1 else None

@@ -1,17 +1,15 @@
 """Schools swap places on a course, or one gives its place to another. Nothing changes until the other one accepts."""
 
-from collections import Counter
-
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
-from clusters.models import Succession
 from common import dates
 from outbox import actions as outbox
 from training.models import Course, Place, Swap
 from training.places import actions as places
+from training.places.schools import count_by_school
 from training.swaps import emails
 
 NOBODY_ELSE = "Every other school has all the places it can have. You can name someone else, or cancel the place."
@@ -19,14 +17,10 @@ SCHOOLS_WAIT = "Schools are waiting for a place. Cancel yours, and the first of 
 
 
 def could_take(place):
-    """The other schools on the course that can have one place more. An academy's include those of the school it was."""
+    """The other schools on the course that can have one place more."""
     course = place.course
-    numbers = Counter(course.places.not_cancelled().order_by().values_list("school", flat=True))
+    numbers = count_by_school(course.places.not_cancelled().select_related("school"))
     others = [school for school in course.schools() if school != place.school]
-    gone = numbers.keys() - {school.pk for school in others} - {place.school_id}  # mostly none, which takes no query
-    links = Succession.objects.completed().filter(predecessor__in=gone, successor__in=others)
-    for former, academy in links.values_list("predecessor", "successor"):
-        numbers[academy] += numbers[former]
     return [school for school in others if course.confirmed_at or numbers[school.pk] < course.places_per_school]
 
 

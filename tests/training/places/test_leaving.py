@@ -1,5 +1,6 @@
 """What becomes of places when a school leaves the group, or a person their school."""
 
+import pytest
 from django.urls import reverse
 
 from accounts.models import User
@@ -106,3 +107,19 @@ def test_someone_who_left_a_partner_is_taken_off_its_place(cast, opened, on):
     clear_places()
 
     assert fresh(place).person is None
+
+
+@pytest.mark.parametrize(("had", "is_offered"), [(1, True), (2, False)])
+def test_an_academy_is_offered_only_the_places_that_its_old_school_left_over(
+    cast, course, reserve, now, sign_in, had, is_offered
+):
+    reserve(cast.moss_bank, had)
+    academy = converts(cast.moss_bank, by=cast.officer)
+    now.move_to("2026-11-25T10:00Z")
+    client, more = sign_in(cast.sbm), f"{reverse('training:reserve', args=[course.pk])}?school={academy.pk}"
+
+    shown = client.get(f"{course.get_absolute_url()}?school={academy.pk}")
+
+    assert len(shown.context["form"].places) == 2 - had
+    assert (more in text(shown)) == is_offered
+    assert ("has all the places it can have" in text(client.get(more))) != is_offered
