@@ -75,7 +75,8 @@ def _minutes(user):
     they take the notes; and afterwards, corrections that nobody has answered."""
     running = roles_of(user).places_with("group", {Role.ORGANISER, Role.CLERK})
     # Given a LIMIT, PostgreSQL may walk through all the country's meetings by date, expecting to find these few early.
-    meetings = list(Meeting.objects.to_write_up(user, groups=running).select_related("group"))
+    found = Meeting.objects.to_write_up(user, groups=running).select_related("group")
+    meetings = [each for each in found if user.has_perm(Permission.MEETING_RECORD, each)]  # they may have left a group
     for meeting in meetings[:AT_MOST]:
         text, button, url = "Take the notes", "See the meeting", meeting.get_absolute_url()
         if meeting.has_corrections:
@@ -83,10 +84,9 @@ def _minutes(user):
             url = reverse("meetings:minutes", args=[meeting.pk])
         elif meeting.has_begun:
             text, button, url = "Write the minutes", "Write", reverse("meetings:write_minutes", args=[meeting.pk])
-        if user.has_perm(Permission.MEETING_RECORD, meeting):  # unless they have left the group
-            when = f"{meeting}, {dates.near_day(meeting.starts_at)}"
-            is_now = meeting.has_begun and not meeting.is_over
-            yield ToDo(text, when, button, url, about=meeting.group, since=meeting.starts_at, is_now=is_now)
+        when = f"{meeting}, {dates.near_day(meeting.starts_at)}"
+        is_now = meeting.has_begun and not meeting.is_over
+        yield ToDo(text, when, button, url, about=meeting.group, since=meeting.starts_at, is_now=is_now)
 
 
 def _decisions(user):

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
+from common.todo import AT_MOST
 from meetings import home
 from meetings.minutes.actions import accept_correction, name_note_taker, send, suggest_correction, write
 from meetings.models import Meeting, Minutes
@@ -184,3 +185,13 @@ def test_an_unsent_request_goes_only_to_whoever_takes_the_notes_now(cast, meetin
         name_note_taker(meeting, person, by=cast.organiser)
 
         assert Email.objects.not_sent().get(subject__startswith="Can you take the notes?").recipient == person
+
+
+def test_minutes_left_behind_in_another_group_do_not_hide_those_to_write(cast, begun):
+    former = factories.cluster("Former cluster", cast.ferndale)
+    for day in range(1, AT_MOST + 1):
+        factories.meeting(former, cast.organiser, cast.ferndale, day=f"2027-01-{day:02}")
+    former.meetings.update(note_taker=cast.member)
+    name_note_taker(begun, cast.member, by=cast.organiser)
+
+    assert to_do(cast.member) == [("Write the minutes", address("write_minutes", begun))]
