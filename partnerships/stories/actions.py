@@ -67,9 +67,12 @@ def withdraw(story, *, by):
 
 @transaction.atomic
 def try_too(story, school, *, has_tried, by):
-    """Say that `school` did what `story` tells, or take that back."""
+    """Say that `school` did what `story` tells, or take that back. Raises ValidationError once the story is withdrawn,
+    and for the school that it is about."""
     if story.withdrawn_at:
         raise ValidationError("This story is withdrawn.")
+    if has_tried and school == story.school:
+        raise ValidationError(f"This story is about {school}. Only other schools can say that they tried it too.")
     if story.tried_by.filter(pk=school.pk).exists() == has_tried:
         return  # a second press
     line = f"{school} tried it too"

@@ -104,3 +104,12 @@ def test_an_author_who_only_advises_the_council_now_has_left_their_story(cast, s
 
     for name in "story", "withdraw_story":
         assert sign_in(author).get(page(name, story)).status_code == status
+
+
+def test_a_school_cannot_say_that_it_tried_its_own_story_too(cast, sign_in, page, story):
+    pressed = {"school": cast.moss_bank.pk, "tried": "1"}
+
+    shown = sign_in(cast.member).post(page("try_story", story), pressed, follow=True)
+
+    assert not story.tried_by.exists()
+    assert f"This story is about {cast.moss_bank}" in words(shown)
