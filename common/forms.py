@@ -278,7 +278,10 @@ class LinesField(forms.CharField):
 
     def has_changed(self, initial, data):
         """Whether the box says other lines than `initial`."""
-        return super().has_changed(self.prepare_value(initial), data)
+        try:
+            return super().has_changed(self.to_python(self.prepare_value(initial)), data)
+        except ValidationError:  # what is saved is more than the box takes
+            return True
 
 
 class MarkdownField(forms.CharField):

@@ -172,6 +172,20 @@ def test_a_link_that_outlook_wrapped_is_unwrapped():
         LinkField().clean("https://gbr01.safelinks.protection.outlook.com/?url=javascript:alert(1)")
 
 
+@pytest.mark.parametrize(
+    ("saved", "typed", "has_changed"),
+    [
+        (["Buses", "Meals"], "Buses\r\n\r\n Meals ", False),
+        ("Buses\nMeals", "Buses\r\nMeals", False),
+        (None, "", False),
+        (["Buses", "Meals"], "Meals\nBuses", True),
+        (["Buses"], "Buses and coaches", True),
+    ],
+)
+def test_a_list_has_changed_only_if_its_lines_have(saved, typed, has_changed):
+    assert LinesField(longest=10).has_changed(saved, typed) == has_changed
+
+
 def test_a_list_has_at_most_200_lines():
     field = LinesField(longest=10)
 
