@@ -3,8 +3,10 @@
 import pytest
 from django.urls import reverse
 
+from clusters.permissions.table import Permission
+from clusters.permissions.two_step import is_needed
 from ledger import actions as ledger
-from ledger.models import SharedInvoice
+from ledger.models import Fund, SharedInvoice
 from meetings.models import CalendarAddress
 from partnerships.models import FeeScheme
 from tests import factories
@@ -155,6 +157,32 @@ def test_the_lead_of_a_partnership_sets_no_fee(here, sign_in, two_step):
     sign_in(here.organiser).post(page, {"school_pence": "900", "seen": "0"})
 
     assert not FeeScheme.objects.exists()
+
+
+def test_an_organiser_cancels_no_invoice_and_changes_no_terms_or_fund(here, sign_in, two_step, invoice):
+    fund = Fund.objects.create(group=here.cluster, name="Cluster fund")
+    pages = [reverse("ledger:cancel", args=[invoice.pk]), reverse("ledger:terms", args=[here.cluster.slug])]
+    pages.append(reverse("ledger:enter_fund", args=[fund.pk]))
+    two_step()
+
+    assert [sign_in(here.organiser).post(page).headers.get("Location") for page in pages] == [SET_UP] * 3
+
+
+def test_an_organiser_lets_nobody_else_read_or_manage_the_accounts(here, sign_in, two_step):
+    role = here.organiser.posts.get(group=here.cluster)
+    pages = [reverse("clusters:grants", args=[here.cluster.slug]), reverse("clusters:hand_over", args=[role.pk])]
+    two_step()
+
+    assert [sign_in(here.organiser).post(page).headers.get("Location") for page in pages] == [SET_UP] * 2
+
+
+def test_nothing_but_money_takes_it_of_a_head_teacher(here):
+    """Written by hand, like the role matrix, so that it can disagree with the code."""
+    money = {"INVOICE_DRAFT", "INVOICE_CHANGE", "INVOICE_ISSUE", "INVOICE_CANCEL", "TERMS_SET", "FINANCE_SET"}
+    money |= {"FUND_ENTER", "CONTRACT_RECORD", "PARTNERSHIP_SET_FEE", "FUNDING_SET"}
+    letting_others_in = {"GROUP_INVITE_PEOPLE", "JOB_HAND_OVER", "GRANT_GIVE"}
+
+    assert {each.name for each in Permission if is_needed(here.heads[1], each)} == money | letting_others_in
 
 
 def test_a_head_teacher_who_manages_no_money_needs_none(here, sign_in, two_step, invoice):
