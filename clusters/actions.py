@@ -234,7 +234,13 @@ def take_out(membership, *, ends_on, by):
     text = f"took {membership.school} out of {group} from {dates.day(ends_on)}"
     history.record(text, by=by, group=group, school=membership.school, about=group)
     if membership.is_over:
-        emails.relink_news(group, [membership.school])
+        relink_news(membership)
+
+
+@transaction.atomic
+def relink_news(membership):
+    """Now that `membership` is over, link waiting news that its school's people can't open to the group's page."""
+    emails.relink_news(membership.group, [membership.school])
 
 
 @transaction.atomic

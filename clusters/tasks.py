@@ -4,10 +4,11 @@ from celery import shared_task
 from django.conf import settings
 from django.utils import timezone
 
+from clusters import actions
 from clusters.governors import actions as governors
 from clusters.interests import actions as interests
 from clusters.joining import actions as joining
-from clusters.models import Declaration, ImportRun, LocalAuthority, Post, School
+from clusters.models import Declaration, ImportRun, LocalAuthority, Membership, Post, School
 from clusters.register import actions as register
 from clusters.register import fetching
 from clusters.schools import actions as schools
@@ -78,3 +79,10 @@ def remind_invited(after=0):
         if not after:
             tasks.for_each(Post.objects.expired_by_first_week().for_guard(), joining.tell_of_expired)
         tasks.in_batches(Post.objects.to_remind().for_guard(), joining.remind, task=remind_invited, after=after)
+
+
+@shared_task(expires=3600)
+def relink_news_of_leavers(after=0):
+    """Change the links of waiting news for the people of schools whose last day in a group was yesterday."""
+    ended = Membership.objects.ending_today().select_related("group", "school")
+    tasks.in_batches(ended, actions.relink_news, task=relink_news_of_leavers, after=after)

@@ -18,6 +18,7 @@ app.conf.beat_schedule = {
     "clusters-closed": {"task": "clusters.tasks.empty_closed_schools", "schedule": 3600},
     "clusters-interests": {"task": "clusters.tasks.ask_for_interests", "schedule": 3600},
     "clusters-invited": {"task": "clusters.tasks.remind_invited", "schedule": 3600},
+    "clusters-leavers": {"task": "clusters.tasks.relink_news_of_leavers", "schedule": 3600},
     "clusters-namesakes": {"task": "clusters.tasks.tell_namesakes_apart", "schedule": 300},
     "clusters-register": {"task": "clusters.tasks.sweep", "schedule": 60},
     "clusters-register-fetched": {"task": "clusters.tasks.read_fetched", "schedule": 60},

@@ -42,6 +42,10 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
         """Those that end after `starts_on` and start before `ends_on`, which may be None."""
         return self.filter(Q(ends_on=None) | Q(ends_on__gt=starts_on), starts_on__lt=ends_on or date.max)
 
+    def ending_today(self):
+        """Those whose last day was yesterday."""
+        return self.filter(ends_on=timezone.localdate())
+
     def asking_for_training_help(self):
         """Those whose school waits for the group's business manager to agree."""
         since = timezone.now() - TIME_TO_ACCEPT

@@ -4,9 +4,11 @@ from datetime import timedelta
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters.models import Grant
 from clusters.permissions.table import Job
+from clusters.tasks import relink_news_of_leavers
 from ledger import actions
 from ledger.models import SharedInvoice
 from ledger.shares.actions import agree
@@ -176,3 +178,19 @@ def test_news_that_waits_when_a_school_leaves_leads_to_a_page_that_its_head_can_
     links = dict(News.objects.filter(line="The agenda has changed").values_list("reader", "url"))
     assert client.get(links[cast.member.pk]).status_code == 200
     assert links[cast.organiser.pk] == meeting.get_absolute_url()
+
+
+def test_waiting_news_gets_another_link_when_a_school_leaves_on_a_later_day(cast, sign_in, page, time_machine):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
+    send(sign_in(cast.member), page, **day_in("ends_on", in_days(1)))
+    outbox.tell("The agenda has changed", to=[cast.member, cast.organiser], about=meeting)
+    news = News.objects.filter(line="The agenda has changed")
+    relink_news_of_leavers()
+    assert {each.url for each in news.all()} == {meeting.get_absolute_url()}
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+    assert sign_in(cast.member).get(meeting.get_absolute_url()).status_code == 404
+
+    relink_news_of_leavers()
+
+    assert sign_in(cast.member).get(news.get(reader=cast.member).url).status_code == 200
+    assert news.get(reader=cast.organiser).url == meeting.get_absolute_url()
