@@ -38,6 +38,8 @@ TYPES = [
 “Nominated by LA and appointed by governing body”. The first that fits counts."""
 TIME_OF_DAY = re.compile(r" \d\d?:\d\d(:\d\d(\.\d+)?)?$")
 """A cell may hold one even where Excel shows only the date."""
+EARLIEST_YEAR = 1940
+"""Spreadsheets and databases write 1899 or 1900 for a date that nobody entered."""
 BY_NAME = "by-name"
 MOST_PROBLEMS = 5
 
@@ -156,9 +158,12 @@ class GovernorsForm(ListForm):
 
     def _check_days(self, person, days):
         today = timezone.localdate()
-        for kind, latest in ("ends", today + LONGEST_TERM), ("awarded", today):
-            if days.get(kind, latest) > latest:
-                self.problems.append(f"{DAYS[kind]} of {person.called}: check the year {days[kind].year}")
+        latest = {"ends": today + LONGEST_TERM, "awarded": today}
+        for kind, day in list(days.items()):
+            if day.year < EARLIEST_YEAR or day > latest.get(kind, day):
+                self.problems.append(f"{DAYS[kind]} of {person.called}: check the year {day.year}")
+                if kind == "ends":
+                    del days[kind]  # the day after it is worked out next, and 31/12/9999 has none
         if days.get("ends", today) < today:
             self.left_out.append(f"The term of {person.called} ended on {dates.short_day(days['ends'])}")
         if "renew" in days and not person.said.get("certificate"):

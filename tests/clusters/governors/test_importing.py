@@ -160,6 +160,9 @@ def test_the_end_of_a_term_is_known_by_its_heading(cast, sign_in, page, heading)
     ("cells", "said"),
     [
         (",31/8/2092,,,", "check the year 2092"),
+        (",31/12/9999,,,", "check the year 9999"),
+        ("1/1/1900,,,,", "check the year 1900"),
+        (",,Clerking,1/10/0225,", "check the year 225"),
         (",,Clerking,1/10/2062,", "check the year 2062"),
         (",,,,31/8/2029", "has a day to renew by, but no certificate"),
     ],
