@@ -60,6 +60,13 @@ class AccountAdapter(DefaultAccountAdapter):
         except ValueError:  # such as for "//["
             return False
 
+    def clean_email(self, email):
+        """Refuse a new address that is longer than the database takes. allauth's form allows more."""
+        longest = User._meta.get_field("email").max_length
+        if len(email) > longest:
+            raise ValidationError(f"Enter an email address of {longest} characters or fewer")
+        return email
+
     def is_open_for_signup(self, request):
         """No: people come by invitation only."""
         return False

@@ -71,3 +71,11 @@ def test_changing_a_name_does_not_reopen_an_account_that_was_just_closed(cast, s
 
     cast.member.refresh_from_db()
     assert (cast.member.name, cast.member.is_active) == ("Someone", False)
+
+
+def test_a_new_address_that_is_too_long_to_keep_is_refused(client, head):
+    client.post("/account/login/", {"login": head.email, "password": factories.PASSWORD})
+
+    page = client.post("/account/email/", {"email": f"{'a' * 250}@mossbank.example", "action_add": ""})
+
+    assert "Enter an email address of 254 characters or fewer" in page.content.decode()
