@@ -49,6 +49,8 @@ def sign_out_at_organisation(request, provider_id):
 
 def _unless_away(view, request, provider_id):
     """Both of allauth's views first ask the organisation for its addresses, and fail if it doesn't answer."""
+    if "\0" in provider_id:  # allauth would look it up, which PostgreSQL refuses
+        raise Http404
     try:
         return view(request, provider_id)
     except OSError as error:

@@ -321,3 +321,8 @@ def test_whoever_used_their_own_app_may_move_it_to_a_new_phone(client, head, pro
 
     assert not Authenticator.objects.exists()
     assert client.get("/account/2fa/totp/activate/").status_code == 200
+
+
+@pytest.mark.parametrize("page", ["login", "login/callback"])
+def test_an_organisation_with_a_null_character_in_its_name_is_not_found(client, db, page):
+    assert client.get(f"/account/oidc/coun%00cil/{page}/").status_code == 404
