@@ -34,7 +34,7 @@ def tables_of(file):
         text = untrusted.decode(content)
         if "\0" in text:
             raise ValidationError(CHOOSE)
-        return [rows_of(text)]
+        return [_rows_of_csv(text)]
     try:
         return map(_whole, separate.call(_sheets, content, seconds=MOST_SECONDS))
     except separate.StoppedError as stopped:
@@ -63,6 +63,16 @@ def rows_of(text):
         return _whole(map(_without_empty_end, rows), most=2 * MOST_ROWS)  # some programs leave every other line empty
     except csv.Error as broken:
         raise ValidationError(CHOOSE) from broken
+
+
+def _rows_of_csv(text):
+    """`rows_of` a file, unless a quotation mark is left open: all rows below it would be read as one cell."""
+    *rows, last = rows_of(text.rstrip("\r\n") + "\n\n")  # the empty line is a row of its own, unless it's in that cell
+    if last:
+        raise ValidationError(
+            f"Row {len(rows) + 1} has a quotation mark that isn’t closed. Correct it, then choose the file again"
+        )
+    return rows
 
 
 def _without_empty_end(row):

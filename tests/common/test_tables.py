@@ -112,3 +112,8 @@ def test_only_empty_lines_may_go_beyond_the_most_rows():
 
 def test_a_windows_line_break_in_a_cell_is_not_read_as_letters():
     assert list(tables_of(spreadsheet([["Ann Lee_x000D_\n"]]))) == [[("Ann Lee\r\n",)]]
+
+
+def test_a_quotation_mark_that_is_never_closed_doesnt_swallow_the_rows_below():
+    with pytest.raises(ValidationError, match="Row 2 has a quotation mark that isn’t closed"):
+        tables_of(upload("bank.csv", b'Amount,Details\n186.00,"Hall\n20.00,Bus\n'))
