@@ -45,6 +45,7 @@ AMOUNTS = ("credit", "debit", "amount", "net")
 LAST_RESORTS = ("deposit", "spent")
 """Tried only if a line has none of the AMOUNTS. Next to an amount, these are a down payment or a running total."""
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
+SPLIT_AMOUNT = re.compile(r"[-+(£]*\d{1,3},\d{3}(\.\d\d)?\D*")
 TOTAL = re.compile(
     r"((sub|grand)\W?)?totals?( (credits|debits|paid (in|out)))?"
     r"|(statement )?((opening|closing|start(ing)?|end(ing)?|daily) )?balance( [bc]/f(wd)?| as (at|of) .*)?"
@@ -74,26 +75,35 @@ def read(file):
     problem = NO_COLUMNS
     for rows in tables_of(file):
         numbered = enumerate(rows, start=1)
-        headings = (_columns(row) for _, row in islice(numbered, LATEST_HEADER))
-        if columns := next(filter(None, headings), None):
-            lines, left_out = _lines(numbered, columns)
+        if heading := next((row for _, row in islice(numbered, LATEST_HEADER) if _columns(row)), None):
+            lines, left_out = _lines(numbered, heading)
             if lines:
                 return lines, left_out
             problem = "The file has no payments with a date and an amount" if left_out else "The file has no payments"
     raise ValidationError(problem)
 
 
-def _lines(numbered, columns):
-    """(BankLines, numbers of the lines left out) of the `numbered` rows below the heading of a table."""
-    lines, left_out = [], []
+def _lines(numbered, heading):
+    """(BankLines, numbers of the lines left out) of the `numbered` rows below the `heading` of a table."""
+    lines, left_out, columns = [], [], _columns(heading)
     for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
         if line := _line(row, columns, number):
+            if len(row) > len(heading):
+                _refuse_split_amount(row, columns, number)
             lines.append(line)
         elif _may_be_a_payment(row, columns, number):
             left_out.append(number)
     return lines, left_out
+
+
+def _refuse_split_amount(row, columns, number):
+    """Raise ValidationError for 1,250.00 without quotation marks, which would be read as £1."""
+    for column in (column for kind in AMOUNTS for column in columns[kind]):
+        written = ",".join(map(str, row[column : column + 2]))
+        if SPLIT_AMOUNT.fullmatch(written):
+            raise ValidationError(f"Line {number}: the comma in “{written}” splits the amount. Take the comma out")
 
 
 def _may_be_a_payment(row, columns, number):

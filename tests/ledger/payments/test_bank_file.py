@@ -252,3 +252,11 @@ def test_neither_money_out_nor_a_dated_balance_is_named_as_left_out():
     lines, left_out = bank_file.read(SimpleUploadedFile("bank", content.encode()))
 
     assert ([line.pence for line in lines], left_out) == ([18_600, -5_000], [4])
+
+
+def test_an_amount_that_its_comma_splits_in_two_is_refused():
+    with pytest.raises(ValidationError, match=r"Line 2: the comma in “1,250\.00” splits the amount"):
+        read("Date,Details,Amount,Balance\n14/01/2026,Whinfield,1,250.00,900.00")
+
+    assert read("Date,Amount,Balance,Memo\n14/01/2026,1,250.00,Bus") == [(DAY, 1_00, "Bus")]
+    assert read("Date,Amount,Memo\n14/01/2026,186,Hall, January") == [(DAY, 186_00, "Hall")]
