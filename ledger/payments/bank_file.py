@@ -113,8 +113,9 @@ def _may_be_a_payment(row, columns, number):
     cells = dict(enumerate(row))
     if any(str(cells.get(column)).startswith("#") for kind in AMOUNTS for column in columns[kind]):  # such as "#REF!"
         return True
-    is_blank = all(cells.get(column) in (None, "") for kind in AMOUNTS + LAST_RESORTS for column in columns[kind])
-    if is_blank and _day(cells.get(columns["day"][0])):  # a formula saved without its value reads as blank
+    amounts = [str(cells.get(column)) for kind in AMOUNTS + LAST_RESORTS for column in columns[kind]]
+    has_figures = any(re.search(r"\d", each) for each in amounts)
+    if not has_figures and _day(cells.get(columns["day"][0])):  # a formula saved without its value reads as blank
         return True
     try:
         return bool(_amount(cells, columns, number))

@@ -260,3 +260,12 @@ def test_an_amount_that_its_comma_splits_in_two_is_refused():
 
     assert read("Date,Amount,Balance,Memo\n14/01/2026,1,250.00,Bus") == [(DAY, 1_00, "Bus")]
     assert read("Date,Amount,Memo\n14/01/2026,186,Hall, January") == [(DAY, 186_00, "Hall")]
+
+
+@pytest.mark.parametrize("amount", ["NaN", "Infinity", "TBC"])
+def test_a_line_with_a_word_for_its_amount_is_named(amount):
+    content = f"Date,Reference,Amount\n14/01/2026,Whinfield,186\n14/01/2026,Hall,{amount}"
+
+    lines, left_out = bank_file.read(SimpleUploadedFile("bank", content.encode()))
+
+    assert (len(lines), left_out) == (1, [3])
