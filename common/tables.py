@@ -30,6 +30,7 @@ def tables_of(file):
     if file.size > MOST_BYTES:
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
+    untrusted.refuse_password(content)
     if not content.startswith(ZIP):
         text = untrusted.decode(content)
         if "\0" in text:

@@ -6,6 +6,14 @@ from xml.parsers import expat
 from django.core.exceptions import ValidationError
 
 LONGEST_NAMESPACE = 300
+OLE = bytes.fromhex("d0cf11e0a1b11ae1")
+"""How every part begins that holds Office macros or an object of another program, whatever the part is called."""
+
+
+def refuse_password(content):
+    """Raise ValidationError if `content` is an Office file that needs a password. Office wraps those in OLE."""
+    if content.startswith(OLE) and "EncryptedPackage".encode("utf-16-le") in content:
+        raise ValidationError("The file needs a password. Save it without one, then choose it again")
 
 
 def refuse_other_compression(packed):

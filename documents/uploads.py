@@ -78,8 +78,6 @@ CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then ch
 UNREADABLE = (RuntimeError, EOFError, LookupError, OSError, ValueError, zlib.error)
 """What reading a damaged ZIP file raises."""
 MOST_UNPACKED, MOST_XML, MOST_PARTS = 300_000_000, 20_000_000, 10_000
-OLE = bytes.fromhex("d0cf11e0a1b11ae1")
-"""How every part begins that holds Office macros or an object of another program, whatever the part is called."""
 RUNS = "macro|vba|activex|oleobject|afchunk"
 """Stands in what an Office file says its parts are, where one of them can run or hide something."""
 OWN_DISK = "file:///([A-Z]:|Users/)"
@@ -143,6 +141,7 @@ def check(file):
         raise ValidationError(UNKNOWN)
     file.seek(0)
     content = file.read()
+    untrusted.refuse_password(content)
     kind = KINDS[ending]
     if not (_has_magic(content, kind.magic) if kind.magic else _is_text(content)):
         raise ValidationError(DISGUISED.format(ending=ending, kind=ending.upper()))
@@ -215,8 +214,8 @@ def _refuse_what_runs(packed, reader, ending=""):
     for part in parts:
         name = part.filename.lower()
         with packed.open(part) as content:
-            begins = content.read(len(OLE))
-            if begins == OLE or re.search(RUNS, name) or BASIC.fullmatch(name):
+            begins = content.read(len(untrusted.OLE))
+            if begins == untrusted.OLE or re.search(RUNS, name) or BASIC.fullmatch(name):
                 raise ValidationError(MACROS)
             # The sheets of a workbook are long, and whatever they load is in the lists of parts.
             if begins and (ending != "xlsx" or name.endswith((".rels", "[content_types].xml"))):

@@ -10,7 +10,7 @@ from openpyxl import Workbook
 
 from common import tables
 from common.tables import tables_of
-from tests.documents.files import package, spreadsheet, upload
+from tests.documents.files import WITH_PASSWORD, package, spreadsheet, upload
 
 
 def with_part(name, change):
@@ -117,3 +117,8 @@ def test_a_windows_line_break_in_a_cell_is_not_read_as_letters():
 def test_a_quotation_mark_that_is_never_closed_doesnt_swallow_the_rows_below():
     with pytest.raises(ValidationError, match="Row 2 has a quotation mark that isn’t closed"):
         tables_of(upload("bank.csv", b'Amount,Details\n186.00,"Hall\n20.00,Bus\n'))
+
+
+def test_a_workbook_with_a_password_is_refused_for_that_reason():
+    with pytest.raises(ValidationError, match="The file needs a password"):
+        tables_of(upload("list.xlsx", WITH_PASSWORD))

@@ -18,6 +18,7 @@ EXE = b"MZ\x90\x00\x03\x00\x00\x00\x04\x00\x00\x00\xff\xff\x00\x00" + bytes(200)
 
 RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 OLE = bytes.fromhex("d0cf11e0a1b11ae1") + bytes(504)
+WITH_PASSWORD = OLE + "EncryptedPackage".encode("utf-16-le")
 WORD = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml"
 ODT = "application/vnd.oasis.opendocument.text"
 ODS = "application/vnd.oasis.opendocument.spreadsheet"

@@ -19,6 +19,7 @@ from tests.documents.files import (
     OLE,
     PDF,
     PNG,
+    WITH_PASSWORD,
     WORD,
     checked,
     docx,
@@ -349,3 +350,8 @@ def test_an_encrypted_pdf_is_taken_unless_it_has_a_stream_that_it_does_not_list(
 
     with pytest.raises(ValidationError, match=uploads.UNUSUAL_PDF):
         uploads.check(upload("paper.pdf", file.getvalue().replace(b"startxref", unlisted)))
+
+
+def test_an_office_file_with_a_password_is_refused_for_that_reason():
+    with pytest.raises(ValidationError, match="The file needs a password"):
+        checked("minutes.docx", WITH_PASSWORD)
