@@ -97,7 +97,7 @@ def _sheets(content):
     except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # openpyxl raises many kinds, whatever is wrong with the file
-        raise ValidationError(CHOOSE) from broken
+        raise ValidationError(f"The file may be damaged, or isn’t an Excel workbook. {CHOOSE}") from broken
 
 
 def _tables_in(sheets):

@@ -122,3 +122,8 @@ def test_a_quotation_mark_that_is_never_closed_doesnt_swallow_the_rows_below():
 def test_a_workbook_with_a_password_is_refused_for_that_reason():
     with pytest.raises(ValidationError, match="The file needs a password"):
         tables_of(upload("list.xlsx", WITH_PASSWORD))
+
+
+def test_a_workbook_that_is_cut_short_is_said_to_be_damaged():
+    with pytest.raises(ValidationError, match="may be damaged"):
+        tables_of(upload("list.xlsx", spreadsheet([["Moss Bank"]]).read()[:900]))
