@@ -211,6 +211,8 @@ def _bare(words):
 
 SCHOOL_YEAR = re.compile(r"\b(20\d\d) *(?:/|-|–|to) *(?:20)?\d\d\b")
 YEAR = re.compile(r"\b20\d\d\b")
+# DAY would take such a day for one without a year.
+OTHER_CENTURY = re.compile(rf"\d {MONTH} (?!20)(\d{{4}})\b", re.IGNORECASE)
 # "Autumn 2027" or "2027 autumn", at the start of a line whose days may have no year.
 SEASONS = "(?:autumn|spring|summer)"
 SEASON = re.compile(rf"{SEASONS}(?: term)? 20\d\d(?:[/–-](?:20)?\d\d)?\b|20\d\d {SEASONS}\b", re.IGNORECASE)
@@ -272,6 +274,8 @@ class TermDates:
             raise ValueError("We can’t read dates that repeat. Write the first and the last day")
         if self._is_a_calendar and not (MEANING.search(line) or TERM_OR_HOLIDAYS.search(line)):
             raise ValueError("Its name doesn’t say that it’s a term or a holiday")
+        if self._is_a_calendar and (year := OTHER_CENTURY.search(line)):
+            raise ValueError(f"Check the year {year[1]}")
         named = SEASON.match(line) or SCHOOL_YEAR.search(DAY.split(line)[0])
         found, rest = _days_in_row(line, self._heading, near=_middle_of(named[0]) if named else self._near)
         if not named and found and self._is_listed_below_its_term(found[0]):

@@ -195,3 +195,13 @@ def test_an_event_that_ends_at_midnight_ends_the_day_before(cast, sign_in):
 )
 def test_a_calendar_file_with_impossible_times_gets_a_sentence(cast, sign_in, event):
     assert "This isn’t a calendar file" in upload_event(sign_in(cast.officer), cast.ashworth, event)
+
+
+def test_a_holiday_of_another_century_is_not_moved_into_this_year(cast, sign_in, terms_page):
+    old = "BEGIN:VEVENT\nDTSTART;VALUE=DATE:19720124\nDTEND;VALUE=DATE:19720125\nSUMMARY:Schools closed\nEND:VEVENT"
+    file = SimpleUploadedFile("terms.ics", CALENDAR.replace(EVENT, f"{EVENT}\n{old}").encode())
+
+    checked = text(send(sign_in(cast.officer), terms_page, text="", file=file))
+
+    assert "Monday 10 January to Friday 11 February 2028" in checked
+    assert "Check the year 1972" in checked
