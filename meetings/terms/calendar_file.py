@@ -24,5 +24,6 @@ def events_in(content):
             last -= timedelta(days=1)  # such an event ends as the next day begins
         name = " ".join(str(event.get("summary", "")).split())[:LONGEST_NAME]
         until = f" to {dates.day(last)}" if first < last else ""
-        lines.append((first, f"{name}: {dates.day(first)}{until}{REPEATS if 'rrule' in event else ''}"))
+        repeats = REPEATS if "rrule" in event or "rdate" in event else ""
+        lines.append((first, f"{name}: {dates.day(first)}{until}{repeats}"))
     return [line for _, line in sorted(lines)]

@@ -205,3 +205,9 @@ def test_a_holiday_of_another_century_is_not_moved_into_this_year(cast, sign_in,
 
     assert "Monday 10 January to Friday 11 February 2028" in checked
     assert "Check the year 1972" in checked
+
+
+def test_an_event_with_further_dates_is_not_read_as_just_its_first(cast, sign_in):
+    event = "DTSTART;VALUE=DATE:20270419\nDTEND;VALUE=DATE:20270529\nRDATE;VALUE=DATE:20270607"
+
+    assert "We can’t read dates that repeat" in upload_event(sign_in(cast.officer), cast.ashworth, event)
