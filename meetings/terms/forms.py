@@ -13,6 +13,7 @@ MOST_BYTES = 1_000_000
 MOST_SECONDS = 20
 LONGEST_TEXT = 100_000
 """Enough characters for over a thousand events."""
+UNREADABLE = "This isn’t a calendar file that we can read. Choose another that ends in .ics, or paste the dates"
 
 
 class TermsForm(forms.Form):
@@ -54,7 +55,7 @@ class TermsForm(forms.Form):
                 raise ValidationError("This calendar has too many events. Choose one with just the term dates")
             return TermDates(text, near=timezone.localdate(), nation=self.nation, is_a_calendar=True)
         except (separate.StoppedError, ValueError, OverflowError) as problem:
-            raise ValidationError("This isn’t a calendar file. Choose one that ends in .ics") from problem
+            raise ValidationError(UNREADABLE) from problem
 
     def clean(self):
         cleaned, today = super().clean(), timezone.localdate()

@@ -211,3 +211,7 @@ def test_an_event_with_further_dates_is_not_read_as_just_its_first(cast, sign_in
     event = "DTSTART;VALUE=DATE:20270419\nDTEND;VALUE=DATE:20270529\nRDATE;VALUE=DATE:20270607"
 
     assert "We can’t read dates that repeat" in upload_event(sign_in(cast.officer), cast.ashworth, event)
+
+
+def test_whoever_has_a_damaged_calendar_file_is_told_to_paste_the_dates(cast, sign_in):
+    assert "or paste the dates" in upload_event(sign_in(cast.officer), cast.ashworth, "DTSTART;VALUE=DATE:20280230")
