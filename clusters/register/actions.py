@@ -1,6 +1,7 @@
 """Import files of the register: a file is tried out first, and brought in once an officer says so."""
 
 import logging
+import uuid
 from datetime import timedelta
 from functools import partial
 
@@ -35,7 +36,7 @@ def ask(file, *, authority, kind, file_on, is_forced=False, by):
         authority=authority,
         authority_codes=[authority.code],
         kind=kind,
-        file=file,
+        file=File(file, f"{uuid.uuid4().hex}.csv"),  # the storage refuses some names that people give
         file_name=file.name,
         file_on=file_on,
         is_forced=is_forced,

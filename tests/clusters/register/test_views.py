@@ -11,7 +11,7 @@ from clusters.models import ImportRun, School
 from clusters.register import actions
 from clusters.register.forms import RegisterForm
 from tests import register_files
-from tests.pages import queries, send, text
+from tests.pages import queries, send, text, today_in
 from tests.register_files import closed, school, written
 from tests.together import at_once
 
@@ -204,3 +204,10 @@ def test_the_pages_take_few_queries_and_say_how_long_a_part_is(officer, run, row
     shown = text(officer.get(long.get_absolute_url()))
     assert f"New ({rows})" in shown
     assert ("and 102 more" in shown) == (rows == 602)
+
+
+@pytest.mark.parametrize("name", ["???", f"Schools v1.2 {'x' * 100}.csv"], ids=["no letters", "long"])
+def test_a_file_may_have_any_name(officer, name):
+    page = upload(officer, written([school(1)]), name, **today_in("file_on"))
+
+    assert f"What {name} would change" in page
