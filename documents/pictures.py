@@ -54,6 +54,8 @@ def _draw(content):
             image = ImageOps.exif_transpose(found)
     except UNREADABLE as broken:
         raise ValidationError(BROKEN) from broken
+    if image.mode == "I;16":  # Pillow would turn every grey above 255 white
+        image = image.point(lambda grey: grey / 256)
     image = image.convert("RGBA")
     paper = Image.new("RGB", image.size, "white")
     paper.paste(image, mask=image)

@@ -75,3 +75,12 @@ def test_damaged_exif_data_is_refused_kindly():
 
     with pytest.raises(ValidationError, match="can’t be read"):
         pictures.drawn_anew(checked("photo.jpg", content.getvalue()))
+
+
+def test_a_grey_scan_with_16_bits_does_not_turn_white():
+    content = io.BytesIO()
+    Image.new("I;16", (20, 20), 128 * 256).save(content, "PNG")
+
+    picture = pictures.drawn_anew(checked("scan.png", content.getvalue()))
+
+    assert Image.open(picture.large.content).getpixel((5, 5)) == (128, 128, 128)
