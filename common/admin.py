@@ -8,7 +8,9 @@ class SupportAdmin(admin.ModelAdmin):
 
     def lookup_allowed(self, lookup, value, request):
         """Django would filter by any column: `?body__startswith=` gives away hidden text, letter by letter."""
-        return lookup.partition("__")[0] in self.list_filter and super().lookup_allowed(lookup, value, request)
+        field, _, how = lookup.partition("__")
+        is_offered = field in self.list_filter and how in ("", "exact", "id__exact", "isnull")
+        return is_offered and "\0" not in value and super().lookup_allowed(lookup, value, request)
 
     def view_on_site(self, obj):
         """A direct link, because `PortalAdminSite` has no redirect for it."""

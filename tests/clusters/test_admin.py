@@ -108,3 +108,11 @@ def test_support_adds_an_authority(support):
 
     assert response.status_code == 302
     assert LocalAuthority.objects.filter(code="350", name="Bolton").exists()
+
+
+@pytest.mark.parametrize("query", [{"job__regex": "("}, {"job__range": "a"}, {"job__exact": "\0"}])
+def test_a_list_takes_only_what_its_filters_offer(support, query):
+    page = address("changelist", Post)
+
+    assert support.get(page, query).status_code == 400
+    assert support.get(page, {"job__exact": "head"}).status_code == 200
