@@ -35,7 +35,7 @@ def tables_of(file):
         text = untrusted.decode(content)
         if "\0" in text:
             raise ValidationError(CHOOSE)
-        return [_rows_of_csv(text)]
+        return [rows_of(text)]
     try:
         return map(_whole, separate.call(_sheets, content, seconds=MOST_SECONDS))
     except separate.StoppedError as stopped:
@@ -55,25 +55,20 @@ def has_hidden_rows(file):
 
 def rows_of(text):
     """The rows of a `text`, separated by tabs if most have one, or else by whatever it has most of. Raises
-    ValidationError if it is too long or too wide."""
+    ValidationError if it is too long or too wide, or if a quotation mark is left open."""
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     has_tabs = sum("\t" in line for line in lines) > len(lines) / 2
+    text = text.removesuffix("\n") + "\n\n"  # an empty last row, unless an open quotation mark swallows it
     try:
         separator = "\t" if has_tabs else max("\t,;|", key=text.count)
         rows = csv.reader(io.StringIO(text, newline=None), delimiter=separator, skipinitialspace=True)
-        return _whole(map(_without_empty_end, rows), most=2 * MOST_ROWS)  # some programs leave every other line empty
+        # Some programs leave every other line empty.
+        *table, last = _whole(map(_without_empty_end, rows), most=2 * MOST_ROWS)
     except csv.Error as broken:
         raise ValidationError(CHOOSE) from broken
-
-
-def _rows_of_csv(text):
-    """`rows_of` a file, unless a quotation mark is left open: all rows below it would be read as one cell."""
-    *rows, last = rows_of(text.rstrip("\r\n") + "\n\n")  # the empty line is a row of its own, unless it's in that cell
     if last:
-        raise ValidationError(
-            f"Row {len(rows) + 1} has a quotation mark that isn’t closed. Correct it, then choose the file again"
-        )
-    return rows
+        raise ValidationError(f"Row {len(table) + 1} has a quotation mark that isn’t closed. Close it, or take it out")
+    return table
 
 
 def _without_empty_end(row):

@@ -42,7 +42,7 @@ class ListForm(forms.Form):
                 data, rows = _rows(data, files)
                 self.has_hidden_rows = "file" in (files or {}) and has_hidden_rows(files["file"])
             except ValidationError as error:
-                self.unreadable, rows = error, []
+                self.unreadable, rows = {"file" if files else "text": error}, []
         super().__init__(data)  # what was in the file is in the text now
         self.authority = authority
         if data is not None and rows:
@@ -123,7 +123,7 @@ class ListForm(forms.Form):
         if self.has_hidden_rows:
             self.add_error("text", HAS_HIDDEN_ROWS)
         if self.unreadable:
-            self.add_error("file", self.unreadable)
+            self.add_error(None, self.unreadable)
         elif self.headings and not self.people:
             self.add_error("text", "Your list only has headings. Add people below them, or choose another file")
         elif not self.people:

@@ -277,3 +277,11 @@ def test_a_present_and_a_later_term_can_be_told_apart(cast, sign_in, page):
     asked = press(client, client.get(page), text=f"Email,Term ends\n{cast.governor.email},31/8/2030")
 
     assert f"Governor, {cast.moss_bank}, from 1 September 2027" in text(asked)
+
+
+def test_a_quotation_mark_left_open_in_a_pasted_list_loses_no_rows(cast, sign_in, page):
+    client, row = sign_in(cast.officer), f"{cast.governor.email},31/8/2029"
+
+    checked = press(client, client.get(page), text=f'Email,Term ends,Notes\n{row},"Ask\n{row},')
+
+    assert "Row 2 has a quotation mark that isn’t closed" in checked.context["form"].errors["text"][0]
