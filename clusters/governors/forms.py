@@ -176,6 +176,9 @@ class GovernorsForm(ListForm):
         if "awarded" not in days:
             self.problems.append(f"Say when {person.called} got “{person.said['certificate']}”")
             return
+        if "renew" in days and days["renew"] <= days["awarded"]:
+            self.problems.append(f"The renewal date of {person.called} must be after the date of the certificate")
+            return
         if post and post.accepted_at:
             holder = {"user": post.user}
         else:  # an invitation alone puts nothing on someone's own record

@@ -285,3 +285,9 @@ def test_a_quotation_mark_left_open_in_a_pasted_list_loses_no_rows(cast, sign_in
     checked = press(client, client.get(page), text=f'Email,Term ends,Notes\n{row},"Ask\n{row},')
 
     assert "Row 2 has a quotation mark that isn’t closed" in checked.context["form"].errors["text"][0]
+
+
+def test_a_renewal_before_the_award_says_whose_it_is(cast, sign_in, page):
+    client, pasted = sign_in(cast.officer), f"{HEADINGS}\n,,{cast.governor.email},,,,Clerking,1/1/2026,1/1/2020"
+
+    assert f"The renewal date of {cast.governor.email} must be" in text(press(client, client.get(page), text=pasted))
