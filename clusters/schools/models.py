@@ -82,13 +82,10 @@ class SchoolQuerySet(ScopedQuerySet):
         """Open schools, without those whose successor has taken over while the register is late."""
         return self.open().exclude(_is_followed(), closes_on__lt=timezone.localdate())
 
-    def without_successor(self):
-        """Those that no other school is confirmed to follow."""
-        return self.exclude(_is_followed())
-
     def going_on(self):
-        """Those that haven't closed, and that no other school is confirmed to follow."""
-        return self.without_successor().exclude(status=School.Status.CLOSED)
+        """Those that haven't closed, and that no other school is confirmed to replace."""
+        links = apps.get_model("clusters", "Succession").objects.filter(predecessor=OuterRef("pk"))
+        return self.exclude(Exists(links.replacing())).exclude(status=School.Status.CLOSED)
 
     def gone(self):
         """Those that were last open on their `closes_on`. The register can be months late, so a confirmed successor

@@ -115,7 +115,8 @@ def confirm(succession, *, on=None, people=(), by):
             join_beside(membership, days, by=by)
         else:
             _hand_over(membership, days, moving=people, by=by)
-    _invite(people, {each: day for each, day in days.items() if each.authority_id == school.authority_id}, by=by)
+    in_area = {each: day for each, day in days.items() if each.authority_id == school.authority_id}
+    _invite(people, in_area, stays_open=planned.stays_open, by=by)
     if school.closes_on:
         _leave_time_to_finish(school, max(min(days.values()), school.closes_on))
     school.successions.undecided().exclude(successor=None).update(confirmed_at=timezone.now(), decided_by=by)
@@ -176,12 +177,14 @@ def _hand_on(membership, *, earlier, by):
         _hand_over(membership, days, earlier=earlier, by=by)
 
 
-def _invite(held, days, *, by):
+def _invite(held, days, *, stays_open, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
-    ones on the first of them, but for those who have a closed school's business to finish."""
+    ones on the first of them, but for those who have a closed school's business to finish: nobody, if it `stays_open`.
+    """
     for post in held if days else ():
+        has_business = post.job in BUDGET_HOLDERS and not stays_open
         # Where a school splits and one of the new ones was confirmed before, the old school's leaders are finishing.
-        is_finishing = post.job in BUDGET_HOLDERS and post.school.successions.confirmed().exists()
+        is_finishing = has_business and post.school.successions.replacing().exists()
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
             continue
@@ -192,7 +195,7 @@ def _invite(held, days, *, by):
             if not has_it and not (term["ends_on"] and term["ends_on"] <= day):
                 person = {"email": post.user.email, "name": post.user.name}
                 posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
-        if post.job not in BUDGET_HOLDERS:
+        if not has_business:
             post.ends_on = post.term_told_on = first  # a term of office goes on at the new school
         elif not post.school.closes_on:  # the register may say so later
             post.ends_on = min(post.ends_on or date.max, max(first, timezone.localdate()) + TIME_TO_FINISH)

@@ -11,6 +11,9 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import School, school_names
 
+SPLIT = "Split School"
+"""How the register's `link_type` ends where a school splits."""
+
 
 def _has_earlier_link():
     """Whether the old school of a succession itself follows another."""
@@ -26,6 +29,11 @@ class SuccessionQuerySet(ScopedQuerySet):
 
     def confirmed(self):
         return self.filter(confirmed_at__isnull=False)
+
+    def replacing(self):
+        """Confirmed ones, without those for which `leaves_school_open` holds."""
+        stays_open = Q(predecessor__status=School.Status.OPEN, predecessor__closes_on=None)
+        return self.confirmed().exclude(stays_open, link_type__endswith=SPLIT)
 
     def completed(self):
         """Confirmed ones whose old school has had its last day."""
@@ -108,4 +116,4 @@ class Succession(models.Model):
         """Whether the register says that the old school splits, and nothing of its closing. Other links end the old
         school even while it's shown as open: the register can be months late."""
         school = self.predecessor
-        return self.link_type.endswith("Split School") and school.status == School.Status.OPEN and not school.closes_on
+        return self.link_type.endswith(SPLIT) and school.status == School.Status.OPEN and not school.closes_on

@@ -36,6 +36,24 @@ def test_a_school_that_splits_and_stays_open_stays_in_its_groups(academy, cast, 
     assert [line in " ".join(news_to(person)) for person in (cast.organiser, head)] == [True, True]
 
 
+def test_a_head_who_moves_from_a_school_that_stays_open_leaves_it_on_the_day(academy, cast):
+    post = cast.member.posts.get(school=cast.moss_bank)
+
+    actions.confirm(splits_from(cast.moss_bank, academy), people=[post], by=cast.officer)
+
+    post.refresh_from_db()
+    assert (post.job, post.ends_on) == ("head", AUTUMN)
+
+
+def test_a_school_that_splits_goes_on_until_it_is_to_close(academy, cast):
+    actions.confirm(splits_from(cast.moss_bank, academy), by=cast.officer)
+    assert cast.moss_bank in School.objects.going_on()
+
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on=NEXT_AUTUMN)
+
+    assert cast.moss_bank not in School.objects.going_on()
+
+
 def test_a_school_that_splits_and_is_going_to_close_leaves_its_groups(academy, cast):
     School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.PROPOSED_TO_CLOSE)
 
