@@ -89,7 +89,7 @@ def page(request):
         "page": page_of(range(1, 400), request),
         "cells": CELLS,
         "today": date(2027, 1, 14),
-        "long_ago": date(2026, 9, 3),
+        "long_ago": date(2025, 9, 4),
         "dates": [date(2027, 1, day) for day in (12, 14, 20, 26)],
         "starts_at": datetime(2027, 1, 14, 13, 30, tzinfo=UTC),
         "ends_at": datetime(2027, 1, 14, 15, 0, tzinfo=UTC),

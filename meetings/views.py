@@ -69,7 +69,7 @@ def _with_outcomes(meetings):
     """[(meeting, state, kind of state)]: that it was cancelled, or how many decisions it made."""
     numbers = Decision.objects.numbers_in(list(meetings))
     return [
-        (each, count(numbers[each.pk], "decision"), "") if each.pk in numbers else (each, *state_of(each, {}))
+        (each, count(numbers[each.pk], "decision"), "none") if each.pk in numbers else (each, *state_of(each, {}))
         for each in meetings
     ]
 
