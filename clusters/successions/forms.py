@@ -28,6 +28,8 @@ class SuccessionForm(forms.Form):
         super().__init__(*args, **kwargs)
         if None not in plan.successors.values():
             del self.fields["on"]
+        elif plan.stays_open:
+            self.fields["on"].label = "When does the new school open?"
         self.fields["people"].queryset = plan.people
         self.fields["people"].label_from_instance = _label
         if not plan.people:

@@ -37,7 +37,7 @@ def succession(request, succession):
         request,
         SuccessionForm(request.POST or None, plan=plan),
         lambda form: actions.confirm(succession, **form.cleaned_data, by=request.user),
-        title=f"Is {school} followed by {successor}?",
+        title=f"Does {successor} split from {school}?" if plan.stays_open else f"Is {school} followed by {successor}?",
         about="clusters/successions/_about.html",
         warnings=[] if decided_at else [*_points_back(succession), *_shared_jobs(plan)],
         happens=[

@@ -30,6 +30,7 @@ def test_a_school_that_splits_and_stays_open_stays_in_its_groups(academy, cast, 
     confirmed = words(send(client, page))
 
     assert (periods(cast.moss_bank), periods(academy)) == (before, BOTH_GROUPS)
+    assert f"Does {academy} split from {cast.moss_bank}?" in shown
     assert f"The register says that {cast.moss_bank} stays open, so it stays in its groups" in shown
     assert f"Confirmed. {cast.moss_bank} stays in its groups." in confirmed
     line = f"{academy} splits from {cast.moss_bank} and joins North cluster from 1 September 2026"
