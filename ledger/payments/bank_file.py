@@ -45,7 +45,7 @@ AMOUNTS = ("credit", "debit", "amount", "net")
 LAST_RESORTS = ("deposit", "spent")
 """Tried only if a line has none of the AMOUNTS. Next to an amount, these are a down payment or a running total."""
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
-SPLIT_AMOUNT = re.compile(r"[-+(£]*\d{1,3},\d{3}(\.\d\d)?\D*")
+SPLIT_AMOUNT = re.compile(r"[-+(£]*\d{1,3},\d{3}(\.\d\d)?([-−)\s]|CR|DR|GBP)*", re.IGNORECASE)
 TOTAL = re.compile(
     r"((sub|grand)\W?)?totals?( (credits|debits|paid (in|out)))?"
     r"|(statement )?((opening|closing|start(ing)?|end(ing)?|daily) )?balance( [bc]/f(wd)?| as (at|of) .*)?"
@@ -101,8 +101,9 @@ def _lines(numbered, heading):
 def _refuse_split_amount(row, columns, number):
     """Raise ValidationError for 1,250.00 without quotation marks, which would be read as £1."""
     for column in (column for kind in AMOUNTS for column in columns[kind]):
-        written = ",".join(map(str, row[column : column + 2]))
-        if SPLIT_AMOUNT.fullmatch(written):
+        cells = row[column : column + 2]
+        written, is_text = ",".join(map(str, cells)), all(isinstance(cell, str) for cell in cells)
+        if is_text and SPLIT_AMOUNT.fullmatch(written):  # no comma splits the numbers of a workbook
             raise ValidationError(f"Line {number}: the comma in “{written}” splits the amount. Take the comma out")
 
 

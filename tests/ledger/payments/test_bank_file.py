@@ -10,6 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from openpyxl import Workbook
 
 from ledger.payments import bank_file
+from tests.documents.files import spreadsheet
 
 DAY = date(2026, 1, 14)
 
@@ -269,3 +270,19 @@ def test_a_line_with_a_word_for_its_amount_is_named(amount):
     lines, left_out = bank_file.read(SimpleUploadedFile("bank", content.encode()))
 
     assert (len(lines), left_out) == (1, [3])
+
+
+def test_a_note_beside_a_workbooks_table_doesnt_make_two_cells_one_amount():
+    book = spreadsheet([["Date", "Amount", "Balance"], [DAY, 50, 250, "Checked"]])
+
+    assert read(book.read()) == [(DAY, 50_00, "Bank, 14/01/2026")]
+
+
+def test_a_memo_that_begins_with_a_number_is_no_part_of_the_amount():
+    assert read("Date,Amount,Memo\n14/01/2026,50,200 pencils, blue") == [(DAY, 50_00, "200 pencils")]
+
+
+@pytest.mark.parametrize("amount", ["£1,250", "(1,250.00)", "1,250.00 CR", "1,250.00dr", "1,250.00-", "1,250 GBP"])
+def test_a_split_amount_is_refused_with_its_sign_too(amount):
+    with pytest.raises(ValidationError, match="Line 2"):
+        read(f"Date,Amount,Memo\n14/01/2026,{amount},Bus")
