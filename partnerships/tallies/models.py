@@ -54,8 +54,8 @@ class TermNumberQuerySet(models.QuerySet):
         return self.filter(school=school, year=year)
 
     def of_predecessors(self, school, year, tallies):
-        """Those in `tallies` of the schools that `school` follows."""
-        former = school.predecessions.confirmed().values("predecessor")
+        """Those in `tallies` of the schools that `school` replaces."""
+        former = school.predecessions.replacing().values("predecessor")
         return self.filter(school__in=former, year=year, tally__in=tallies)
 
 

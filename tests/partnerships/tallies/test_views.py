@@ -1,8 +1,11 @@
 """Numbers that schools count together, without a word about a child."""
 
+from datetime import date
+
 import pytest
 
 from clusters.permissions.table import Job
+from clusters.successions import actions as successions
 from common.school_days import year_of
 from partnerships.tallies import actions
 from tests import factories
@@ -131,3 +134,17 @@ def test_last_years_number_can_be_corrected_when_it_is_no_longer_counted(cast, c
     page = send(head, at("enter_numbers", cast.cluster) + last_year, **{f"number_{counted.pk}_autumn": 5})
 
     assert "<b>9</b>" in text(page)
+
+
+def test_a_school_that_splits_off_isnt_told_that_its_numbers_are_entered_already(cast, counted, sign_in):
+    infants = factories.school("Moss Bank Infants", opened_on=date(2026, 9, 1))
+    head = factories.post(factories.person(), infants, "head").user
+    link = cast.moss_bank.successions.create(
+        successor=infants, successor_urn=infants.urn, link_type="Successor - Split School"
+    )
+    successions.confirm(link, by=cast.officer)
+
+    page = text(sign_in(head).get(at("enter_numbers", cast.cluster)))
+
+    assert "Numbers of Moss Bank Infants" in page
+    assert "Don’t enter them again" not in page
