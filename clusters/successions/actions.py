@@ -267,6 +267,8 @@ def _follow(link, school_before, successor_before, *, by):
     school, successor = link.predecessor, link.successor
     if school.status == School.Status.OPEN and school_before.status != School.Status.OPEN:
         return f"The register no longer says that {school} closes. If it stays open, put it back into its groups"
+    if link.leaves_open(school_before):  # the two never changed places
+        return _opens_on_another_day(successor, successor_before.opened_on)
     was, day = _day_of_move(school_before, successor_before), _day_of_move(school, successor)
     if school_before.is_closed or not was or day in (None, was):
         return ""
@@ -274,6 +276,16 @@ def _follow(link, school_before, successor_before, *, by):
     return (
         f"{successor} now takes the place of {school} on {short_day(day)}, not on {short_day(was)}. Their groups "
         "follow the new day. People’s roles don’t: please check them at both schools"
+    )
+
+
+def _opens_on_another_day(school, was):
+    """What people must know if a `school` that splits off no longer opens on the day `was`."""
+    if not was or school.opened_on in (None, was):
+        return ""
+    return (
+        f"{school} now opens on {short_day(school.opened_on)}, not on {short_day(was)}. Please check when it joins "
+        "its groups, and people’s roles at both schools"
     )
 
 

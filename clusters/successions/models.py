@@ -115,5 +115,8 @@ class Succession(models.Model):
     def leaves_school_open(self):
         """Whether the register says that the old school splits, and nothing of its closing. Other links end the old
         school even while it's shown as open: the register can be months late."""
-        school = self.predecessor
+        return self.leaves_open(self.predecessor)
+
+    def leaves_open(self, school):
+        """The same for the old `school` as it was at some time."""
         return self.link_type.endswith(SPLIT) and school.status == School.Status.OPEN and not school.closes_on

@@ -8,6 +8,7 @@ from clusters import members
 from clusters.models import School, Succession
 from clusters.successions import actions as successions
 from tests import factories
+from tests.closing import follows
 from tests.register_files import closed, school
 
 LATER = "edubasealldata20261120.csv"
@@ -107,3 +108,31 @@ def test_only_the_first_of_two_councils_has_a_link_to_their_import(cast, bring_i
     pages = [sign_in(cast.officer).get("/area/801/register/"), sign_in(cast.outsider).get("/area/802/register/")]
 
     assert [f'href="{run.get_absolute_url()}"' in page.text for page in pages] == [True, False]
+
+
+@pytest.fixture
+def split_off(cast, bring_in):
+    """A school that opens in January, and is confirmed to split from Moss Bank, which stays open."""
+    bring_in(school(cast.moss_bank.urn, "Moss Bank"), school(7, "Moss Bank Infants", OpenDate="01-01-2027"))
+    infants = School.objects.get(urn=7)
+    link = cast.moss_bank.successions.create(successor=infants, successor_urn=7, link_type="Successor - Split School")
+    successions.confirm(link, by=cast.officer)
+    return infants
+
+
+def test_a_split_that_is_put_off_isnt_said_to_move_any_groups(cast, split_off, bring_in, news_to):
+    bring_in(school(cast.moss_bank.urn, "Moss Bank"), school(7, "Moss Bank Infants", OpenDate="01-09-2027"), name=LATER)
+
+    assert "now opens on 1 September 2027, not on 1 January 2027. Please check" in news_to(cast.officer)[-1]
+
+
+def test_a_school_that_split_off_stays_in_its_groups_when_the_old_one_converts(cast, split_off, bring_in, news_to):
+    successions.confirm(follows(factories.school("Academy"), cast.moss_bank), on=date(2028, 9, 1), by=cast.officer)
+    closing = {"EstablishmentStatus (name)": "Open, but proposed to close", "CloseDate": "31-08-2028"}
+    infants = school(7, "Moss Bank Infants", OpenDate="01-01-2027")
+
+    bring_in(school(cast.moss_bank.urn, "Moss Bank", **closing), infants, name=LATER)
+
+    assert {each.starts_on for each in split_off.memberships.all()} == {date(2027, 1, 1)}
+    assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2028, 9, 1)}
+    assert f"{split_off} now takes the place" not in " ".join(news_to(cast.officer))
