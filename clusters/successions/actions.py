@@ -51,7 +51,7 @@ def plan(succession, *, by):
     school, successors, missing = succession.predecessor, {}, []
     others = school.successions.undecided().exclude(pk=succession.pk).for_listing()
     links, met = [succession, *others], {school.pk}
-    stays_open = any(link.leaves_school_open for link in links)
+    stays_open = all(link.leaves_open(school) for link in links)
     while links:
         closed = []
         for link in links:

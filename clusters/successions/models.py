@@ -31,7 +31,7 @@ class SuccessionQuerySet(ScopedQuerySet):
         return self.filter(confirmed_at__isnull=False)
 
     def replacing(self):
-        """Confirmed ones, without those for which `leaves_school_open` holds."""
+        """Confirmed ones, without those whose old school splits and stays open: see `leaves_open`."""
         stays_open = Q(predecessor__status=School.Status.OPEN, predecessor__closes_on=None)
         return self.confirmed().exclude(stays_open, link_type__endswith=SPLIT)
 
@@ -111,12 +111,7 @@ class Succession(models.Model):
     def get_absolute_url(self):
         return reverse("clusters:succession", kwargs={"pk": self.pk})
 
-    @property
-    def leaves_school_open(self):
-        """Whether the register says that the old school splits, and nothing of its closing. Other links end the old
-        school even while it's shown as open: the register can be months late."""
-        return self.leaves_open(self.predecessor)
-
     def leaves_open(self, school):
-        """The same for the old `school` as it was at some time."""
+        """Whether the register says that the old `school`, as it is or was, splits, and nothing of its closing. Other
+        links end the old school even while it's shown as open: the register can be months late."""
         return self.link_type.endswith(SPLIT) and school.status == School.Status.OPEN and not school.closes_on

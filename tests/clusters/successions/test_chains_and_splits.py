@@ -63,6 +63,14 @@ def test_a_school_that_splits_and_is_going_to_close_leaves_its_groups(academy, c
     assert {ends_on for *_, ends_on in periods(cast.moss_bank)} == {AUTUMN}
 
 
+def test_a_school_that_splits_and_also_converts_leaves_its_groups(academy, cast):
+    follows(academy, cast.moss_bank)
+
+    actions.confirm(splits_from(cast.moss_bank, cast.far_away), on=AUTUMN, by=cast.officer)
+
+    assert {ends_on for *_, ends_on in periods(cast.moss_bank)} == {AUTUMN}
+
+
 def test_a_school_that_splits_off_joins_no_foreign_group_and_none_that_the_old_one_is_leaving(academy, cast):
     cast.moss_bank.memberships.filter(group=cast.governors).update(ends_on=NEXT_AUTUMN)
     factories.membership(factories.cluster("Over the border", area=cast.elsewhere), cast.moss_bank)
