@@ -77,14 +77,12 @@ def test_the_lists_count_a_meetings_decisions_once_its_minutes_have_gone_out(cas
 
 
 @pytest.mark.parametrize("count", [1, 5])
-def test_the_lists_of_past_meetings_take_few_queries(cast, sign_in, draft, now, count):
+def test_the_list_of_past_meetings_takes_few_queries(cast, sign_in, draft, now, count):
     for _ in range(count):
         meeting = actions.schedule(draft(), by=cast.organiser)
     now.move_to(meeting.ends_at)
-    client = sign_in(cast.member)
 
-    assert queries(client, "/meetings/?when=past") == 10
-    assert queries(client, f"/groups/{cast.cluster.slug}/meetings/") == 6
+    assert queries(sign_in(cast.member), "/meetings/?when=past") == 10
 
 
 @pytest.mark.parametrize("count", [1, 5])

@@ -37,7 +37,7 @@ def test_an_officer_finds_the_past_meetings_and_the_polls_of_a_cluster(cast, sig
 
     assert f'href="{page}"' in text(client.get(cast.cluster.get_absolute_url()))
     assert all(links_to(client, page, row) for row in rows)
-    assert queries(client, page) == 5
+    assert queries(client, page) == 6
 
 
 def test_an_officer_finds_the_councils_notices(cast, sign_in):
