@@ -41,7 +41,7 @@ def list_(request):
     closed = {"schools": members.schools_of(request.user), "authorities": roles_of(request.user).authority}
     context = {
         "page": page,
-        "meetings": _with_outcomes(page) if is_past else [(each, *state_of(each, replies[each])) for each in replies],
+        "meetings": _with_outcomes(page) if is_past else _with_replies(replies),
         "is_past": is_past,
         "is_next": not is_past,
         "may_answer": any(replies.values()),
@@ -63,6 +63,11 @@ def of_group(request, group):
         "polls": group.polls.undecided().for_listing(),
     }
     return render(request, "meetings/of_group.html", context)
+
+
+def _with_replies(replies):
+    """[(meeting, state, kind of state)]: what the person's schools have answered. `replies` come from `replies_to`."""
+    return [(meeting, *state_of(meeting, answers)) for meeting, answers in replies.items()]
 
 
 def _with_outcomes(meetings):

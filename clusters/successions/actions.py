@@ -13,7 +13,7 @@ from clusters import emails, history, members
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.roles import BUDGET_HOLDERS
-from clusters.successions.joining import join, join_beside
+from clusters.successions.memberships import join, join_beside
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
@@ -164,10 +164,10 @@ def _hand_over(membership, days, *, moving=(), earlier=(), by):
         emails.school_left(membership, successors=days, by=by)
     for new in joined:
         if new and new.school.closes_on:
-            _hand_on(new, earlier=[*earlier, membership.school], by=by)
+            _follow_chain(new, earlier=[*earlier, membership.school], by=by)
 
 
-def _hand_on(membership, *, earlier, by):
+def _follow_chain(membership, *, earlier, by):
     """Hand a closing school's new `membership` over to the schools that were already confirmed to follow it. It never
     goes back to an `earlier` one: the register's links can form a circle."""
     school = membership.school
@@ -179,8 +179,8 @@ def _hand_on(membership, *, earlier, by):
 
 def _invite(held, days, *, stays_open, by):
     """Invite the person of each post in `held` to the same one at each school from its day of `days`, and end the old
-    ones on the first of them, but for those who have a closed school's business to finish: nobody, if it `stays_open`.
-    """
+    ones on the first of them, but for those who have a closed school's business to finish. A school that `stays_open`
+    has no such business."""
     for post in held if days else ():
         has_business = post.job in BUDGET_HOLDERS and not stays_open
         # Where a school splits and one of the new ones was confirmed before, the old school's leaders are finishing.

@@ -65,13 +65,14 @@ def succession(request, succession):
 
 def _if_confirmed(school, plan):
     """What confirming does, in sentences."""
+    elsewhere = "A new school of another council is invited instead. Other councils’ groups decide who they invite"
     if plan.stays_open:
         return [
             f"The register says that {school} stays open, so it stays in its groups. Its recharges, contracts, places "
             "and bookings stay with it",
             "If you confirm, the new school joins the groups listed here on that day. Their organisers are told, and "
             "so are its leaders, if they have signed up",
-            "A new school of another council is invited instead. Other councils’ groups decide who they invite",
+            elsewhere,
         ]
     return [
         "If you confirm, the new school joins the old one’s groups on that day, and the old memberships end then. "
@@ -81,7 +82,7 @@ def _if_confirmed(school, plan):
             for successor in plan.successors
             if successor.closes_on
         ),
-        "A new school of another council is invited instead. Other councils’ groups decide who they invite",
+        elsewhere,
         "Recharges and staff qualifications stay with the old school. If it closes, its head teacher and business "
         "manager keep their roles there for about 4 months, to finish its business",
         "Contracts, shared staff and what it lends stop when it closes. The new school can take them up itself",
