@@ -105,6 +105,8 @@ def _pages(port, cookies, officers):
     yield Page("cluster: gave and got", reverse("give_and_take", args=[school.pk]), "Gave", cookies=cookies)
     yield Page("school", f"/schools/{school.pk}/", str(school.urn), cookies=cookies)
     yield Page("meeting", f"/meetings/{meeting.pk}/", meeting.title, cookies=cookies)
+    yield Page("meetings", "/meetings/", meeting.title, cookies=cookies)
+    yield Page("find a past meeting", "/meetings/past/?q=meeting", "Search papers", cookies=cookies)
     yield Page("find a school", "/find-a-school/?q=moss+bank", "Primary", cookies=cookies)
     yield Page("find a school, St Mary", "/find-a-school/?q=st+mary", "schools found", cookies=cookies)
     yield Page("search", "/search/?q=training", "<mark>", cookies=cookies)

@@ -18,7 +18,7 @@ PICTURES = {
     "home": ("head", "/", [], 1785),
     "booking": ("head", "/", ["Book a meeting"], 1400),
     "meeting": ("head", "/", ["Head teachers’ meeting"], 1500),
-    "afterwards": ("head", "/meetings/?when=past", ["Head teachers’ meeting"], 1590),
+    "afterwards": ("head", "/meetings/past/", ["Head teachers’ meeting"], 1590),
     "cost": ("head", "/costs/", ["First aid at work"], 1650),
     "week": ("head", "/resources/", ["Minibus, 16 seats", "Week after"], 1080),
     "measure": (

@@ -44,6 +44,11 @@ def is_waiting(replies):
     return None in replies.values()
 
 
+def unanswered(meetings, user):
+    """Those of `meetings` that wait for the person's reply, as a list. Two queries."""
+    return [meeting for meeting, replies in replies_to(list(meetings), user).items() if is_waiting(replies)]
+
+
 def questions(user, meetings):
     """The first Questions that wait for the person's reply, the next meeting first; after them those that they answered
     a few minutes ago, so that they see what they said; booking a meeting answers it too, and needs no such word.

@@ -5,8 +5,9 @@ import uuid
 from datetime import timedelta
 
 from django.conf import settings
+from django.contrib.postgres.search import SearchQuery
 from django.db import models
-from django.db.models import Count, Exists, F, Max, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, Max, Min, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
@@ -75,6 +76,21 @@ class MeetingQuerySet(ScopedQuerySet):
         )
         minutes = self.select_related("minutes__agreed_in", "minutes__started_by")
         return minutes.annotate(to_agree=Subquery(earlier.values("meeting")[:1]))
+
+    def with_minutes_to_check(self):
+        return self.annotate(has_minutes_to_check=Exists(Minutes.objects.to_check().filter(meeting=OuterRef("pk"))))
+
+    def mentioning(self, words):
+        """Those with all these words in the title, or in an item, a note or a decision that members can read."""
+        asked, sent = SearchQuery(words, config="english"), Q(meeting__minutes__sent_at__isnull=False)
+        items = AgendaItem.objects.accepted().filter(meeting__in=self)
+        items = items.filter(Q(words=asked, is_unplanned=False) | sent & (Q(words=asked) | Q(note__words=asked)))
+        decisions = Decision.objects.announced().filter(meeting__in=self, words=asked)
+        return self.filter(Q(words=asked) | Q(pk__in=items.values("meeting")) | Q(pk__in=decisions.values("meeting")))
+
+    def groups(self):
+        """(id, name, when the first of these meetings started) of each of their groups, by name."""
+        return self.order_by("group__name").values_list("group", "group__name").annotate(Min("starts_at"))
 
     def locked(self, meeting):
         """`meeting` as it is now, locked until the transaction ends.

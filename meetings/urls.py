@@ -16,6 +16,7 @@ from meetings.terms import views as terms
 app_name = "meetings"
 urlpatterns = [
     path("meetings/", views.list_, name="list"),
+    path("meetings/past/", views.past, name="past"),
     path("meetings/away/", answers.away, name="away"),
     path("meetings/calendar/", calendars.settings, name="calendar_settings"),
     path("meetings/calendar/own/", calendars.own_calendar, name="own_calendar"),

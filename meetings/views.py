@@ -1,4 +1,4 @@
-"""Pages about meetings: the list, one meeting. They are booked and moved in home/booking, cancelled in home/rooms."""
+"""Pages about meetings: the lists, one meeting. They are booked and moved in home/booking, cancelled in home/rooms."""
 
 from django.shortcuts import redirect, render
 from django.utils import timezone
@@ -20,8 +20,8 @@ from meetings.after import left_behind
 from meetings.agenda.listing import Agenda
 from meetings.answers.questions import questions_for, roll_of
 from meetings.calendars import month
-from meetings.forms import CancelForm
-from meetings.home import replies_to, state_of
+from meetings.forms import CancelForm, FindForm
+from meetings.home import replies_to, state_of, unanswered
 from meetings.invited import invited_to
 from meetings.models import Decision, Meeting, Poll
 from meetings.schools import by_answer, by_area, by_attendance, roll_of_attendance, rows_of
@@ -30,32 +30,49 @@ from outbox.models import Email
 
 @signed_in
 def list_(request):
-    """The person's meetings, and those they may read: to come, or with ?when=past those that were. Beside them the
-    person's own dates in ?month=2027-01."""
-    is_past = request.GET.get("when") == "past"
-    mine = Meeting.objects.concerning(request.user).for_listing()
+    """The person's meetings to come, and those they may read; with ?only=waiting those that wait for their reply. Beside
+    them the person's own dates in ?month=2027-01."""
+    only_waiting = request.GET.get("only") == "waiting"
+    mine = Meeting.objects.concerning(request.user).for_listing().not_over()
     own = Meeting.objects.concerning(request.user, to_read=False).for_listing()
-    page = page_of(mine.past() if is_past else mine.not_over(), request)
-    replies = {} if is_past else replies_to(list(page), request.user)
+    page = page_of(unanswered(own.open(), request.user) if only_waiting else mine, request)
+    replies = replies_to(list(page), request.user)
     first = page[0].starts_at if page else timezone.now()
     closed = {"schools": members.schools_of(request.user), "authorities": roles_of(request.user).authority}
     context = {
+        **_heading(request.user),
+        "is_coming": not only_waiting,
+        "only_waiting": only_waiting,
         "page": page,
-        "meetings": _with_outcomes(page) if is_past else _with_replies(replies),
-        "is_past": is_past,
-        "is_next": not is_past,
+        "meetings": [(meeting, *state_of(meeting, answers)) for meeting, answers in replies.items()],
         "may_answer": any(replies.values()),
         "month": month.page(own, request.GET.get("month"), near=first, **closed),
-        "polls": [] if is_past else Poll.objects.concerning(request.user).undecided().for_listing(),
-        "may_book": Group.objects.where(request.user, may=Permission.MEETING_SCHEDULE).active().exists(),
+        "polls": Poll.objects.concerning(request.user).undecided().for_listing(),
     }
     return render(request, "meetings/list.html", context)
+
+
+@signed_in
+def past(request):
+    """The meetings that were, the latest first: all of them, or those that the form asks for."""
+    form = FindForm(request.GET, meetings=Meeting.objects.concerning(request.user).past())
+    page = page_of(form.found().for_listing().with_minutes_to_check(), request)
+    context = {**_heading(request.user), "form": form, "page": page, "meetings": _with_outcomes(page)}
+    return render(request, "meetings/past.html", context)
+
+
+def _heading(user):
+    """What stands above each of the person's lists."""
+    return {
+        "is_asked": any(roles_of(user).seats.values()),
+        "may_book": Group.objects.where(user, may=Permission.MEETING_SCHEDULE).active().exists(),
+    }
 
 
 @requires(Permission.MEETING_VIEW, on=Group, may_see=Permission.MEETING_VIEW)
 def of_group(request, group):
     """All meetings of one group, the latest first, and the dates that it's looking for. Officers have no other list."""
-    page = page_of(Meeting.objects.of_group(group).for_listing().latest_first(), request)
+    page = page_of(Meeting.objects.of_group(group).for_listing().with_minutes_to_check().latest_first(), request)
     context = {
         "group": group,
         "page": page,
@@ -65,18 +82,17 @@ def of_group(request, group):
     return render(request, "meetings/of_group.html", context)
 
 
-def _with_replies(replies):
-    """[(meeting, state, kind of state)]: what the person's schools have answered. `replies` come from `replies_to`."""
-    return [(meeting, *state_of(meeting, answers)) for meeting, answers in replies.items()]
-
-
 def _with_outcomes(meetings):
-    """[(meeting, state, kind of state)]: that it was cancelled, or how many decisions it made."""
+    """[(meeting, state, kind of state)]: that its minutes wait to be checked, how many decisions it made, or that it was
+    cancelled."""
     numbers = Decision.objects.numbers_in(list(meetings))
-    return [
-        (each, count(numbers[each.pk], "decision"), "none") if each.pk in numbers else (each, *state_of(each, {}))
-        for each in meetings
-    ]
+
+    def outcome(meeting):
+        if meeting.has_minutes_to_check:
+            return "Minutes to check", "wait"
+        return (count(numbers[meeting.pk], "decision"), "none") if meeting.pk in numbers else state_of(meeting, {})
+
+    return [(meeting, *outcome(meeting)) for meeting in meetings]
 
 
 @requires(Permission.MEETING_VIEW, on=Meeting)

@@ -40,6 +40,7 @@ LISTS = [
     "outbox:sent",
     "calendar_feed",
     "meetings:list",
+    "meetings:past",
     "partnerships:notices",
     "resources:contracts",
     "resources:cover",

@@ -16,6 +16,10 @@ class MinutesQuerySet(models.QuerySet):
         """Those that have gone out and wait for the next meeting, the latest first."""
         return self.filter(sent_at__isnull=False, agreed_at__isnull=True).order_by("-meeting__starts_at")
 
+    def to_check(self):
+        """Those that have gone out, until they are agreed or the last day for corrections has passed."""
+        return self.to_agree().filter(correct_by__gte=timezone.localdate())
+
 
 class Minutes(models.Model):
     """They begin as a draft that only those who write them see. Then they go out for corrections, until the next

@@ -25,6 +25,7 @@ meetings:ics           in   -   -    -   yes yes yes  yes  yes yes   yes  yes  y
 meetings:not_held      in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:invite        in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:list          in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
+meetings:past          in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:of_group      in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   yes  -     -   yes
 meetings:discuss_again in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:drop          in   -   -    -   -   -   yes  -    yes yes   yes  -    yes   -    -     -   yes

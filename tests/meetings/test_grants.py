@@ -46,7 +46,7 @@ def seen(reader, meeting, sign_in, client):
         "page": meeting.get_absolute_url(),
         "file": reverse("meetings:ics", kwargs={"pk": meeting.pk}),
         "list": reverse("meetings:list"),
-        "past": f"{reverse('meetings:list')}?when=past",
+        "past": reverse("meetings:past"),
         "month": f"{reverse('meetings:list')}?month=2027-01",
         "home": reverse("home"),
         "group": meeting.group.get_absolute_url(),

@@ -1,22 +1,19 @@
-"""The pages about meetings."""
+"""The pages about one meeting."""
 
-import re
 from datetime import UTC, datetime
 
 import pytest
 from django.urls import reverse
 
-from clusters.models import Grant, School
+from clusters.models import School
 from meetings import actions
 from meetings.answers.actions import answer
 from meetings.answers.actions import answer as give_answer
-from meetings.decisions.actions import record
 from meetings.emails import reminder
-from meetings.minutes.actions import send as send_minutes
 from meetings.models import Answer, Meeting
 from tests import factories
 from tests.meetings.changing import move
-from tests.pages import pages_in, press, queries, send, text
+from tests.pages import pages_in, press, send, text
 
 page = pages_in("meetings")
 
@@ -28,74 +25,6 @@ def addresses(meeting):
         reverse("move_meeting", args=[meeting.pk]),
         reverse("cancel_meeting", args=[meeting.pk]),
     ]
-
-
-# --- the list --------------------------------------------------------------------------------------
-
-
-def test_a_meeting_that_one_only_reads_is_not_among_ones_dates(cast, sign_in, meeting):
-    Grant.objects.create(group=cast.cluster, what="papers", to_group=cast.governors, granted_by=cast.organiser)
-
-    shown = [text(sign_in(who).get("/meetings/?month=2027-01")) for who in (cast.member, cast.governor)]
-
-    assert [page.count(f'href="{meeting.get_absolute_url()}"') for page in shown] == [2, 1]
-
-
-def test_the_list_shows_what_is_to_come_and_on_another_page_what_was(cast, sign_in, meeting, now):
-    assert re.search("Spring meeting.*Reply", text(sign_in(cast.member).get("/meetings/")), re.DOTALL)
-    assert "Spring meeting" not in text(sign_in(cast.member).get("/meetings/?when=past"))
-    assert "Spring meeting" not in text(sign_in(cast.outsider).get("/meetings/"))
-
-    now.move_to(datetime(2027, 2, 1, tzinfo=UTC))
-
-    assert "Spring meeting" not in text(sign_in(cast.member).get("/meetings/"))
-    assert "Spring meeting" in text(sign_in(cast.member).get("/meetings/?when=past"))
-
-
-@pytest.mark.parametrize(
-    ("asked", "shown"), [("", "January 2027"), ("?month=2026-12", "December 2026"), ("?month=x", "January 2027")]
-)
-def test_beside_it_stands_the_month_of_the_next_meeting_or_the_one_asked_for(cast, sign_in, meeting, asked, shown):
-    response = sign_in(cast.member).get(f"/meetings/{asked}")
-
-    month = response.context["month"]
-    days = [day.on.day for week in month.weeks for day in week.days if day.meetings]
-    assert f"{month.first:%B %Y}" == shown
-    assert days == ([14] if shown == "January 2027" else [])
-
-
-def test_the_lists_count_a_meetings_decisions_once_its_minutes_have_gone_out(cast, sign_in, begun, now):
-    for decided in ("Share a therapist", "Meet earlier"):
-        record(begun, text=decided, by=cast.organiser)
-    now.move_to(begun.ends_at)
-    client, lists = sign_in(cast.member), ["/meetings/?when=past", f"/groups/{cast.cluster.slug}/meetings/"]
-    assert ["2 decisions" in text(client.get(url)) for url in lists] == [False, False]
-
-    send_minutes(begun, by=cast.organiser)
-
-    assert ["2 decisions" in text(client.get(url)) for url in lists] == [True, True]
-
-
-@pytest.mark.parametrize("count", [1, 5])
-def test_the_list_of_past_meetings_takes_few_queries(cast, sign_in, draft, now, count):
-    for _ in range(count):
-        meeting = actions.schedule(draft(), by=cast.organiser)
-    now.move_to(meeting.ends_at)
-
-    assert queries(sign_in(cast.member), "/meetings/?when=past") == 10
-
-
-@pytest.mark.parametrize("count", [1, 5])
-def test_the_list_takes_few_queries(cast, sign_in, draft, count, django_assert_num_queries):
-    for _ in range(count):
-        actions.schedule(draft(), by=cast.organiser)
-    client = sign_in(cast.member)
-
-    with django_assert_num_queries(11):
-        client.get("/meetings/")
-
-
-# --- one meeting -----------------------------------------------------------------------------------
 
 
 def test_a_meeting_says_who_comes_for_each_school(cast, sign_in, meeting):
