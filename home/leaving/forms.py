@@ -41,7 +41,7 @@ class NoteForm(forms.Form):
         show_hidden_initial=True,
         widget=forms.Textarea({"rows": 5}),
         help_text="What’s been promised, what’s outstanding and who to ask. They’ll see it on their home page, with "
-        "dates, decisions and contacts",
+        "dates, decisions and contacts. We delete it 2 years after you leave",
     )
 
 

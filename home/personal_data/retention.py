@@ -64,6 +64,12 @@ def _with_needs(moment):
     return Ticket.objects.filter(event__session__ends_at__date__lte=timezone.localdate(moment)).exclude(needs="")
 
 
+def _with_notes(moment):
+    """Posts with a note for the next person. At a school it's on the post that ended, in a group on the one offered."""
+    old = Q(school__isnull=False, ends_on__lt=moment) | Q(group__isnull=False, offered_at__lt=moment)
+    return Post.objects.filter(old).exclude(note="")
+
+
 PERIODS = [
     Period(
         "Dietary and access needs for events",
@@ -114,6 +120,12 @@ PERIODS = [
         years=2,
         older_than=lambda moment: GroupRequest.objects.filter(decided_at__lt=moment),
         forget=lambda request: request.delete(),
+    ),
+    Period(
+        "Handover notes",
+        years=2,
+        older_than=_with_notes,
+        forget=lambda post: Post.objects.filter(pk=post.pk).update(note=""),
     ),
     Period("People who have left, and those who never took up an invitation", years=2, older_than=_left, forget=erase),
 ]

@@ -16,7 +16,7 @@ from django.utils import timezone
 from accounts import actions as accounts
 from accounts.models import Invitation, User
 from clusters import history
-from clusters.models import HistoryLine, Qualification
+from clusters.models import HistoryLine, Post, Qualification
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from home.personal_data.actions import erase
@@ -188,6 +188,23 @@ def test_the_privacy_page_and_the_document_say_how_long_data_are_kept(client):
     for period in PERIODS:
         assert str(period) in page
         assert f"| {period.what} | {period.length} after" in document
+
+
+def test_a_handover_note_is_deleted_two_years_after_it_was_handed_over(cast):
+    long_ago = timezone.now() - timedelta(days=731)
+    for note, at, dates in [
+        ("Left long ago", cast.moss_bank, {"ends_on": long_ago.date()}),
+        ("Left since", cast.brook_lane, {"ends_on": long_ago.date() + timedelta(days=2)}),
+        ("Still there", cast.brook_lane, {"offered_at": long_ago}),
+        ("Taken over long ago", cast.cluster, {"offered_at": long_ago}),
+        ("Taken over since", cast.cluster, {"offered_at": long_ago + timedelta(days=2)}),
+    ]:
+        job = Job.CLERK if at == cast.cluster else Job.SBM
+        factories.post(factories.person(), at, job, starts_on="2020-09-01", note=note, **dates)
+
+    call_command("retention", "--apply", stdout=StringIO())
+
+    assert set(Post.objects.values_list("note", flat=True)) == {"", "Left since", "Still there", "Taken over since"}
 
 
 def test_someone_who_left_long_ago_and_audits_the_accounts_is_not_erased(cast):
