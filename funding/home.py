@@ -12,6 +12,7 @@ from common.wording import count
 from funding.models import Budget, FundingRequest, PanelMember, Round
 from funding.panel.seats import why_not_answered_by
 from ledger.models import Recharge
+from ledger.parties import former_schools_of
 
 
 def waiting_for(user):
@@ -89,7 +90,8 @@ def _to_pay(user):
     """Awards that are due, for whoever manages the money of a group."""
     groups = roles_of(user).places_with("group", MONEY_MANAGERS)
     for budget in Budget.objects.with_due(groups, own=list(roles_of(user).jobs)) if groups else ():
-        verb, button = ("Ask a colleague to pay", "Open") if budget.own_pence else ("Pay", "Pay")
+        is_own = budget.own_pence or any(school in former_schools_of(user) for school in budget.closed_schools)
+        verb, button = ("Ask a colleague to pay", "Open") if is_own else ("Pay", "Pay")
         url = reverse("funding:pay", args=[budget.pk])
         yield ToDo(f"{verb} {pounds(budget.due_pence)} to schools", str(budget), button, url, about=budget.group)
 

@@ -2,12 +2,13 @@
 
 from dataclasses import dataclass
 
+from django.contrib.postgres.aggregates import ArrayAgg
 from django.db import models
 from django.db.models import F, Q, Sum
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import School, Succession
+from clusters.models import School
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
@@ -101,15 +102,14 @@ class BudgetQuerySet(ScopedQuerySet):
         return self.select_related("group").order_by("-first_day", "name", "pk")
 
     def with_due(self, groups, *, own=()):
-        """Those of open `groups` from which something is to be paid now, with `due_pence`, and of that `own_pence` to
-        the schools `own` and the closed ones that they follow."""
-        links = Succession.objects.confirmed().filter(successor__in=own, predecessor__status=School.Status.CLOSED)
-        is_own = Q(requests__instalments__school__in=own)
-        is_own |= Q(requests__instalments__school__in=links.values("predecessor"))
+        """Those of open `groups` from which something is to be paid now, with `due_pence`, of that `own_pence` to the
+        schools `own`, and the ids of the `closed_schools` that get some of it."""
         due = Q(requests__instalments__due_on__lte=timezone.localdate()) & unpaid("requests__instalments__")
+        is_closed = Q(requests__instalments__school__status=School.Status.CLOSED)
         rows = self.filter(group__in=groups, group__closed_at=None).annotate(
             due_pence=Sum("requests__instalments__pence", filter=due),
-            own_pence=Sum("requests__instalments__pence", filter=due & is_own),
+            own_pence=Sum("requests__instalments__pence", filter=due & Q(requests__instalments__school__in=own)),
+            closed_schools=ArrayAgg("requests__instalments__school", filter=due & is_closed, default=[]),
         )
         return rows.filter(due_pence__gt=0).select_related("group").order_by("pk")
 

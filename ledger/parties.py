@@ -35,7 +35,9 @@ def speaks_for(party, user):
 
 def works_at(party, user):
     """Whether `user` has a job at `party` or, once it has closed, at the academy that it became."""
-    return is_member(party) and (party.pk in roles_of(user).jobs or (party.is_closed and party.pk in _former(user)))
+    if not is_member(party):
+        return False
+    return party.pk in roles_of(user).jobs or (party.is_closed and party.pk in former_schools_of(user))
 
 
 def you_work_at(school, user):
@@ -43,7 +45,7 @@ def you_work_at(school, user):
     return f"You work at {school}" if school.pk in roles_of(user).jobs else f"Your school took the place of {school}"
 
 
-def _former(user):
+def former_schools_of(user):
     """The ids of the schools that those of `user` follow. Fetched once a request: a list asks for each row."""
     if not hasattr(user, "former_schools"):
         user.former_schools = Succession.objects.former_schools(roles_of(user).jobs)

@@ -1,5 +1,6 @@
 """What waits for people of groups that award money, and that nobody else's page looks for it."""
 
+import pytest
 import time_machine
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
@@ -48,12 +49,22 @@ def test_someone_whose_school_is_paid_is_asked_to_find_a_colleague(money, cast):
     assert said(cast.organiser) == ["Ask a colleague to pay £2,000.00 to schools"]
 
 
-def test_someone_whose_school_follows_one_that_is_paid_is_asked_to_find_a_colleague(money, cast, sign_in):
+@pytest.mark.parametrize("steps", [1, 2])
+def test_someone_whose_school_follows_one_that_is_paid_is_asked_to_find_a_colleague(money, cast, sign_in, steps):
     money.award(money.request(), by=cast.of_cluster.chair)
-    academy = converts(cast.moss_bank, by=cast.officer)
-    factories.post(cast.organiser, academy, "sbm")
+    school = cast.moss_bank
+    for _ in range(steps):
+        school = converts(school, by=cast.officer)
+    factories.post(cast.organiser, school, "sbm")
     client = sign_in(cast.organiser)
 
     assert "Ask a colleague to pay £1,000.00 to schools" in words(client.get("/"))
     refusal = words(client.get(pages_in("funding")("pay", money.budget)))
     assert "Your school took the place of Moss Bank Primary School, which gets some of this money" in refusal
+
+
+def test_someone_whose_school_doesnt_follow_the_closed_one_can_pay_it(money, cast, sign_in):
+    money.award(money.request(), by=cast.of_cluster.chair)
+    converts(cast.moss_bank, by=cast.officer)
+
+    assert "Pay £1,000.00 to schools" in words(sign_in(cast.organiser).get("/"))
