@@ -7,7 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.models import Group
+from clusters.models import Group, Succession
 from common import constraints, dates, editing
 from partnerships.audits import emails
 from partnerships.audits.models import AuditAnswer, NeedsAudit, Ranking, Theme
@@ -63,9 +63,10 @@ def answer(audit, school, *, themes, comment="", seen=0, by):
         raise editing.Overtaken(given)
     given.comment, given.given_by, given.given_at, given.version = comment, by, timezone.now(), seen + 1
     given.save()
-    former = school.predecessions.confirmed().values("predecessor")
     # An academy answers in place of the school that it was.
-    audit.answers.filter(school__in=former).exclude(school__in=members.member_schools(audit.group)).delete()
+    of_leavers = audit.answers.exclude(school__in=members.member_schools(audit.group))
+    if of_leavers.exists():
+        of_leavers.filter(school__in=Succession.objects.former_schools([school.pk])).delete()
     given.rankings.all().delete()
     Ranking.objects.bulk_create(
         Ranking(answer=given, theme=theme, place=place) for place, theme in enumerate(themes, start=1)

@@ -19,6 +19,7 @@ from partnerships.models import NeedsAudit
 from resources.contracts import actions as contracts
 from resources.models import Contract, ContractMember
 from tests import factories
+from tests.closing import converts
 from tests.pages import words
 from tests.present import now
 from tests.resources.contracts.conftest import contract, draft, join, member
@@ -134,6 +135,19 @@ def test_schools_that_will_merge_each_keep_their_answer_to_an_audit(cast, will_c
         audits.answer(audit, school, themes=[theme], by=cast.organiser)
 
     assert audit.answers.count() == 2
+
+
+def test_a_school_that_was_followed_twice_has_one_answer_to_an_audit(cast, now):
+    audit = NeedsAudit.objects.create(group=cast.cluster, year=2026, closes_on=JANUARY, opened_by=cast.organiser)
+    theme, school = audit.themes.create(text="Reading", position=1), cast.moss_bank
+    audits.answer(audit, school, themes=[theme], by=cast.member)
+    for day in "2026-11-30", "2026-12-07":
+        school = converts(school, by=cast.officer)
+        now.move_to(f"{day}T09:00Z")
+
+    audits.answer(audit, school, themes=[theme], by=cast.member)
+
+    assert [answer.school for answer in audit.answers.all()] == [school]
 
 
 def test_the_next_organiser_does_not_leave_with_the_last_one(cast):
