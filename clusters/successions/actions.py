@@ -14,6 +14,7 @@ from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.successions.memberships import join, join_beside
+from clusters.successions.models import SPLIT
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
@@ -234,8 +235,23 @@ def end_memberships(closed, *, report, by):
             if not school.successions.not_dismissed().exists():
                 emails.school_closed(membership, by=by)
             elif not was_known and (links := school.successions.confirmed().exclude(successor=None).for_listing()):
-                # It joined this group after its conversion was confirmed.
-                emails.school_left(membership, successors=[link.successor for link in links], by=by)
+                # It joined this group after its conversion was confirmed, or it stayed in it after a split.
+                if successors := _to_invite(links, group):
+                    emails.school_left(membership, successors=successors, by=by)
+                else:
+                    emails.school_closed(membership, by=by)
+
+
+def _to_invite(links, group):
+    """The schools of `links` that take the place of a closed one and aren't in `group`."""
+    inside = set(group.memberships.not_ended().values_list("school", flat=True))
+    return [link.successor for link in links if link.successor_id not in inside and not _split_off_earlier(link)]
+
+
+def _split_off_earlier(link):
+    """Whether the new school of a split was open beside the old one, well before that closed."""
+    opened_on = link.successor.opened_on or date.max
+    return link.link_type.endswith(SPLIT) and opened_on <= link.predecessor.closes_on - JUST_BEFORE
 
 
 @transaction.atomic

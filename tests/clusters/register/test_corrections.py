@@ -9,7 +9,10 @@ from clusters.models import School, Succession
 from clusters.successions import actions as successions
 from tests import factories
 from tests.closing import follows
+from tests.present import now
 from tests.register_files import closed, school
+
+__all__ = ["now"]
 
 LATER = "edubasealldata20261120.csv"
 
@@ -136,3 +139,26 @@ def test_a_school_that_split_off_stays_in_its_groups_when_the_old_one_converts(c
     assert {each.starts_on for each in split_off.memberships.all()} == {date(2027, 1, 1)}
     assert {each.ends_on for each in cast.moss_bank.memberships.all()} == {date(2028, 9, 1)}
     assert f"{split_off} now takes the place" not in " ".join(news_to(cast.officer))
+
+
+@pytest.mark.parametrize("last_day", ["31-12-2026", "31-08-2028"])
+def test_organisers_arent_told_to_invite_a_school_that_has_already_split_off(
+    cast, split_off, bring_in, news_to, now, last_day
+):
+    now.move_to("2028-09-04T09:00Z")
+
+    bring_in(closed(cast.moss_bank.urn) | {"CloseDate": last_day}, name="edubasealldata20280904.csv")
+
+    assert "its last day was" in news_to(cast.organiser)[-1]
+    assert "invite it" not in news_to(cast.organiser)[-1]
+
+
+def test_a_school_that_split_off_long_ago_isnt_said_to_take_the_place_of_the_old_one(
+    cast, split_off, bring_in, news_to, now
+):
+    split_off.memberships.all().delete()
+    now.move_to("2028-09-04T09:00Z")
+
+    bring_in(closed(cast.moss_bank.urn) | {"CloseDate": "31-08-2028"}, name="edubasealldata20280904.csv")
+
+    assert "has closed: its last day was" in news_to(cast.organiser)[-1]
