@@ -284,7 +284,7 @@ def _follow(link, school_before, successor_before, *, by):
     if school.status == School.Status.OPEN and school_before.status != School.Status.OPEN:
         return f"The register no longer says that {school} closes. If it stays open, put it back into its groups"
     if link.leaves_open(school_before):  # the two never changed places
-        return _opens_on_another_day(successor, successor_before.opened_on)
+        return _follow_opening(link, successor_before.opened_on, by=by)
     was, day = _day_of_move(school_before, successor_before), _day_of_move(school, successor)
     if school_before.is_closed or not was or day in (None, was):
         return ""
@@ -295,13 +295,24 @@ def _follow(link, school_before, successor_before, *, by):
     )
 
 
-def _opens_on_another_day(school, was):
-    """What people must know if a `school` that splits off no longer opens on the day `was`."""
-    if not was or school.opened_on in (None, was):
+def _follow_opening(link, was, *, by):
+    """If the school that splits off no longer opens on the day `was`, let it join the old school's groups on its new
+    day instead. Returns what people must know, if anything."""
+    school, day, groups = link.successor, link.successor.opened_on, []
+    if not was or day in (None, was):
         return ""
+    for old in link.predecessor.memberships.not_ended().select_related("group").order_by("group__name", "pk"):
+        for new in school.memberships.filter(group=old.group, starts_on=max(was, old.starts_on)):
+            starts_on = min(max(day, old.starts_on), new.ends_on or date.max)
+            if starts_on != new.starts_on and _save_unless_rejoined(new, starts_on=starts_on):
+                text = f"noted that {school} now joins {old.group} on {short_day(starts_on)}"
+                history.record(text, by=by, group=old.group, school=school)
+                if starts_on == day:
+                    groups.append(str(old.group))
+    joins = f", so it joins {listed(groups)} then" if groups else ""
     return (
-        f"{school} now opens on {short_day(school.opened_on)}, not on {short_day(was)}. Please check when it joins "
-        "its groups, and people’s roles at both schools"
+        f"{school} now opens on {short_day(day)}, not on {short_day(was)}{joins}. Please check when it joins "
+        f"{'any other' if groups else 'its'} groups, and people’s roles at both schools"
     )
 
 

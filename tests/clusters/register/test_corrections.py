@@ -123,10 +123,20 @@ def split_off(cast, bring_in):
     return infants
 
 
-def test_a_split_that_is_put_off_isnt_said_to_move_any_groups(cast, split_off, bring_in, news_to):
+def test_a_school_that_splits_off_later_joins_its_groups_later(cast, split_off, bring_in, news_to):
+    split_off.memberships.filter(group=cast.governors).update(starts_on=date(2027, 4, 1))
+    factories.membership(cast.foreign_cluster, split_off, starts_on="2027-01-01")
+
     bring_in(school(cast.moss_bank.urn, "Moss Bank"), school(7, "Moss Bank Infants", OpenDate="01-09-2027"), name=LATER)
 
-    assert "now opens on 1 September 2027, not on 1 January 2027. Please check" in news_to(cast.officer)[-1]
+    assert dict(split_off.memberships.values_list("group", "starts_on")) == {
+        cast.cluster.pk: date(2027, 9, 1),
+        cast.governors.pk: date(2027, 4, 1),
+        cast.foreign_cluster.pk: date(2027, 1, 1),
+    }
+    assert not cast.moss_bank.memberships.exclude(ends_on=None).exists()
+    said = "now opens on 1 September 2027, not on 1 January 2027, so it joins North cluster then. Please check"
+    assert said in news_to(cast.officer)[-1]
 
 
 def test_a_school_that_split_off_stays_in_its_groups_when_the_old_one_converts(cast, split_off, bring_in, news_to):
