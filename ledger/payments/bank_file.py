@@ -6,7 +6,9 @@ from datetime import date, datetime, timedelta
 from itertools import islice
 
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
+from common.forms import FIRST_YEAR, MOST_YEARS_AHEAD
 from common.money import NotAnAmount, pence_of
 from common.tables import tables_of
 
@@ -170,6 +172,8 @@ def _line(row, columns, number):
         return None
     if not (day := _day(written)):
         raise ValidationError(f"Line {number}: “{written}” isn’t a date we can read. Write it like 14/01/2027")
+    if not FIRST_YEAR <= day.year <= timezone.localdate().year + MOST_YEARS_AHEAD:
+        return None  # some systems write 01/01/0001 or 31/12/9999 where they have no date
     said = [" ".join(str(cells[each]).split()) for each in columns["text"] if cells.get(each)]
     reference = " ".join(dict.fromkeys(said)) or f"Bank, {day:%d/%m/%Y}"
     return BankLine(day, pence, reference[:80].strip(), " ".join(str(cell) for cell in row if cell))

@@ -51,8 +51,7 @@ class Match:
 def payments_near(lines, recharges):
     """The payments of `recharges` that are recorded for about the time of `lines`."""
     days = [line.day for line in lines]
-    first, last = max(min(days), date.min + NEAR), min(max(days), date.max - NEAR)  # some systems write 31/12/9999
-    near = Payment.objects.not_undone().filter(paid_on__range=(first - NEAR, last + NEAR))
+    near = Payment.objects.not_undone().filter(paid_on__range=(min(days) - NEAR, max(days) + NEAR))
     return near.filter(recharge__in=recharges).select_related("recharge").order_by("paid_on", "pk")
 
 

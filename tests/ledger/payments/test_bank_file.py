@@ -286,3 +286,12 @@ def test_a_memo_that_begins_with_a_number_is_no_part_of_the_amount():
 def test_a_split_amount_is_refused_with_its_sign_too(amount):
     with pytest.raises(ValidationError, match="Line 2"):
         read(f"Date,Amount,Memo\n14/01/2026,{amount},Bus")
+
+
+@pytest.mark.parametrize("day", ["01/01/0001", "01/01/1900", "31/12/9999"])
+def test_a_line_with_a_date_that_stands_for_none_is_left_out_and_named(day):
+    content = f"Date,Amount\n14/01/2026,50.00\n{day},186.00"
+
+    lines, left_out = bank_file.read(SimpleUploadedFile("bank", content.encode()))
+
+    assert ([line.day for line in lines], left_out) == ([DAY], [3])
