@@ -53,15 +53,19 @@ def has_hidden_rows(file):
         return any(HIDDEN_ROW.search(untrusted.unpack(packed, name)) for name in sheets)
 
 
+def is_comma_separated(file):
+    """Whether commas separate the columns of a `file` that `tables_of` has read."""
+    file.seek(0)
+    content = file.read()
+    return not content.startswith(ZIP) and _separator(untrusted.decode(content)) == ","
+
+
 def rows_of(text):
-    """The rows of a `text`, separated by tabs if most have one, or else by whatever it has most of. Raises
-    ValidationError if it is too long or too wide, or if a quotation mark is left open."""
-    lines = [line.strip() for line in text.splitlines() if line.strip()]
-    has_tabs = sum("\t" in line for line in lines) > len(lines) / 2
+    """The rows of a `text`. Raises ValidationError if it is too long or too wide, or if a quotation mark is left
+    open."""
     text = text.removesuffix("\n") + "\n\n"  # an empty last row, unless an open quotation mark swallows it
     try:
-        separator = "\t" if has_tabs else max("\t,;|", key=text.count)
-        rows = csv.reader(io.StringIO(text, newline=None), delimiter=separator, skipinitialspace=True)
+        rows = csv.reader(io.StringIO(text, newline=None), delimiter=_separator(text), skipinitialspace=True)
         # Some programs leave every other line empty.
         *table, last = _whole(map(_without_empty_end, rows), most=2 * MOST_ROWS)
     except csv.Error as broken:
@@ -69,6 +73,13 @@ def rows_of(text):
     if last:
         raise ValidationError(f"Row {len(table) + 1} has a quotation mark that isn’t closed. Close it, or take it out")
     return table
+
+
+def _separator(text):
+    """A tab if most lines of `text` have one, or else whatever it has most of."""
+    lines = [line.strip() for line in text.splitlines() if line.strip()]
+    has_tabs = sum("\t" in line for line in lines) > len(lines) / 2
+    return "\t" if has_tabs else max("\t,;|", key=text.count)
 
 
 def _without_empty_end(row):

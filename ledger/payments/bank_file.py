@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from common.forms import FIRST_YEAR, MOST_YEARS_AHEAD
 from common.money import NotAnAmount, pence_of
-from common.tables import tables_of
+from common.tables import is_comma_separated, tables_of
 
 MOST_LINES = 5_000
 LATEST_HEADER = 30
@@ -78,21 +78,21 @@ def read(file):
     for rows in tables_of(file):
         numbered = enumerate(rows, start=1)
         if heading := next((row for _, row in islice(numbered, LATEST_HEADER) if _columns(row)), None):
-            lines, left_out = _lines(numbered, heading)
+            lines, left_out = _lines(numbered, heading, has_commas=is_comma_separated(file))
             if lines:
                 return lines, left_out
             problem = "The file has no payments with a date and an amount" if left_out else "The file has no payments"
     raise ValidationError(problem)
 
 
-def _lines(numbered, heading):
+def _lines(numbered, heading, *, has_commas):
     """(BankLines, numbers of the lines left out) of the `numbered` rows below the `heading` of a table."""
     lines, left_out, columns = [], [], _columns(heading)
     for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
         if line := _line(row, columns, number):
-            if len(row) > len(heading):
+            if has_commas and len(row) > len(heading):
                 _refuse_split_amount(row, columns, number)
             lines.append(line)
         elif _may_be_a_payment(row, columns, number):
@@ -103,9 +103,8 @@ def _lines(numbered, heading):
 def _refuse_split_amount(row, columns, number):
     """Raise ValidationError for 1,250.00 without quotation marks, which would be read as £1."""
     for column in (column for kind in AMOUNTS for column in columns[kind]):
-        cells = row[column : column + 2]
-        written, is_text = ",".join(map(str, cells)), all(isinstance(cell, str) for cell in cells)
-        if is_text and SPLIT_AMOUNT.fullmatch(written):  # no comma splits the numbers of a workbook
+        written = ",".join(row[column : column + 2])
+        if SPLIT_AMOUNT.fullmatch(written):
             raise ValidationError(f"Line {number}: the comma in “{written}” splits the amount. Take the comma out")
 
 

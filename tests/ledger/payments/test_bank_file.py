@@ -295,3 +295,10 @@ def test_a_line_with_a_date_that_stands_for_none_is_left_out_and_named(day):
     lines, left_out = bank_file.read(SimpleUploadedFile("bank", content.encode()))
 
     assert ([line.day for line in lines], left_out) == ([DAY], [3])
+
+
+@pytest.mark.parametrize("separator", ["\t", ";", "|"])
+def test_no_comma_splits_an_amount_where_something_else_separates_the_columns(separator):
+    content = "Date,Amount,Balance\n14/01/2026,50,250.00,note".replace(",", separator)
+
+    assert read(content) == [(DAY, 50_00, "Bank, 14/01/2026")]
