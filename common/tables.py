@@ -63,16 +63,28 @@ def is_comma_separated(file):
 def rows_of(text):
     """The rows of a `text`. Raises ValidationError if it is too long or too wide, or if a quotation mark is left
     open."""
-    text = text.removesuffix("\n") + "\n\n"  # an empty last row, unless an open quotation mark swallows it
     try:
-        rows = csv.reader(io.StringIO(text, newline=None), delimiter=_separator(text), skipinitialspace=True)
         # Some programs leave every other line empty.
-        *table, last = _whole(map(_without_empty_end, rows), most=2 * MOST_ROWS)
+        return _whole(map(_without_empty_end, _csv_rows(text)), most=2 * MOST_ROWS)
     except csv.Error as broken:
         raise ValidationError(CHOOSE) from broken
-    if last:
-        raise ValidationError(f"Row {len(table) + 1} has a quotation mark that isn’t closed. Close it, or take it out")
-    return table
+
+
+def _csv_rows(text):
+    """Each row of `text`. One that takes several lines is read again strictly, because a quotation mark that is left
+    open swallows the lines below it, up to the next quotation mark."""
+    lines = io.StringIO(text.removesuffix("\n") + "\n", newline=None).readlines()
+    dialect = {"delimiter": _separator(text), "skipinitialspace": True}
+    reader, start = csv.reader(lines, **dialect), 0
+    for number, row in enumerate(reader, start=1):
+        if any("\n" in cell for cell in row):
+            try:
+                next(csv.reader(lines[start : reader.line_num], strict=True, **dialect))
+            except csv.Error as broken:
+                problem = f"Row {number} has a quotation mark that isn’t closed. Close it, or take it out"
+                raise ValidationError(problem) from broken
+        start = reader.line_num
+        yield row
 
 
 def _separator(text):

@@ -119,6 +119,18 @@ def test_a_quotation_mark_that_is_never_closed_doesnt_swallow_the_rows_below():
         tables_of(upload("bank.csv", b'Amount,Details\n186.00,"Hall\n20.00,Bus\n'))
 
 
+@pytest.mark.parametrize("below", ['20.00,"Bus"', '"1,250.00",Bus'])
+def test_a_quotation_mark_isnt_closed_by_one_that_opens_a_cell_below(below):
+    with pytest.raises(ValidationError, match="Row 2 has a quotation mark that isn’t closed"):
+        tables.rows_of(f'Amount,Details\n186.00,"Hall\n{below}\n')
+
+
+def test_a_cell_may_have_line_breaks_and_a_name_may_be_quoted():
+    rows = tables.rows_of('"Hall\nand 12"" ruler",5\n"Ann Lee" <ann@school.example>,6')
+
+    assert rows == [['Hall\nand 12" ruler', "5"], ["Ann Lee <ann@school.example>", "6"]]
+
+
 def test_a_workbook_with_a_password_is_refused_for_that_reason():
     with pytest.raises(ValidationError, match="The file needs a password"):
         tables_of(upload("list.xlsx", WITH_PASSWORD))
