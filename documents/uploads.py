@@ -71,6 +71,7 @@ LOADS = "The file loads a template, picture or data from elsewhere. Put it into 
 STARTS = "The file contains a formula that starts another program. Delete the formula, then choose the file again"
 SCRIPTS = "The PDF runs or sends something, or opens another file. Print it to a new PDF, then choose that"
 LOCKED = "The PDF needs a password. Save it without one, then choose it again"
+CUT_OFF = "The PDF is incomplete. Download or save it again, then choose the new copy"
 TOO_LONG = "The file is too long to be checked. Split it, or print it to a new PDF, then choose that"
 UNUSUAL_PDF = "We can’t check part of this PDF. Print it to a new PDF, then choose that"
 CANT_BE_CHECKED = "We can’t check part of this file. Save it as a PDF, then choose that"
@@ -317,6 +318,8 @@ def _packed_objects(content, plain):
     except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # whatever is wrong with it
+        if b"%%EOF" not in content:
+            raise ValidationError(CUT_OFF) from broken
         if b"/First" in plain or b"/XRef" in plain:
             raise ValidationError(DISGUISED.format(ending="pdf", kind="PDF")) from broken
         return []

@@ -8,6 +8,7 @@ from accounts.models import User
 from funding.models import FundingRequest
 from ledger.models import SharedInvoice
 from tests.browser.clicks import follow, hold_back, press, sign_in_by_form, sign_out, stay_and_click
+from tests.documents.files import PDF
 from tests.factories import PASSWORD
 from tests.funding.conftest import WORDS, give_money
 from tests.ledger.conftest import assemble
@@ -73,7 +74,7 @@ def test_after_saving_for_later_was_refused_the_green_button_still_sends(page, s
 
 
 def test_a_file_that_the_browser_has_lost_is_asked_for_until_it_is_chosen(invoice_page):
-    bill = {"name": "bill.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 x"}
+    bill = {"name": "bill.pdf", "mimeType": "application/pdf", "buffer": PDF}
     reminder = invoice_page.get_by_text("Choose bill.pdf again")
     invoice_page.locator("#id_file").set_input_files(bill)
     press(invoice_page, "save it as a draft")
@@ -217,9 +218,7 @@ def test_the_history_keeps_nothing_that_a_visitor_types_and_no_password(page, si
 
 def test_enter_updates_the_shares_and_keeps_the_file(invoice_page):
     page = invoice_page
-    page.locator("[name=file]").set_input_files(
-        {"name": "inv.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4"}
-    )
+    page.locator("[name=file]").set_input_files({"name": "inv.pdf", "mimeType": "application/pdf", "buffer": PDF})
     page.locator("[name=net]").fill("700")
 
     page.locator("[name=net]").press("Enter")

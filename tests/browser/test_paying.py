@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 from ledger.models import Payment, Recharge, SharedInvoice
 from tests.browser.axe import PHONE, assert_fits, look
 from tests.browser.clicks import follow, go_by, press, stay_and_click
+from tests.documents.files import PDF
 from tests.ledger.conftest import assemble
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -98,9 +99,7 @@ def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven
     expect(figures).to_have_count(7)
     for figure in figures.all():
         figure.fill("3")
-    page.locator("#id_file").set_input_files(
-        {"name": "bill.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 x"}
-    )
+    page.locator("#id_file").set_input_files({"name": "bill.pdf", "mimeType": "application/pdf", "buffer": PDF})
     press(page, "Ask 6 schools to agree")
     expect(page.get_by_role("heading", name="Coach")).to_be_visible()
 

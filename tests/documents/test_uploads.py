@@ -220,6 +220,16 @@ def test_a_file_that_is_not_is_refused_in_words(name, content, refusal):
     assert raised.value.messages == [refusal]
 
 
+@pytest.mark.parametrize("length", [9, 60])
+def test_a_pdf_that_was_cut_off_is_refused(length):
+    with pytest.raises(ValidationError, match="The PDF is incomplete"):
+        checked("minutes.pdf", pdf(b"<</Type /Catalog>>")[:length])
+
+
+def test_a_pdf_may_have_padding_after_its_end():
+    assert checked("scan.pdf", pdf(b"<</Type /Catalog>>") + bytes(4096)).content_type == "application/pdf"
+
+
 @pytest.mark.parametrize("method", [zipfile.ZIP_DEFLATED, zipfile.ZIP_LZMA, zipfile.ZIP_BZIP2])
 def test_a_kind_that_is_not_written_plainly_is_not_believed(method):
     content = io.BytesIO()

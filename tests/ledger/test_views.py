@@ -17,6 +17,7 @@ from ledger.models import SharedInvoice
 from ledger.shares.actions import agree, query
 from outbox.models import Email
 from tests import factories
+from tests.documents.files import PDF
 from tests.ledger.pages import let_the_day_pass, page, share_of
 from tests.pages import day_in, hidden, press, queries, text, words
 
@@ -105,7 +106,7 @@ def test_a_cancelled_one_is_added_again_from_what_was_entered(seven, sign_in):
 
 
 def test_a_draft_tells_nobody_and_keeps_the_suppliers_invoice(seven, sign_in, typed):
-    client, pdf = sign_in(seven.organiser), SimpleUploadedFile("SF-88.pdf", b"%PDF-1.7 x", "application/pdf")
+    client, pdf = sign_in(seven.organiser), SimpleUploadedFile("SF-88.pdf", PDF, "application/pdf")
 
     client.post(page("draft", seven.cluster) + "?draft", typed | {"step": "save", "file": pdf})
 

@@ -141,7 +141,7 @@ def test_the_pack_holds_the_agenda_and_every_pdf_and_names_the_rest(cast, sign_i
     item = meeting.agenda.first()
     factories.paper(item, "Plan.pdf", pdf_of("We begin in June"))
     factories.paper(item, "Figures.txt")
-    factories.paper(item, "Broken.pdf", b"%PDF-1.7\nnothing")
+    factories.paper(item, "Broken.pdf", b"%PDF-1.7\nnothing\n%%EOF")
     actions.give_views(meeting, cast.moss_bank, {item.pk: "Not on a Monday"}, by=cast.member)
 
     answer = sign_in(cast.member).get(page("pack", meeting))
@@ -165,7 +165,7 @@ def test_the_pack_holds_the_agenda_and_every_pdf_and_names_the_rest(cast, sign_i
             "We begin in June",
         ),
         ("plan.txt", "We begin in June – €5".encode(), "We begin in June – €5"),
-        ("plan.pdf", b"%PDF-1.7\nnothing", ""),
+        ("plan.pdf", b"%PDF-1.7\nnothing\n%%EOF", ""),
     ],
 )
 def test_what_a_paper_says_is_kept_for_the_search(meeting, name, content, words):
