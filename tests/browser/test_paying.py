@@ -128,3 +128,15 @@ def test_payments_are_found_in_a_bank_file(seven, phone):
     press(page, "Mark as paid")
 
     expect(page.get_by_text("£357.15 is marked as paid")).to_be_visible()
+
+
+def test_links_that_take_two_lines_dont_run_together(seven, phone):
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:statement", args=[seven.schools[0].pk]))
+    link = page.get_by_role("link", name="Xero")
+
+    text_height = link.evaluate(
+        "a => { const text = new Range(); text.selectNode(a.lastChild); return text.getBoundingClientRect().height }"
+    )
+
+    assert link.bounding_box()["height"] - text_height >= 8
