@@ -83,9 +83,10 @@ class MeetingQuerySet(ScopedQuerySet):
     def mentioning(self, words):
         """Those with all these words in the title, or in an item, a note or a decision that members can read."""
         asked, sent = SearchQuery(words, config="english"), Q(meeting__minutes__sent_at__isnull=False)
-        items = AgendaItem.objects.accepted().filter(meeting__in=self)
+        ids = list(self.values_list("pk", flat=True))  # given a subquery, PostgreSQL may repeat it for each meeting
+        items = AgendaItem.objects.accepted().filter(meeting__in=ids)
         items = items.filter(Q(words=asked, is_unplanned=False) | sent & (Q(words=asked) | Q(note__words=asked)))
-        decisions = Decision.objects.announced().filter(meeting__in=self, words=asked)
+        decisions = Decision.objects.announced().filter(meeting__in=ids, words=asked)
         return self.filter(Q(words=asked) | Q(pk__in=items.values("meeting")) | Q(pk__in=decisions.values("meeting")))
 
     def groups(self):

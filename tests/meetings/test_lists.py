@@ -83,7 +83,7 @@ def test_the_list_of_past_meetings_takes_few_queries(cast, sign_in, draft, now, 
     now.move_to(meeting.ends_at)
 
     client = sign_in(cast.member)
-    assert [queries(client, f"/meetings/past/{asked}") for asked in ("", "?q=spring&year=2026")] == [7, 7]
+    assert [queries(client, f"/meetings/past/{asked}") for asked in ("", "?q=spring&year=2026")] == [7, 8]
 
 
 @pytest.mark.parametrize("count", [1, 5])
