@@ -152,6 +152,9 @@ document.addEventListener("change", forgetSuggestedTimes, { capture: true });
 // Leaving a box redraws the preview with its buttons, perhaps before the mouse button is let go. So the box isn't left.
 document.addEventListener("mousedown", (event) => event.target.closest(".send button") && event.preventDefault());
 
+// A preview that arrives just as its form is sent replaces the pressed button. Chrome then drops the form from its history.
+document.addEventListener("submit", ({ target }) => target === redrawn() && htmx.trigger(target, "htmx:abort"));
+
 document.addEventListener("allauth.error", () => {
   const error = document.getElementById("key-error");
   error.hidden = false;

@@ -113,6 +113,28 @@ def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven
     assert SharedInvoice.objects.count() == 1
 
 
+PREVIEW_ARRIVES_ON_SENDING = """
+addEventListener("click", () => document.querySelector("#id_net").dispatchEvent(new Event("change", { bubbles: true })));
+addEventListener("submit", () => { for (const end = Date.now() + 2000; Date.now() < end; ); });
+"""
+"""Ask for a preview with the press, and keep the page busy until it has come, as a slow phone does."""
+
+
+def test_back_leads_to_the_form_even_if_a_preview_arrived_just_as_it_was_sent(seven, phone):
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    page.get_by_label("What was bought").fill("Coach")
+    page.get_by_label("Cost without VAT").fill("700")
+    page.get_by_label("Cost without VAT").blur()
+    expect(page.locator("#look")).to_contain_text("£100")
+    page.evaluate(PREVIEW_ARRIVES_ON_SENDING)
+    press(page, "Ask 6 schools to agree")
+
+    page.go_back()
+
+    expect(page.get_by_label("What was bought")).to_have_value("Coach")
+
+
 def test_payments_are_found_in_a_bank_file(seven, phone):
     recharges = list(seven.issued().recharges.for_listing())
     today = f"{timezone.localdate():%d/%m/%Y}"
