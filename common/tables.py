@@ -17,6 +17,8 @@ MOST_COLUMNS, MOST_SECONDS = 200, 20
 ZIP = b"PK\x03\x04"
 TOO_MUCH = "The file has more in it than we can read. Save just the sheet you need as a CSV file, then choose that"
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
+QUOTED = re.compile(r'(?:^|[,;|\t]) *+"((?:[^"]|"")*+)("(?= *+[,;|\t\n]))?')
+"""A cell in quotation marks: what it says, and its closing mark if that ends the cell."""
 HIDDEN_ROW = re.compile(rb'<row\s[^<>]*\bhidden="(1|true)"')
 HAS_HIDDEN_ROWS = (
     "Your file has hidden or filtered rows, which may be in the list below. "
@@ -71,19 +73,14 @@ def rows_of(text):
 
 
 def _csv_rows(text):
-    """Each row of `text`. One that takes several lines is read again strictly, because a quotation mark that is left
-    open swallows the lines below it, up to the next quotation mark."""
+    """Each row of `text`. A quotation mark that is left open swallows the lines below it, up to the next one. So the
+    mark that closes a cell of several lines must also end it."""
     lines = io.StringIO(text.removesuffix("\n") + "\n", newline=None).readlines()
-    dialect = {"delimiter": _separator(text), "skipinitialspace": True}
-    reader, start = csv.reader(lines, **dialect), 0
+    reader, start = csv.reader(lines, delimiter=_separator(text), skipinitialspace=True), 0
     for number, row in enumerate(reader, start=1):
-        if any("\n" in cell for cell in row):
-            try:
-                next(csv.reader(lines[start : reader.line_num], strict=True, **dialect))
-            except csv.Error as broken:
-                problem = f"Row {number} has a quotation mark that isn’t closed. Close it, or take it out"
-                raise ValidationError(problem) from broken
-        start = reader.line_num
+        written, start = "".join(lines[start : reader.line_num]), reader.line_num
+        if "\n" in "".join(row) and any("\n" in cell and not end for cell, end in QUOTED.findall(written)):
+            raise ValidationError(f"Row {number} has a quotation mark that isn’t closed. Close it, or take it out")
         yield row
 
 

@@ -91,6 +91,7 @@ def _lines(numbered, heading, *, has_commas):
     for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
+        _refuse_swallowed_payment(row, columns, number)
         if line := _line(row, columns, number):
             if has_commas and len(row) > len(heading):
                 _refuse_split_amount(row, columns, number)
@@ -98,6 +99,15 @@ def _lines(numbered, heading, *, has_commas):
         elif _may_be_a_payment(row, columns, number):
             left_out.append(number)
     return lines, left_out
+
+
+def _refuse_swallowed_payment(row, columns, number):
+    """Raise ValidationError if a quotation mark was left open, and one below, as in 24" monitor, seems to close it."""
+    for line in (line for cell in row for line in str(cell).splitlines()[1:]):
+        cells = dict(enumerate(re.split(r"[,;|\t]", line)))
+        amounts = [cells.get(column, "").strip() for kind in AMOUNTS for column in columns[kind]]
+        if _day(cells.get(columns["day"][0])) and any(re.fullmatch(r"[-£]*\d+(\.\d\d)?", each) for each in amounts):
+            raise ValidationError(f"Line {number} has a quotation mark that isn’t closed. Close it, or take it out")
 
 
 def _refuse_split_amount(row, columns, number):

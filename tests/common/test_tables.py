@@ -125,6 +125,13 @@ def test_a_quotation_mark_isnt_closed_by_one_that_opens_a_cell_below(below):
         tables.rows_of(f'Amount,Details\n186.00,"Hall\n{below}\n')
 
 
+@pytest.mark.parametrize(
+    "row", ['"Hall\nhire" ,5', '5,"Hall\nhire" ', '"Ann" <a@b.example>,"A\nB"', '12" rule,"A\nB"', 'a; "b,5']
+)
+def test_a_closed_cell_with_a_line_break_is_read_whatever_stands_beside_it(row):
+    assert [len(each) for each in tables.rows_of(f"{row}\nBus,6")] == [2, 2]
+
+
 def test_a_cell_may_have_line_breaks_and_a_name_may_be_quoted():
     rows = tables.rows_of('"Hall\nand 12"" ruler",5\n"Ann Lee" <ann@school.example>,6')
 

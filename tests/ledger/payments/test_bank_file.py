@@ -302,3 +302,14 @@ def test_no_comma_splits_an_amount_where_something_else_separates_the_columns(se
     content = "Date,Amount,Balance\n14/01/2026,50,250.00,note".replace(",", separator)
 
     assert read(content) == [(DAY, 50_00, "Bank, 14/01/2026")]
+
+
+def test_a_payment_isnt_swallowed_by_a_quotation_mark_that_one_for_inches_closes():
+    with pytest.raises(ValidationError, match="Line 2 has a quotation mark that isn’t closed"):
+        read('Date,Amount,Details\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Monitor 24"')
+
+
+def test_a_payments_text_may_have_a_second_line_with_a_date():
+    assert read('Date,Amount,Details\n14/01/2026,186.00,"Hall\n02/12/2025, 2 hours"') == [
+        (DAY, 186_00, "Hall 02/12/2025, 2 hours")
+    ]
