@@ -318,7 +318,7 @@ def _packed_objects(content, plain):
     except (ValidationError, MemoryError):
         raise
     except Exception as broken:  # whatever is wrong with it
-        if b"%%EOF" not in content:
+        if b"%%EOF" not in content.rstrip(b"\0 \t\r\n")[-1024:]:  # one for "fast web view" has another near its start
             raise ValidationError(CUT_OFF) from broken
         if b"/First" in plain or b"/XRef" in plain:
             raise ValidationError(DISGUISED.format(ending="pdf", kind="PDF")) from broken
