@@ -1,6 +1,7 @@
 """Meetings of groups, and their reminders."""
 
 import hashlib
+import re
 import uuid
 from datetime import timedelta
 
@@ -83,11 +84,16 @@ class MeetingQuerySet(ScopedQuerySet):
     def mentioning(self, words):
         """Those with all these words in the title, or in an item, a note or a decision that members can read."""
         asked, sent = SearchQuery(words, config="english"), Q(meeting__minutes__sent_at__isnull=False)
+
+        def says(text, index="words"):
+            """The index knows "swim" for "swimming", but not the start of a word, nor "IT"."""
+            return Q(**{index: asked}) | Q(**{f"{text}__iregex": rf"\m{re.escape(words)}"})
+
         ids = list(self.values_list("pk", flat=True))  # given a subquery, PostgreSQL may repeat it for each meeting
-        items = AgendaItem.objects.accepted().filter(meeting__in=ids)
-        items = items.filter(Q(words=asked, is_unplanned=False) | sent & (Q(words=asked) | Q(note__words=asked)))
-        decisions = Decision.objects.announced().filter(meeting__in=ids, words=asked)
-        return self.filter(Q(words=asked) | Q(pk__in=items.values("meeting")) | Q(pk__in=decisions.values("meeting")))
+        items = AgendaItem.objects.accepted().filter(sent | Q(is_unplanned=False), meeting__in=ids)
+        items = items.filter(says("text") | sent & says("note__text", "note__words"))
+        decisions = Decision.objects.announced().filter(says("text"), meeting__in=ids)
+        return self.filter(says("title") | Q(pk__in=items.values("meeting")) | Q(pk__in=decisions.values("meeting")))
 
     def groups(self):
         """(id, name, when the first of these meetings started) of each of their groups, by name."""

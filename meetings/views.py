@@ -30,8 +30,8 @@ from outbox.models import Email
 
 @signed_in
 def list_(request):
-    """The person's meetings to come, and those they may read; with ?only=waiting those that wait for their reply. Beside
-    them the person's own dates in ?month=2027-01."""
+    """The person's meetings to come, and those they may read; with ?only=waiting those that wait for their reply.
+    Beside them the person's own dates in ?month=2027-01."""
     only_waiting = request.GET.get("only") == "waiting"
     mine = Meeting.objects.concerning(request.user).for_listing().not_over()
     own = Meeting.objects.concerning(request.user, to_read=False).for_listing()
@@ -83,8 +83,8 @@ def of_group(request, group):
 
 
 def _with_outcomes(meetings):
-    """[(meeting, state, kind of state)]: that its minutes wait to be checked, how many decisions it made, or that it was
-    cancelled."""
+    """[(meeting, state, kind of state)]: that its minutes wait to be checked, how many decisions it made, or that it
+    was cancelled."""
     numbers = Decision.objects.numbers_in(list(meetings))
 
     def outcome(meeting):

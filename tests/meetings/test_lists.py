@@ -170,6 +170,16 @@ def test_words_are_found_in_the_minutes_only_once_they_have_gone_out(cast, sign_
     assert found() == ["budget", "swim", "coach", "parking", "therapists"]
 
 
+@pytest.mark.parametrize(
+    ("typed", "found"),
+    [("IT", ["IT network"]), ("safeg", ["Safeguarding visit"]), ("visits", ["Safeguarding visit"]), ("(é*\\’", [])],
+)
+def test_the_start_of_a_word_or_another_form_of_it_is_enough(cast, sign_in, held, typed, found):
+    held("IT network"), held("Safeguarding visit")
+
+    assert listed(sign_in(cast.member), q=typed) == found
+
+
 def test_where_nothing_is_found_the_words_stay_and_can_be_searched_for_everywhere(cast, sign_in, held):
     held("Budgets")
 
