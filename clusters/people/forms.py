@@ -213,7 +213,8 @@ class HandOverForm(forms.Form):
         required=False,
         max_length=4000,
         widget=forms.Textarea({"rows": 8}),
-        help_text="What’s been promised, what’s outstanding and who to ask. We add dates and contacts automatically",
+        help_text="What’s been promised, what’s outstanding and who to ask. We add dates and contacts automatically. "
+        "The note is deleted after 2 years",
     )
 
     def __init__(self, *args, post, **kwargs):
