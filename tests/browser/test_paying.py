@@ -114,7 +114,8 @@ def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven
 
 
 PREVIEW_ARRIVES_ON_SENDING = """
-addEventListener("click", () => document.querySelector("#id_net").dispatchEvent(new Event("change", { bubbles: true })));
+const box = document.querySelector("#id_net");
+addEventListener("click", () => box.dispatchEvent(new Event("change", { bubbles: true })));
 addEventListener("submit", () => { for (const end = Date.now() + 2000; Date.now() < end; ); });
 """
 """Ask for a preview with the press, and keep the page busy until it has come, as a slow phone does."""
