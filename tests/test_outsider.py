@@ -163,6 +163,7 @@ def _meet(here):
         booked_by=here.head,
     )
     meetings.schedule(meeting, by=here.head)
+    factories.meeting(here.cluster, here.head, here.school, day="2025-01-14", title=f"{here.word} meeting, held")
     readers = factories.governor_group(f"{here.word} governors", here.neighbour, area=here.area)
     Grant.objects.create(group=here.cluster, what="papers", to_group=readers, granted_by=here.head)
 
