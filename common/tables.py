@@ -17,7 +17,7 @@ MOST_COLUMNS, MOST_SECONDS = 200, 20
 ZIP = b"PK\x03\x04"
 TOO_MUCH = "The file has more in it than we can read. Save just the sheet you need as a CSV file, then choose that"
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
-QUOTED = re.compile(r'(?:^|[,;|\t]) *+"((?:[^"]|"")*+)("(?= *+[,;|\t\n]))?')
+QUOTED = r'(?:^|[{separator}]) *+"((?:[^"]|"")*+)("(?= *+[{separator}\n]))?'
 """A cell in quotation marks: what it says, and its closing mark if that ends the cell."""
 HIDDEN_ROW = re.compile(rb'<row\s[^<>]*\bhidden="(1|true)"')
 HAS_HIDDEN_ROWS = (
@@ -55,11 +55,11 @@ def has_hidden_rows(file):
         return any(HIDDEN_ROW.search(untrusted.unpack(packed, name)) for name in sheets)
 
 
-def is_comma_separated(file):
-    """Whether commas separate the columns of a `file` that `tables_of` has read."""
+def separator_of(file):
+    """What separates the columns of a `file` that `tables_of` has read; None for a workbook."""
     file.seek(0)
     content = file.read()
-    return not content.startswith(ZIP) and _separator(untrusted.decode(content)) == ","
+    return None if content.startswith(ZIP) else _separator(untrusted.decode(content))
 
 
 def rows_of(text):
@@ -76,10 +76,12 @@ def _csv_rows(text):
     """Each row of `text`. A quotation mark that is left open swallows the lines below it, up to the next one. So the
     mark that closes a cell of several lines must also end it."""
     lines = io.StringIO(text.removesuffix("\n") + "\n", newline=None).readlines()
-    reader, start = csv.reader(lines, delimiter=_separator(text), skipinitialspace=True), 0
+    separator = _separator(text)
+    quoted = re.compile(QUOTED.format(separator=separator))
+    reader, start = csv.reader(lines, delimiter=separator, skipinitialspace=True), 0
     for number, row in enumerate(reader, start=1):
         written, start = "".join(lines[start : reader.line_num]), reader.line_num
-        if "\n" in "".join(row) and any("\n" in cell and not end for cell, end in QUOTED.findall(written)):
+        if "\n" in "".join(row) and any("\n" in cell and not end for cell, end in quoted.findall(written)):
             raise ValidationError(f"Row {number} has a quotation mark that isn’t closed. Close it, or take it out")
         yield row
 

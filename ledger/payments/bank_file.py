@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from common.forms import FIRST_YEAR, MOST_YEARS_AHEAD
 from common.money import NotAnAmount, pence_of
-from common.tables import is_comma_separated, tables_of
+from common.tables import separator_of, tables_of
 
 MOST_LINES = 5_000
 LATEST_HEADER = 30
@@ -55,6 +55,7 @@ TOTAL = re.compile(
 )
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)
+EXCEL_DAY = re.compile(r"[2-7]\d{4}(\.0)?")
 
 NO_COLUMNS = "The file needs a column for the date and one for the amount, each with its name above it"
 
@@ -78,22 +79,23 @@ def read(file):
     for rows in tables_of(file):
         numbered = enumerate(rows, start=1)
         if heading := next((row for _, row in islice(numbered, LATEST_HEADER) if _columns(row)), None):
-            lines, left_out = _lines(numbered, heading, has_commas=is_comma_separated(file))
+            lines, left_out = _lines(numbered, heading, separator=separator_of(file))
             if lines:
                 return lines, left_out
             problem = "The file has no payments with a date and an amount" if left_out else "The file has no payments"
     raise ValidationError(problem)
 
 
-def _lines(numbered, heading, *, has_commas):
+def _lines(numbered, heading, *, separator):
     """(BankLines, numbers of the lines left out) of the `numbered` rows below the `heading` of a table."""
     lines, left_out, columns = [], [], _columns(heading)
     for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
-        _refuse_swallowed_payment(row, columns, number)
+        if separator and _is_two_payments(row, heading, columns, separator):
+            raise ValidationError(f"Line {number} has a quotation mark that isn’t closed. Close it, or take it out")
         if line := _line(row, columns, number):
-            if has_commas and len(row) > len(heading):
+            if separator == "," and len(row) > len(heading):
                 _refuse_split_amount(row, columns, number)
             lines.append(line)
         elif _may_be_a_payment(row, columns, number):
@@ -101,13 +103,20 @@ def _lines(numbered, heading, *, has_commas):
     return lines, left_out
 
 
-def _refuse_swallowed_payment(row, columns, number):
-    """Raise ValidationError if a quotation mark was left open, and one below, as in 24" monitor, seems to close it."""
-    for line in (line for cell in row for line in str(cell).splitlines()[1:]):
-        cells = dict(enumerate(re.split(r"[,;|\t]", line)))
-        amounts = [cells.get(column, "").strip() for kind in AMOUNTS for column in columns[kind]]
-        if _day(cells.get(columns["day"][0])) and any(re.fullmatch(r"[-£]*\d+(\.\d\d)?", each) for each in amounts):
-            raise ValidationError(f"Line {number} has a quotation mark that isn’t closed. Close it, or take it out")
+def _is_two_payments(row, heading, columns, separator):
+    """Whether a quotation mark was left open, and one below, as in 24" monitor, seems to close it. Then the first line
+    of `row` has all the columns, and its last is a payment too."""
+    first, *below = separator.join(row).split("\n")
+    if not below or len(first.split(separator)) < min(len(row), len(heading)):
+        return False
+    last = dict(enumerate(below[-1].split(separator)))
+    written = last.get(columns["day"][0], "").strip()
+    if EXCEL_DAY.fullmatch(written) or not _day(written):  # "45012" is more likely the number of an invoice
+        return False
+    try:
+        return bool(_amount(last, columns, number=None))
+    except ValidationError:  # such as "2 hours"
+        return False
 
 
 def _refuse_split_amount(row, columns, number):
@@ -223,7 +232,7 @@ def _day(written):
     if isinstance(written, date):
         return written
     text = re.sub(r"[T ]\d{1,2}:\d\d.*$", "", str(written).strip())
-    if re.fullmatch(r"[2-7]\d{4}(\.0)?", text):
+    if EXCEL_DAY.fullmatch(text):
         return EXCEL_BEGINS + timedelta(days=int(float(text)))
     words = " ".join(re.findall(r"\d+|[A-Za-z]+", re.sub(r"^[A-Za-z]+,?\s", "", text)))
     words = words.title().replace("Sept ", "Sep ")

@@ -132,6 +132,12 @@ def test_a_closed_cell_with_a_line_break_is_read_whatever_stands_beside_it(row):
     assert [len(each) for each in tables.rows_of(f"{row}\nBus,6")] == [2, 2]
 
 
+@pytest.mark.parametrize("text", ['"Hall,186.00\nMonitor 24"; stand,20.00', '"Ann\ta@b.example\nCat", Dr\tc@b.example'])
+def test_a_quotation_mark_isnt_closed_by_one_before_another_kind_of_separator(text):
+    with pytest.raises(ValidationError, match="Row 1 has a quotation mark that isn’t closed"):
+        tables.rows_of(text)
+
+
 def test_a_cell_may_have_line_breaks_and_a_name_may_be_quoted():
     rows = tables.rows_of('"Hall\nand 12"" ruler",5\n"Ann Lee" <ann@school.example>,6')
 

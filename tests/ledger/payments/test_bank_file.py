@@ -1,6 +1,7 @@
 """What banks and finance systems export, read line by line."""
 
 import io
+import time
 import zipfile
 from datetime import date, datetime
 
@@ -304,12 +305,41 @@ def test_no_comma_splits_an_amount_where_something_else_separates_the_columns(se
     assert read(content) == [(DAY, 50_00, "Bank, 14/01/2026")]
 
 
-def test_a_payment_isnt_swallowed_by_a_quotation_mark_that_one_for_inches_closes():
+@pytest.mark.parametrize(
+    "content",
+    [
+        'Date,Amount,Details\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Monitor 24"',
+        'Date,Amount,Details\n14/01/2026,186.00,"Hall\n14/01/2026,5.00,Bus\n15/01/2026,(20.5),Monitor 24"',
+        'Date,Details,Paid out,Paid in\n14/01/2026,"Hall,,186.00\n15/01/2026,Monitor 24",20.00,',
+        'Details;Date;Amount\n"Hall;14/01/2026;186.00\nMonitor 24";15/01/2026;20.00',
+    ],
+)
+def test_a_payment_isnt_swallowed_by_a_quotation_mark_that_one_for_inches_closes(content):
     with pytest.raises(ValidationError, match="Line 2 has a quotation mark that isn’t closed"):
-        read('Date,Amount,Details\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Monitor 24"')
+        read(content)
 
 
-def test_a_payments_text_may_have_a_second_line_with_a_date():
-    assert read('Date,Amount,Details\n14/01/2026,186.00,"Hall\n02/12/2025, 2 hours"') == [
-        (DAY, 186_00, "Hall 02/12/2025, 2 hours")
-    ]
+@pytest.mark.parametrize(
+    "content",
+    [
+        'Date,Amount,Details\n14/01/2026,186.00,"Hall\n02/12/2025, 2 hours"',
+        'Date,Amount,Details\n14/01/2026,186.00,"Invoices\n45012, 45013, 45014"',
+        'Date,Details,Amount\n14/01/2026,"Cover\n02/12/2025, J Smith, 186.00",186.00',
+    ],
+)
+def test_a_payments_text_may_have_a_second_line_with_a_date(content):
+    assert [line[:2] for line in read(content)] == [(DAY, 186_00)]
+
+
+def test_no_quotation_mark_is_looked_for_in_a_workbook():
+    content = workbook(["Date", "Amount", "Details"], [DAY, 186, "Hall\n15/01/2026,20.00,Monitor"])
+
+    assert [line[:2] for line in read(content)] == [(DAY, 186_00)]
+
+
+def test_cells_of_very_many_lines_are_read_at_once():
+    started = time.process_time()
+
+    lines = read("Date,Amount,Details\n" + ('14/01/2026,1.00,"' + "x,1\n" * 30_000 + '"\n') * 8)
+
+    assert (len(lines), time.process_time() - started < 5) == (8, True)
