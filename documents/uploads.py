@@ -291,11 +291,13 @@ def _without_namespace(name):
 
 
 def _check_pdf(content):
-    """Raise ValidationError for a PDF that runs something. What it says plainly is looked through whether or not it is
-    in the PDF's list of objects; what it packs is unpacked."""
+    """Raise ValidationError for a PDF that runs something or was cut off. What it says plainly is looked through
+    whether or not it is in the PDF's list of objects; what it packs is unpacked."""
     plain = _without_escapes(content)
     if any(SCRIPT.search(part) for part in [plain, *map(_without_escapes, _packed_objects(content, plain))]):
         raise ValidationError(SCRIPTS)
+    if OBJECT.search(content.rpartition(b"%%EOF")[2]):  # pypdf often reads what is left without complaint
+        raise ValidationError(CUT_OFF)
 
 
 def _packed_objects(content, plain):

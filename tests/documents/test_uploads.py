@@ -231,6 +231,11 @@ def test_a_pdf_that_was_cut_off_long_after_an_earlier_end_is_refused():
         checked("minutes.pdf", b"%PDF-1.7\nstartxref\n0\n%%EOF\n1 0 obj\n(" + b"Minutes " * 500)
 
 
+def test_a_pdf_is_refused_if_only_what_was_added_to_it_was_cut_off():
+    with pytest.raises(ValidationError, match="The PDF is incomplete"):
+        checked("signed.pdf", pdf(b"<</Type /Catalog>>") + b"\n2 0 obj\n<</Type /Sig>>\nendobj\n")
+
+
 def test_a_pdf_may_have_padding_after_its_end():
     assert checked("scan.pdf", pdf(b"<</Type /Catalog>>") + bytes(4096)).content_type == "application/pdf"
 
