@@ -87,11 +87,12 @@ class MeetingQuerySet(ScopedQuerySet):
 
         def says(text, index="words"):
             """The index knows "swim" for "swimming", but not the start of a word, nor "IT"."""
-            return Q(**{index: asked}) | Q(**{f"{text}__iregex": rf"\m{re.escape(words)}"})
+            starts = [(f"{text}__iregex", rf"(?<!\w){re.escape(word)}") for word in words.split()]
+            return Q(**{index: asked}) | Q(*starts)
 
         ids = list(self.values_list("pk", flat=True))  # given a subquery, PostgreSQL may repeat it for each meeting
         items = AgendaItem.objects.accepted().filter(sent | Q(is_unplanned=False), meeting__in=ids)
-        items = items.filter(says("text") | sent & says("note__text", "note__words"))
+        items = items.filter(says("text") | says("detail") | sent & says("note__text", "note__words"))
         decisions = Decision.objects.announced().filter(says("text"), meeting__in=ids)
         return self.filter(says("title") | Q(pk__in=items.values("meeting")) | Q(pk__in=decisions.values("meeting")))
 

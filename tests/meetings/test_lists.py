@@ -172,10 +172,19 @@ def test_words_are_found_in_the_minutes_only_once_they_have_gone_out(cast, sign_
 
 @pytest.mark.parametrize(
     ("typed", "found"),
-    [("IT", ["IT network"]), ("safeg", ["Safeguarding visit"]), ("visits", ["Safeguarding visit"]), ("(é*\\’", [])],
+    [
+        ("IT", ["IT network"]),
+        ("safeg", ["Safeguarding visit"]),
+        ("visits", ["Safeguarding visit"]),
+        ("vis safeg", ["Safeguarding visit"]),
+        ("safeg net", []),
+        ("swi £50", ["Budget"]),
+        ("(é*\\’", []),
+    ],
 )
 def test_the_start_of_a_word_or_another_form_of_it_is_enough(cast, sign_in, held, typed, found):
     held("IT network"), held("Safeguarding visit")
+    held("Budget").agenda.create(position=1, text="Grants", detail="£500 for swimming")
 
     assert listed(sign_in(cast.member), q=typed) == found
 
