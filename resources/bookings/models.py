@@ -9,6 +9,7 @@ from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeBoundary, RangeOperators
 from django.db import models
 from django.db.models import Exists, F, Func, OuterRef, Q
+from django.db.models.functions import Cast
 from django.urls import reverse
 from django.utils import timezone
 
@@ -25,6 +26,12 @@ from resources.uses.models import Used, UsedQuerySet
 DAY = timedelta(days=1)
 TAKEN = "taken"
 """The code of the error that someone else has the time."""
+
+
+def same(foreign_key):
+    """For an exclusion constraint. Without the cast, Django's check before saving sends a plain integer, which the
+    constraint's index can't look up: PostgreSQL may then read the whole country's rows for that time."""
+    return Cast(foreign_key, models.BigIntegerField()), RangeOperators.EQUAL
 
 
 class MomentRange(Func):
@@ -240,7 +247,7 @@ class Booking(Used):
             ),
             ExclusionConstraint(
                 name="booking_once_at_a_time",
-                expressions=[("resource", RangeOperators.EQUAL), ("period", RangeOperators.OVERLAPS)],
+                expressions=[same("resource"), ("period", RangeOperators.OVERLAPS)],
                 condition=Q(state__in=["asked", "booked"]),
                 violation_error_code=TAKEN,
                 violation_error_message="That slot has just been taken. Choose another time.",

@@ -18,7 +18,7 @@ from clusters.models import Membership, Post, Qualification, School
 from clusters.permissions.scope import Scope
 from clusters.permissions.table import Permission
 from common import dates
-from resources.bookings.models import MomentRange
+from resources.bookings.models import MomentRange, same
 from resources.prices import Unit
 from resources.uses.models import Used, UsedQuerySet
 
@@ -276,13 +276,13 @@ class CoverRequest(Used):
             ),
             ExclusionConstraint(
                 name="cover_one_person_at_one_place",
-                expressions=[("person", RangeOperators.EQUAL), PERIOD],
+                expressions=[same("person"), PERIOD],
                 condition=Q(cancelled_at__isnull=True, person__isnull=False),
                 violation_error_message=BUSY,
             ),
             ExclusionConstraint(
                 name="cover_one_name_at_one_place",
-                expressions=[("lender", RangeOperators.EQUAL), (Lower("person_name"), RangeOperators.EQUAL), PERIOD],
+                expressions=[same("lender"), (Lower("person_name"), RangeOperators.EQUAL), PERIOD],
                 condition=Q(cancelled_at__isnull=True, lender__isnull=False, person__isnull=True),
                 violation_error_message=BUSY,
             ),

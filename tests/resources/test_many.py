@@ -1,11 +1,15 @@
-"""Finding what is free among 2,000 things with 200,000 bookings."""
+"""Finding what is free, and what clashes, among very many bookings."""
 
+import re
 import time
+from contextlib import suppress
 from datetime import date
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.db import connection
 from django.db.models import F
+from django.test.utils import CaptureQueriesContext
 
 from clusters.models import School
 from clusters.permissions.table import Permission
@@ -81,3 +85,17 @@ def test_finding_what_is_free_takes_at_most_three_times_as_long_as_one_query(cas
     query, portal = fastest(ask), fastest(find)
     print(f"{1000 * query:.1f} ms for one query, {1000 * portal:.1f} ms in the portal")
     assert portal <= 3 * query
+
+
+def test_a_clash_is_looked_up_with_a_number_of_the_type_that_its_index_has(cast, booking, need, site_manager):
+    """Otherwise the plan depends on PostgreSQL's statistics, and may read every row at that time."""
+    lent = {"lender": cast.brook_lane}
+    rows = [booking, need(**lent, person=site_manager), need(**lent, person_name="Site manager")]
+
+    with CaptureQueriesContext(connection) as queries:
+        for row in rows:
+            with suppress(ValidationError):  # the cover has no other facts of an acceptance
+                row.validate_constraints()
+
+    clashes = [query["sql"] for query in queries if "&&" in query["sql"]]
+    assert [bool(re.search(r" = \(\d+\)::bigint", sql)) for sql in clashes] == [True, True, True]
