@@ -14,7 +14,7 @@ from ledger.statements.statement import Statement, in_rows, years
 
 A_YEAR = 5_000
 """More rows than a school has in a year."""
-YEARS_SHOWN = 4
+YEARS_SHOWN = 3
 """Choosing the earliest of them shows one more."""
 
 

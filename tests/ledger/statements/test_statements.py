@@ -131,6 +131,16 @@ def test_files_add_up_to_the_statement_and_name_what_a_credit_belongs_to(seven, 
     assert Decimal(first["To pay"]) + Decimal(later["To pay"]) == Decimal(owed) / 100
 
 
+@pytest.mark.parametrize(("back", "shown"), [(0, 3), (2, 4), (6, 7)])
+def test_choosing_the_earliest_year_that_is_shown_shows_one_more(seven, sign_in, back, shown):
+    school = seven.schools[0]
+    year = years(school, timezone.localdate())[back]
+
+    response = sign_in(seven.heads[0]).get(page("statement", school), {"year": year.key})
+
+    assert len(response.context["years"]) == shown
+
+
 def test_a_statement_without_costs_says_so(seven, sign_in):
     text = words(sign_in(seven.heads[1]).get(page("statement", seven.schools[1])))
 
