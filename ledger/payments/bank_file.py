@@ -55,7 +55,6 @@ TOTAL = re.compile(
 )
 DAYS = ["%d %m %Y", "%d %m %y", "%Y %m %d", "%Y%m%d", "%d %b %Y", "%d %b %y", "%d %B %Y", "%d %B %y"]
 EXCEL_BEGINS = date(1899, 12, 30)
-EXCEL_DAY = re.compile(r"[2-7]\d{4}(\.0)?")
 
 NO_COLUMNS = "The file needs a column for the date and one for the amount, each with its name above it"
 
@@ -92,7 +91,7 @@ def _lines(numbered, heading, *, separator):
     for number, row in numbered:
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
-        if separator and _is_two_payments(row, heading, columns, separator):
+        if separator and _is_two_payments(row, columns, separator):
             raise ValidationError(f"Line {number} has a quotation mark that isn’t closed. Close it, or take it out")
         if line := _line(row, columns, number):
             if separator == "," and len(row) > len(heading):
@@ -103,20 +102,24 @@ def _lines(numbered, heading, *, separator):
     return lines, left_out
 
 
-def _is_two_payments(row, heading, columns, separator):
+def _is_two_payments(row, columns, separator):
     """Whether a quotation mark was left open, and one below, as in 24" monitor, seems to close it. Then the first line
-    of `row` has all the columns, and its last is a payment too."""
+    of `row` is a payment by itself, and so is its second or its last."""
     first, *below = separator.join(row).split("\n")
-    if not below or len(first.split(separator)) < min(len(row), len(heading)):
+    if not below or not (day := _date_of_payment(first.split(separator), columns)):
         return False
-    last = dict(enumerate(below[-1].split(separator)))
-    written = last.get(columns["day"][0], "").strip()
-    if EXCEL_DAY.fullmatch(written) or not _day(written):  # "45012" is more likely the number of an invoice
-        return False
+    others = [_date_of_payment(line.split(separator), columns) for line in (below[0], below[-1])]
+    return any(other and other.isdigit() == day.isdigit() for other in others)  # "45012" may be an invoice's number
+
+
+def _date_of_payment(row, columns):
+    """The date of `row` as it is written, if it has a date and an amount."""
+    cells = dict(enumerate(row))
+    written = cells.get(columns["day"][0], "").strip()
     try:
-        return bool(_amount(last, columns, number=None))
+        return written if _amount(cells, columns, number=None) and _day(written) else None
     except ValidationError:  # such as "2 hours"
-        return False
+        return None
 
 
 def _refuse_split_amount(row, columns, number):
@@ -232,7 +235,7 @@ def _day(written):
     if isinstance(written, date):
         return written
     text = re.sub(r"[T ]\d{1,2}:\d\d.*$", "", str(written).strip())
-    if EXCEL_DAY.fullmatch(text):
+    if re.fullmatch(r"[2-7]\d{4}(\.0)?", text):
         return EXCEL_BEGINS + timedelta(days=int(float(text)))
     words = " ".join(re.findall(r"\d+|[A-Za-z]+", re.sub(r"^[A-Za-z]+,?\s", "", text)))
     words = words.title().replace("Sept ", "Sep ")

@@ -311,6 +311,10 @@ def test_no_comma_splits_an_amount_where_something_else_separates_the_columns(se
         'Date,Amount,Details\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Monitor 24"',
         'Date,Amount,Details\n14/01/2026,186.00,"Hall\n14/01/2026,5.00,Bus\n15/01/2026,(20.5),Monitor 24"',
         'Date,Details,Paid out,Paid in\n14/01/2026,"Hall,,186.00\n15/01/2026,Monitor 24",20.00,',
+        'Date,Amount,Details,Notes\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Monitor 24",chased',
+        'Date,Details,Amount\n14/01/2026,"Hall,186.00\n15/01/2026,Bus,5.00\n16/01/2026,Stand, monitor 24",20.00',
+        'Date,Amount,Details\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Bus\n16/01/2026,,Monitor 24"',
+        'Date,Amount,Details\n46036,186.00,"Hall\n46037,20.00,Monitor 24"',
         'Details;Date;Amount\n"Hall;14/01/2026;186.00\nMonitor 24";15/01/2026;20.00',
     ],
 )
@@ -325,6 +329,9 @@ def test_a_payment_isnt_swallowed_by_a_quotation_mark_that_one_for_inches_closes
         'Date,Amount,Details\n14/01/2026,186.00,"Hall\n02/12/2025, 2 hours"',
         'Date,Amount,Details\n14/01/2026,186.00,"Invoices\n45012, 45013, 45014"',
         'Date,Details,Amount\n14/01/2026,"Cover\n02/12/2025, J Smith, 186.00",186.00',
+        'Date,Details,Amount\n14/01/2026,"Cover, J Smith\n02/12/2025, half day",186.00',
+        'Payee,Date,Amount\n"Moss Bank School, 1 High St, Leeds\nLS1 4AB",14/01/2026,186.00',
+        'Date,Details,Paid out,Paid in\n14/01/2026,"Hall hire, Moss Bank, Leeds\n2 December 2025",,186.00',
     ],
 )
 def test_a_payments_text_may_have_a_second_line_with_a_date(content):
