@@ -86,8 +86,9 @@ class MeetingQuerySet(ScopedQuerySet):
         asked, sent = SearchQuery(words, config="english"), Q(meeting__minutes__sent_at__isnull=False)
 
         def says(text, index="words"):
-            """The index knows "swim" for "swimming", but not the start of a word, nor "IT"."""
-            starts = [(f"{text}__iregex", rf"(?<!\w){re.escape(word)}") for word in words.split()]
+            """The index knows "swim" for "swimming", but not the start of a word, nor "IT". Looking for those
+            is slow, so only the first 8 words count."""
+            starts = [(f"{text}__iregex", rf"(?<!\w){re.escape(word)}") for word in words.split()[:8]]
             return Q(**{index: asked}) | Q(*starts)
 
         ids = list(self.values_list("pk", flat=True))  # given a subquery, PostgreSQL may repeat it for each meeting
