@@ -180,12 +180,17 @@ def school_meant(line, answers):
     return line.school or by_id.get(answers.get(line.question))
 
 
+def as_read(line):
+    """`line` with single spaces, and cut where no school's name goes on: a very long one takes minutes to read."""
+    return " ".join(line.split())[:300].strip()
+
+
 def read_lines(authority, text, *, most=MOST_LINES):
     """The PastedLines of `text`, each once. A line names a school for certain if it holds its URN and no other name,
     or a name (present, local or former) or a part of one that exactly one open school of the authority has. One line
     more than `most` is read, so that the form can refuse too many."""
     lines = [" ".join(line.split()) for line in text.replace("\0", "").splitlines()]
-    lines = dict.fromkeys(each for line in lines if line for each in urns_alone_in(line) or [line])
+    lines = dict.fromkeys(each for line in lines if line for each in urns_alone_in(line) or [as_read(line)])
     numbers = set(URN.findall(text))
     with_number = Q(urn__in=[int(each) for each in numbers if each.isdecimal()])
     with_number |= Q(register_number__in=numbers, authority=authority)
@@ -228,7 +233,7 @@ def read_lines(authority, text, *, most=MOST_LINES):
 
     def called(name):
         """The schools with the words of `name`, such as "low fold", in one of theirs."""
-        names = [known for known in by_name if telling(name) and f" {name} " in f" {known} "]
+        names = [known for known in by_name if f" {name} " in f" {known} " and telling(name)]
         return list(dict.fromkeys(school for known in names for school in by_name[known]))
 
     def like(name):

@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 from common import separate, untrusted
 
 MOST_BYTES, MOST_UNPACKED, MOST_ROWS = 5_000_000, 100_000_000, 5_100
-MOST_COLUMNS, MOST_SECONDS = 200, 20
+MOST_COLUMNS, MOST_SHEETS, MOST_SECONDS = 200, 50, 20
 ZIP = b"PK\x03\x04"
 TOO_MUCH = "The file has more in it than we can read. Save just the sheet you need as a CSV file, then choose that"
 CHOOSE = "Choose a CSV or XLSX file. Most programs offer one as “export”, “download” or “save as”"
@@ -118,10 +118,13 @@ def _sheets(content):
 
 
 def _tables_in(sheets):
-    """The rows of each sheet, ending with None once they hold more text than a CSV file may. The size of the file
-    doesn't limit that: any number of cells can share one long text."""
-    length = 0
-    for sheet in sheets:
+    """The rows of each sheet, ending with None after too many sheets or rows, or more text than a CSV file may hold.
+    The size of the file doesn't limit that: any number of cells can share one long text."""
+    length = filled = 0
+    for number, sheet in enumerate(sheets):
+        if number == MOST_SHEETS or filled > 2 * MOST_ROWS:
+            yield None
+            return
         rows = []
         for row in islice(sheet.values, 2 * MOST_ROWS):
             rows.append(tuple(map(_with_line_breaks, _without_empty_end(row))))
@@ -129,6 +132,7 @@ def _tables_in(sheets):
             if length > MOST_BYTES:
                 yield None
                 return
+        filled += sum(map(bool, rows))
         yield rows
 
 

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 
 from accounts.models import User
-from clusters.forms import PastedLine, read_lines
+from clusters.forms import PastedLine, as_read, read_lines
 from clusters.models import School
 from clusters.permissions.table import SCHOOL_JOBS, Job
 from common.wording import bare_address
@@ -154,7 +154,7 @@ def role_in(heading):
 
 
 def _by_heading(cell, headings):
-    words = cell.lower()
+    words = cell[:200].lower()
     return next((kind for kind, pattern in headings.items() if re.search(rf"\b({pattern})\b", words)), "")
 
 
@@ -188,7 +188,7 @@ def people_of(rows, kinds, authority, job):
             digits = row.get("number", "").replace("/", "")
             urn = row.get("urn") or (urns.get(digits[-4:], "") if digits[:-4] in ("", authority.code) else "")
             urn = urn or (digits if digits in own_numbers else "")
-            texts.append(" ".join(f"{urn} {row.get('school', '')}".split()))
+            texts.append(as_read(f"{urn} {row.get('school', '')}"))
             found.append((number, row))
     lines = {line.text: line for line in read_lines(authority, "\n".join(texts))}
     return [

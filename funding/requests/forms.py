@@ -107,6 +107,10 @@ class RequestForm(forms.ModelForm):
         """0 where nothing was entered."""
         return self.cleaned_data["own_share_pence"] or 0
 
+    def clean_not_names(self):
+        """The latest 200, as each is looked for in every text."""
+        return self.cleaned_data["not_names"][-200:]
+
     def clean(self):
         """Ignore hidden fields, and look for children's names."""
         cleaned = super().clean()
@@ -143,7 +147,8 @@ def _field_for(question, answer):
     if question.kind == Question.Kind.NUMBER:
         return forms.DecimalField(**options)
     if question.kind == Question.Kind.TEXT:
-        return forms.CharField(max_length=1000, validators=[refuse_identifiers], **options)
+        # Validators also run on a text that is far too long.
+        return forms.CharField(max_length=1000, validators=[lambda text: refuse_identifiers(text[:1000])], **options)
     choices = question.choices if question.kind == Question.Kind.CHOICE else ["Yes", "No"]
     return forms.ChoiceField(choices=[(choice, choice) for choice in choices], widget=forms.RadioSelect, **options)
 

@@ -162,8 +162,8 @@ def without_name(text, name):
 
 
 def _in_place(match, text):
-    begins = not text[: match.start()].strip() or text[: match.start()].rstrip()[-1] in ".!?"
-    return INSTEAD.capitalize() if begins else INSTEAD
+    before = text[max(match.start() - 100, 0) : match.start()].rstrip()
+    return INSTEAD.capitalize() if not before or before[-1] in ".!?" else INSTEAD
 
 
 def question_about(group, *texts):

@@ -1,18 +1,20 @@
 """The lines of an export from a bank or finance system, whichever columns it has and however it writes them."""
 
 import re
+import unicodedata
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from itertools import islice
 
 from django.core.exceptions import ValidationError
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from common.forms import FIRST_YEAR, MOST_YEARS_AHEAD
 from common.money import NotAnAmount, pence_of
 from common.tables import separator_of, tables_of
 
-MOST_LINES = 5_000
+MOST_LINES, MOST_AMOUNTS = 5_000, 30
 LATEST_HEADER = 30
 """Banks write the account and its owner above the table."""
 
@@ -70,6 +72,17 @@ class BankLine:
     text: str
     """All that the line says."""
 
+    @cached_property
+    def words(self):
+        return words_of(self.text)
+
+
+def words_of(text):
+    """The words and numbers of `text` in small letters: "st", "aidans" for "ST. AIDAN’S", "ce" for "C of E"."""
+    plain = unicodedata.normalize("NFKD", text[:2_000].lower())  # a very long run of accents takes minutes
+    words = " ".join(re.findall(r"[a-z0-9]+", re.sub(r"['’`\u0300-\u036f]", "", plain)))
+    return re.sub(r"\bc (of )?e\b", "ce", re.sub(r"\br c\b", "rc", words)).split()
+
 
 def read(file):
     """The BankLines of an uploaded `file`, and the numbers of the lines that lack a date or an amount. Raises
@@ -88,7 +101,11 @@ def read(file):
 def _lines(numbered, heading, *, separator):
     """(BankLines, numbers of the lines left out) of the `numbered` rows below the `heading` of a table."""
     lines, left_out, columns = [], [], _columns(heading)
+    if sum(len(columns[kind]) for kind in AMOUNTS + LAST_RESORTS) > MOST_AMOUNTS:
+        raise ValidationError(f"There are more than {MOST_AMOUNTS} columns of amounts. Delete those that aren’t needed")
     for number, row in numbered:
+        if not row:
+            continue
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
         if separator and _is_two_payments(row, columns, separator):
@@ -234,7 +251,7 @@ def _day(written):
         return written.date()
     if isinstance(written, date):
         return written
-    text = re.sub(r"[T ]\d{1,2}:\d\d.*$", "", str(written).strip())
+    text = re.sub(r"[T ]\d{1,2}:\d\d.*$", "", str(written).strip()[:100])
     if re.fullmatch(r"[2-7]\d{4}(\.0)?", text):
         return EXCEL_BEGINS + timedelta(days=int(float(text)))
     words = " ".join(re.findall(r"\d+|[A-Za-z]+", re.sub(r"^[A-Za-z]+,?\s", "", text)))

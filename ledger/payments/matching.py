@@ -1,7 +1,5 @@
 """Which line of a bank's or finance system's export pays which recharge."""
 
-import re
-import unicodedata
 from collections import Counter, defaultdict
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -14,7 +12,7 @@ from django.utils import timezone
 from common import dates
 from ledger.models import Payment, Recharge
 from ledger.parties import is_member, plain_name_of
-from ledger.payments.bank_file import BankLine
+from ledger.payments.bank_file import BankLine, words_of
 from ledger.recharges.models import PARTIES
 
 SALT = "ledger.payments.matches"
@@ -140,11 +138,11 @@ class _Open:
     def __init__(self, recharges, own, neighbours):
         self.own = own = set(own)
         self.left = {recharge: recharge.unrecorded_pence for recharge in recharges}
-        self.by_code = {"".join(_words(recharge.reference)): recharge for recharge in recharges}
+        self.by_code = {"".join(words_of(recharge.reference)): recharge for recharge in recharges}
         self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
-        self.names = {recharge: set(_words(plain_name_of(other))) for recharge, other in self.others.items()}
+        self.names = {recharge: set(words_of(plain_name_of(other))) for recharge, other in self.others.items()}
         schools = {*neighbours, *filter(is_member, self.others.values())} - own  # one that owes may have left its group
-        self.neighbours = {school: set(_words(school.plain_name)) for school in schools}
+        self.neighbours = {school: set(words_of(school.plain_name)) for school in schools}
 
     def by_reference(self, line, pence):
         """Those whose reference the line says, with or without the hyphen."""
@@ -164,7 +162,7 @@ class _Open:
         """Why `line` may not pay the `recharges` although it has their school's name; empty otherwise."""
         if len({self.others[recharge] for recharge in recharges}) > 1:
             return "Several schools have that name"
-        words = set(_words(line.text))
+        words = set(line.words)
         for recharge in recharges:
             fits = (_fit(name, words) for school, name in self.neighbours.items() if school != self.others[recharge])
             if _differ(words, self.names[recharge]) or any(fit >= _fit(self.names[recharge], words) for fit in fits):
@@ -180,11 +178,12 @@ class _Open:
 
     def _named(self, line):
         """The recharges of the school whose name the line says best. Between namesakes, the town decides."""
-        words, fits = set(_words(line.text)), {}
+        words, fits = set(line.words), {}
         for recharge, name in self.names.items():
             if self.left[recharge] and (fit := _fit(name, words)):
                 fits[recharge] = (fit, _says_town(line, self.others[recharge]))
-        named = [recharge for recharge, number in fits.items() if number == max(fits.values())]
+        best = max(fits.values(), default=None)
+        named = [recharge for recharge, number in fits.items() if number == best]
         return [recharge for recharge in named if not self.why_unlikely(line, recharge)] or named
 
     def why_unlikely(self, line, recharge):
@@ -230,8 +229,8 @@ def _fit(name, words):
 def _says_town(line, party):
     """Whether `line` says what tells `party` from its namesakes. That's no proof: a trip may have gone to that town.
     Only the reference is read, because another column may name the bank's branch."""
-    town = set(_words(party.told_apart_by)) if is_member(party) else set()
-    return bool(town) and town <= set(_words(line.reference))
+    town = set(words_of(party.told_apart_by)) if is_member(party) else set()
+    return bool(town) and town <= set(words_of(line.reference))
 
 
 def _differ(words, others):
@@ -249,12 +248,4 @@ def _faiths(words):
 
 def _codes(line):
     """What in `line` could be a reference without its hyphen, each once."""
-    words = _words(line.text)
-    return dict.fromkeys([*words, *(one + two for one, two in pairwise(words))])
-
-
-def _words(text):
-    """The words and numbers of `text` in small letters: "st", "aidans" for "ST. AIDAN’S", "ce" for "C of E"."""
-    plain = unicodedata.normalize("NFKD", text[:2_000].lower())  # a very long run of accents takes minutes
-    words = " ".join(re.findall(r"[a-z0-9]+", re.sub(r"['’`\u0300-\u036f]", "", plain)))
-    return re.sub(r"\bc (of )?e\b", "ce", re.sub(r"\br c\b", "rc", words)).split()
+    return dict.fromkeys([*line.words, *(one + two for one, two in pairwise(line.words))])

@@ -307,7 +307,8 @@ class TermDates:
         return is_after and any(first < days.first - A_YEAR < last - THREE_WEEKS for first, last in whole)
 
     def _read_heading(self, line):
-        self._heading, self._near = line, _middle_of(line) or self._near
+        self._heading = line[:500]  # it's searched again for every line below
+        self._near = _middle_of(line) or self._near
 
     def _add(self, first, last, meaning=None):
         if last - first > A_YEAR:
