@@ -50,6 +50,7 @@ LAST_RESORTS = ("deposit", "spent")
 """Tried only if a line has none of the AMOUNTS. Next to an amount, these are a down payment or a running total."""
 DEBIT = re.compile("d|dr|db|debit|out", re.IGNORECASE)
 SPLIT_AMOUNT = re.compile(r"[-+(£]*\d{1,3},\d{3}(\.\d\d)?([-−)\s]|CR|DR|GBP)*", re.IGNORECASE)
+FIGURE = re.compile(r"(?:\W|GBP)*+\d[\d,.]*+(?:\W|CR|DR|GBP)*+", re.IGNORECASE)
 TOTAL = re.compile(
     r"((sub|grand)\W?)?totals?( (credits|debits|paid (in|out)))?"
     r"|(statement )?((opening|closing|start(ing)?|end(ing)?|daily) )?balance( [bc]/f(wd)?| as (at|of) .*)?"
@@ -121,9 +122,12 @@ def _lines(numbered, heading, *, separator):
 
 def _is_two_payments(row, columns, separator):
     """Whether a quotation mark was left open, and one below, as in 24" monitor, seems to close it. Then the first line
-    of `row` is a payment by itself, and so is its second or its last."""
+    of `row` has a date and a figure, which a comma may have moved along, and its second or last line is a payment.
+    In doubt it says yes: a refusal is noticed, a lost payment isn't."""
     first, *below = separator.join(row).split("\n")
-    if not below or not (day := _date_of_payment(first.split(separator), columns)):
+    cells = dict(enumerate(first.split(separator)))
+    day = cells.pop(columns["day"][0], "").strip()
+    if not (below and any(map(FIGURE.fullmatch, cells.values())) and _day(day)):
         return False
     others = [_date_of_payment(line.split(separator), columns) for line in (below[0], below[-1])]
     return any(other and other.isdigit() == day.isdigit() for other in others)  # "45012" may be an invoice's number

@@ -315,6 +315,8 @@ def test_no_comma_splits_an_amount_where_something_else_separates_the_columns(se
         'Date,Details,Amount\n14/01/2026,"Hall,186.00\n15/01/2026,Bus,5.00\n16/01/2026,Stand, monitor 24",20.00',
         'Date,Amount,Details\n14/01/2026,186.00,"Hall\n15/01/2026,20.00,Bus\n16/01/2026,,Monitor 24"',
         'Date,Amount,Details\n46036,186.00,"Hall\n46037,20.00,Monitor 24"',
+        'Date,Details,Amount\n14/01/2026,"Hall, Moss Bank,186.00\n15/01/2026,Bus,5.00\n16/01/2026,Monitor 24",20.00',
+        'Date,Amount,Details\n14/01/2026,0.00,"Hall\n15/01/2026,20.00,Monitor 24"\n17/01/2026,9.00,Milk',
         'Details;Date;Amount\n"Hall;14/01/2026;186.00\nMonitor 24";15/01/2026;20.00',
     ],
 )
