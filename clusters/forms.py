@@ -181,8 +181,8 @@ def school_meant(line, answers):
 
 
 def as_read(line):
-    """`line` with single spaces, and cut where no school's name goes on: a very long one takes minutes to read."""
-    return " ".join(line.split())[:300].strip()
+    """`line` with single spaces, and at most 1,000 characters of it: a very long one takes minutes to read."""
+    return " ".join(line.split())[:1_000].strip()
 
 
 def read_lines(authority, text, *, most=MOST_LINES):

@@ -307,7 +307,8 @@ class TermDates:
         return is_after and any(first < days.first - A_YEAR < last - THREE_WEEKS for first, last in whole)
 
     def _read_heading(self, line):
-        self._heading = line[:500]  # it's searched again for every line below
+        # It's searched again for every line below, so of a very long one only the ends are kept.
+        self._heading = line if len(line) <= 500 else f"{line[:250]} {line[-250:]}"
         self._near = _middle_of(line) or self._near
 
     def _add(self, first, last, meaning=None):

@@ -106,6 +106,7 @@ def read(text):
         (OPEN_AND_CLOSED, AUTUMN),
         (HOLIDAYS_ALONE, AUTUMN),
         (CLOSES_AND_REOPENS, AUTUMN),
+        (CLOSES_AND_REOPENS.replace("\tCloses", "Please note. " * 50 + "\tCloses"), AUTUMN),
         (CORRECTED, AUTUMN),
     ],
     ids=[
@@ -116,6 +117,7 @@ def read(text):
         "open, closed",
         "holidays alone",
         "closes, reopens",
+        "long heading",
         "corrected",
     ],
 )
