@@ -8,14 +8,21 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
+from clusters.forms import read_lines
+from clusters.governors.forms import GovernorsForm
+from clusters.lists.people import people_of
 from common import pdf, separate
 from common.forms import LinkField, MarkdownField, PoundsField
 from common.markdown import html_of
+from funding.models import Question
+from funding.requests.forms import QUESTION
+from ledger.payments import bank_file
 from meetings.minutes.forms import ReadNoteFormSet
 from meetings.minutes.merging import merge
 from meetings.models import AgendaItem
 from meetings.terms.forms import ClosedDaysForm
 from partnerships.models import Story
+from tests.documents.files import upload
 from tests.funding.conftest import give_money
 from tests.pages import submit, words
 
@@ -95,6 +102,67 @@ def test_a_request_for_money_has_at_most_a_hundred_lines(cast, sign_in):
 
     assert len(page.context["form"].lines) == 100
     assert "Add a line" not in words(page)
+
+
+def test_only_the_latest_200_words_that_are_no_childs_name_are_kept(cast, sign_in):
+    names = [f"n{number}" for number in range(50_000)]
+
+    page = submit(sign_in(cast.member), "funding:ask", give_money(cast).budget.pk, not_names=",".join(names))
+
+    assert page.context["form"].cleaned_data["not_names"] == names[-200:]
+
+
+def test_a_long_answer_to_a_councils_own_question_is_refused(cast, sign_in):
+    question = Question.objects.create(authority=cast.ashworth, text="Who advised you?", kind=Question.Kind.TEXT)
+    sent = {"step": "save", f"{QUESTION}{question.pk}": "report dated 01/02/2019 " * 10_000}
+
+    page = submit(sign_in(cast.member), "funding:ask", give_money(cast).budget.pk, **sent)
+
+    assert page.context["form"].has_error(f"{QUESTION}{question.pk}", "max_length")
+
+
+@pytest.mark.parametrize("name", ["a", "a " * 40_000 + "b"], ids=["short", "long"])
+def test_a_childs_name_is_looked_for_quickly_in_a_long_text(cast, sign_in, name):
+    page = submit(sign_in(cast.member), "funding:ask", give_money(cast).budget.pk, child=name, plan="a " * 200_000)
+
+    assert page.status_code == 200
+
+
+def test_a_bank_file_with_a_very_long_date_has_no_payments():
+    with pytest.raises(ValidationError, match="The file has no payments"):
+        bank_file.read(upload("bank.csv", b'Date,Amount\n"' + b"T1:11" * 26_000 + b'\nx",\n'))
+
+
+def test_payments_with_details_of_very_many_lines_are_read():
+    payment = b'14/01/2026,1.00,"' + b"x,1\n" * 30_000 + b'"\n'
+
+    lines, _ = bank_file.read(upload("bank.csv", b"Date,Amount,Details\n" + payment * 8))
+
+    assert len(lines) == 8
+
+
+def test_a_pasted_school_with_thousands_of_accents_is_asked_about(cast):
+    (line,) = read_lines(cast.ashworth, f"a{ACCENTS}")
+
+    assert line.question.startswith("line-")
+
+
+def test_a_very_long_name_of_a_school_in_a_list_of_people_is_asked_about(cast):
+    (person,) = people_of([["Ann Lee", "No " * 500]], ["name", "school"], cast.ashworth, "head")
+
+    assert person.line.problem == "No school matches exactly"
+
+
+def test_a_list_of_governors_with_only_very_long_headings_is_refused(cast):
+    headings = ",".join(["appoint " * 16_000 + "end"] * 19)
+
+    assert not GovernorsForm({"text": headings}, authority=cast.ashworth).is_valid()
+
+
+def test_term_dates_below_a_very_long_heading_are_read_quickly(cast, sign_in):
+    text = "midterm start " * 700 + "\n" + "1 may\n" * 200
+
+    assert submit(sign_in(cast.officer), "meetings:terms", cast.ashworth.code, text=text).status_code == 200
 
 
 def _forms(kind):

@@ -154,7 +154,7 @@ def role_in(heading):
 
 
 def _by_heading(cell, headings):
-    words = cell[:200].lower()
+    words = cell[:200].lower()  # the patterns are slow on a very long cell
     return next((kind for kind, pattern in headings.items() if re.search(rf"\b({pattern})\b", words)), "")
 
 

@@ -162,7 +162,7 @@ def without_name(text, name):
 
 
 def _in_place(match, text):
-    before = text[max(match.start() - 100, 0) : match.start()].rstrip()
+    before = text[max(match.start() - 100, 0) : match.start()].rstrip()  # copying all of a long text is slow
     return INSTEAD.capitalize() if not before or before[-1] in ".!?" else INSTEAD
 
 

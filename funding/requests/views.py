@@ -163,7 +163,7 @@ def _day(budget):
 def _answered(sent):
     """What was `sent`, with the answer to whether a word is a child's name, or with one more line."""
     data = sent.copy()
-    if name := data.get("child", "")[:200]:
+    if name := data.get("child", "")[:200]:  # a very long one takes minutes to look for
         for field, text in data.items():
             if field in TEXTS or field.startswith(QUESTION) or field.endswith("-what"):
                 data[field] = without_name(text, name)

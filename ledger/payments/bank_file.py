@@ -255,7 +255,7 @@ def _day(written):
         return written.date()
     if isinstance(written, date):
         return written
-    text = re.sub(r"[T ]\d{1,2}:\d\d.*$", "", str(written).strip()[:100])
+    text = re.sub(r"[T ]\d{1,2}:\d\d.*$", "", str(written).strip()[:100])  # slow on a very long cell
     if re.fullmatch(r"[2-7]\d{4}(\.0)?", text):
         return EXCEL_BEGINS + timedelta(days=int(float(text)))
     words = " ".join(re.findall(r"\d+|[A-Za-z]+", re.sub(r"^[A-Za-z]+,?\s", "", text)))

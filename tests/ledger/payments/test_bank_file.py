@@ -1,7 +1,6 @@
 """What banks and finance systems export, read line by line."""
 
 import io
-import time
 import zipfile
 from datetime import date, datetime
 
@@ -22,11 +21,14 @@ def read(content):
     return [(line.day, line.pence, line.reference) for line in lines]
 
 
-def workbook(*rows):
+def workbook(*rows, after=((),)):
+    """A workbook with these `rows`, `after` the rows of other sheets: by default, an empty one."""
     file, book = io.BytesIO(), Workbook()
-    book.create_sheet("Payments")
-    for row in rows:
-        book.worksheets[1].append(row)
+    book.remove(book.active)
+    for table in [*after, rows]:
+        sheet = book.create_sheet()
+        for row in table:
+            sheet.append(row)
     book.save(file)
     return file.getvalue()
 
@@ -328,7 +330,6 @@ def test_a_payment_isnt_swallowed_by_a_quotation_mark_that_one_for_inches_closes
 @pytest.mark.parametrize(
     "content",
     [
-        'Date,Amount,Details\n14/01/2026,186.00,"Hall\n02/12/2025, 2 hours"',
         'Date,Amount,Details\n14/01/2026,186.00,"Invoices\n45012, 45013, 45014"',
         'Date,Details,Amount\n14/01/2026,"Cover\n02/12/2025, J Smith, 186.00",186.00',
         'Date,Details,Amount\n14/01/2026,"Cover, J Smith\n02/12/2025, half day",186.00',
@@ -336,8 +337,14 @@ def test_a_payment_isnt_swallowed_by_a_quotation_mark_that_one_for_inches_closes
         'Date,Details,Paid out,Paid in\n14/01/2026,"Hall hire, Moss Bank, Leeds\n2 December 2025",,186.00',
     ],
 )
-def test_a_payments_text_may_have_a_second_line_with_a_date(content):
+def test_details_of_several_lines_arent_taken_for_two_payments(content):
     assert [line[:2] for line in read(content)] == [(DAY, 186_00)]
+
+
+def test_a_payments_text_may_have_a_second_line_with_a_date():
+    assert read('Date,Amount,Details\n14/01/2026,186.00,"Hall\n02/12/2025, 2 hours"') == [
+        (DAY, 186_00, "Hall 02/12/2025, 2 hours")
+    ]
 
 
 def test_no_quotation_mark_is_looked_for_in_a_workbook():
@@ -346,9 +353,17 @@ def test_no_quotation_mark_is_looked_for_in_a_workbook():
     assert [line[:2] for line in read(content)] == [(DAY, 186_00)]
 
 
-def test_cells_of_very_many_lines_are_read_at_once():
-    started = time.process_time()
+def test_a_file_may_have_30_columns_of_amounts():
+    assert read(f"Date{',Credit' * 30}\n14/01/2026,186.00") == [(DAY, 186_00, "Bank, 14/01/2026")]
+    with pytest.raises(ValidationError, match="more than 30 columns of amounts"):
+        read(f"Date{',Credit' * 31}\n14/01/2026,186.00")
 
-    lines = read("Date,Amount,Details\n" + ('14/01/2026,1.00,"' + "x,1\n" * 30_000 + '"\n') * 8)
 
-    assert (len(lines), time.process_time() - started < 5) == (8, True)
+def test_the_payments_may_be_on_the_fiftieth_sheet():
+    assert read(workbook(["Date", "Amount"], [DAY, 186], after=[[["Notes"]]] * 49))[0][:2] == (DAY, 186_00)
+
+
+@pytest.mark.parametrize(("sheets", "rows"), [(50, 1), (3, 3_500)])
+def test_a_workbook_with_too_much_before_the_payments_is_refused(sheets, rows):
+    with pytest.raises(ValidationError, match="Save just the sheet you need"):
+        read(workbook(["Date", "Amount"], [DAY, 186], after=[[["Notes"]] * rows] * sheets))
