@@ -108,6 +108,11 @@ def roles_for(user, allowed):
     return roles
 
 
+def may_anywhere(user, permission):
+    """Whether `user` has `permission` on any school, group or authority at all."""
+    return user.is_superuser or roles_of(user).anywhere(WHO_MAY[permission])
+
+
 def _work_out(user):
     roles, today, memberships = Roles(user.pk), timezone.localdate(), []
     for row in _posts_with_memberships().not_ended().filter(user=user.pk):

@@ -3,8 +3,8 @@
 from django import template
 
 from clusters.models import Post
-from clusters.permissions.roles import roles_of
-from clusters.permissions.table import WHO_MAY, Job, Role
+from clusters.permissions.roles import may_anywhere, roles_of
+from clusters.permissions.table import Job, Role
 from clusters.schools import models as schools
 from common.wording import count
 
@@ -17,11 +17,11 @@ def may(context, permission, row):
     return context["request"].user.has_perm(permission, row)
 
 
-@register.simple_tag(takes_context=True)
-def may_anywhere(context, permission):
+@register.simple_tag(takes_context=True, name="may_anywhere")
+def reader_may_anywhere(context, permission):
     """Whether the person who reads this page has `permission` on any place at all."""
     user = context["request"].user
-    return user.is_authenticated and (user.is_superuser or roles_of(user).anywhere(WHO_MAY[permission]))
+    return user.is_authenticated and may_anywhere(user, permission)
 
 
 @register.filter

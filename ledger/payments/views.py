@@ -1,10 +1,12 @@
 """Record what was paid, confirm it, undo it."""
 
+from django.core.exceptions import PermissionDenied
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
 from clusters.models import School
 from clusters.permissions.guard import requires
+from clusters.permissions.roles import may_anywhere
 from clusters.permissions.table import Permission
 from clusters.permissions.two_step import as_strict_as
 from common.guards import signed_in
@@ -39,6 +41,8 @@ def pay(request, recharge):
 def match(request):
     """Record the payments that an export of a bank or finance system shows: choose the file, look at what each line
     pays, and untick what is wrong. The file isn't kept; the boxes say all that is recorded."""
+    if not may_anywhere(request.user, Permission.RECHARGE_RECORD):
+        raise PermissionDenied
     recharges = Recharge.objects.where(request.user, may=Permission.RECHARGE_RECORD)
 
     def record():

@@ -143,6 +143,12 @@ def test_nobody_records_what_they_may_not(seven, recharges, sign_in):
     assert not Recharge.objects.exclude(to_confirm_pence=0).exists()
 
 
+def test_the_file_of_someone_who_records_no_payments_is_not_read(cast, sign_in):
+    shown, _ = upload(sign_in(cast.deputy), ["14/01/2026,Rent,178.58"])
+
+    assert shown.status_code == 403
+
+
 @pytest.mark.parametrize("lines", [1, 5])
 def test_queries_of_the_preview(seven, recharges, sign_in, lines, django_assert_num_queries):
     client = sign_in(seven.organiser)
