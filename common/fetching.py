@@ -30,14 +30,22 @@ def fetch(url):
         for _ in range(1 + MOST_REDIRECTS):
             with closing(_Connection(url, until)) as connection:
                 response = connection.ask()
-                if response.status == 200 and len(found := response.read(MOST_BYTES + 1)) <= MOST_BYTES:
-                    return found
+                if response.status == 200:
+                    return _body_of(response)
                 if response.status not in {301, 302, 303, 307, 308}:
                     break
                 url = urljoin(url, response.headers["Location"])
     except (OSError, ValueError, HTTPException) as problem:
         raise CannotFetchError from problem
     raise CannotFetchError
+
+
+def _body_of(response):
+    body = bytearray(MOST_BYTES + 1)
+    size = response.readinto(body)  # read() forgets its limit if the server gives a chunk a negative size
+    if size > MOST_BYTES:
+        raise CannotFetchError
+    return bytes(body[:size])
 
 
 def is_public(address):
@@ -77,8 +85,8 @@ class _Connection(HTTPSConnection):
         addresses = {each[4][0] for each in socket.getaddrinfo(self.host, 443, type=socket.SOCK_STREAM)}
         if not all(map(is_public, addresses)):
             raise CannotFetchError
-        # The shortest is an IPv4 address, if there is one: not every server has IPv6.
-        self.sock = socket.create_connection((min(addresses, key=len), 443), timeout=_left(self.until))
+        address = min(addresses, key=lambda each: ipaddress.ip_address(each).version)  # not every server has IPv6
+        self.sock = socket.create_connection((address, 443), timeout=_left(self.until))
         self.sock.settimeout(_left(self.until))
         self.sock = self.security.wrap_socket(self.sock, server_hostname=self.host)
         self.sock.until = self.until

@@ -2,6 +2,7 @@
 
 import itertools
 import time
+import tracemalloc
 
 import pytest
 
@@ -98,6 +99,20 @@ def test_a_certificate_for_another_name_is_refused(internet):
 
     assert refused("https://stranger.example/me.ics")
     assert internet.asked == []
+
+
+@pytest.mark.parametrize("size", [b"-1", b"-ffffffffffffffffffff"])
+def test_a_chunk_of_negative_size_gets_no_more_memory(internet, size):
+    internet.pages["/me.ics"] = (200, {"Transfer-Encoding": "chunked"}, [size + b"\r\n", *[b"." * 1_000_000] * 50])
+
+    tracemalloc.start()
+    try:
+        assert refused(ADDRESS)
+        _, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+
+    assert peak < 4 * fetching.MOST_BYTES
 
 
 def test_what_never_ends_is_given_up(internet, monkeypatch):
