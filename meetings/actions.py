@@ -100,6 +100,8 @@ def change(meeting, *, seen, by):
     meeting.schedule_version = meeting.sequence if is_asked_again else before.schedule_version
     meeting.full_clean()
     meeting.save()
+    if before.join_link and not meeting.join_link:
+        meeting.answers.update(is_online=False)
     notes_request = is_asked_again and minutes_emails.unsent_request(meeting)
     if is_asked_again:
         meeting.reminders.waiting().delete()

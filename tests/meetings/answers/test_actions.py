@@ -14,7 +14,7 @@ from meetings.answers.questions import choices
 from meetings.models import Answer, Meeting
 from outbox.models import News
 from tests import factories
-from tests.meetings.changing import move
+from tests.meetings.changing import change, move
 from tests.together import at_once
 
 COMING, SENDING, CANT_COME = Answer.Choice
@@ -39,6 +39,17 @@ def test_what_people_wrote_stays_whatever_they_press_later(cast, meeting):
 
     given = Answer.objects.get(school=cast.moss_bank)
     assert (given.substitute, given.is_online) == ("Deputy head", False)
+
+
+def test_nobody_joins_online_once_the_link_is_gone(cast, draft):
+    meeting = actions.schedule(draft(join_link="https://meet.example/1"), by=cast.organiser)
+    for school, head in [(cast.moss_bank, cast.member), (cast.brook_lane, cast.organiser)]:
+        answer(meeting, school, choice=COMING, is_online=True, by=head)
+
+    change(meeting, join_link="", by=cast.organiser)
+    answer(Meeting.objects.get(), cast.moss_bank, choice=COMING, by=cast.member)
+
+    assert sorted(map(str, Answer.objects.up_to_date())) == ["Brook Lane is coming", "Moss Bank is coming"]
 
 
 def test_it_is_in_the_groups_history_and_not_in_the_schools(cast, meeting):
