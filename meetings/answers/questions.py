@@ -36,6 +36,13 @@ class Question:
         """What the school answered for the present time and place."""
         return self.answers[self.school]
 
+    def has_colleague_coming(self):
+        """Whether someone else, who still answers for the school, has said that it takes part. One query."""
+        given = self.answer
+        if not given or given.choice == Answer.Choice.CANT_COME or given.given_by_id == self.person.pk:
+            return False
+        return self.school.pk in roles_of(given.given_by).seats.get(self.meeting.group_id, ())
+
     @property
     def is_host(self):
         """Whether the meeting is at the school."""

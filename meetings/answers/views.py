@@ -14,6 +14,7 @@ from django_htmx.http import HttpResponseClientRefresh
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
+from common import dates
 from common.guards import public, signed_in
 from common.pages import form_page, press
 from common.wording import count
@@ -53,22 +54,24 @@ def answer_details(request, meeting):
 
 @signed_in
 def away(request):
-    """Answer all meetings of some days or weeks at once: can't come."""
-
-    def asked(form):
-        return questions_between(request.user, **form.cleaned_data)
+    """Answer all meetings of some days or weeks at once: can't come. A colleague's "Coming" stays."""
 
     def act(form):
-        for each in asked(form):
-            actions.answer(each.meeting, each.school, choice=Answer.Choice.CANT_COME, by=request.user)
+        for each in questions_between(request.user, **form.cleaned_data):
+            if not each.has_colleague_coming():
+                actions.answer(each.meeting, each.school, choice=Answer.Choice.CANT_COME, by=request.user)
 
     def check(form):
-        if not (missed := asked(form)):
-            return {"refusal": "You’re not expected at any meetings on these days."}
+        asked = questions_between(request.user, **form.cleaned_data)
+        missed = [each for each in asked if not each.has_colleague_coming()]
+        staying = [_stays(each) for each in asked if each not in missed]
+        if not missed:
+            return {"refusal": " ".join(staying) or "You’re not expected at any meetings on these days."}
         return {
             "title": f"You’ll miss {count(len({each.meeting for each in missed}), 'meeting')}",
             "lead": "",
             "rows": [(str(each.meeting), f"{each.meeting.when}, for {each.school.short_name}") for each in missed],
+            "warnings": staying,
             "happens": [
                 "The people who booked them will see this in their daily summary",
                 "You can still send someone, or your view: open the meeting",
@@ -86,6 +89,14 @@ def away(request):
         done="Your answers are saved.",
         back="meetings:list",
         back_name="Meetings",
+    )
+
+
+def _stays(question):
+    given, meeting = question.answer, question.meeting
+    return (
+        f"{meeting}, {dates.near_day(meeting.starts_at)}: {given.given_by} has said that {given}. "
+        "To change that, open the meeting."
     )
 
 

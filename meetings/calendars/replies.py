@@ -7,7 +7,6 @@ from dataclasses import replace
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
-from clusters.permissions.roles import roles_of
 from common import separate
 from meetings import actions
 from meetings.answers import emails
@@ -67,7 +66,7 @@ def _keep(reply, question):
         emails.suggested(question, reply.suggests)
         if reply.status != "DECLINED":
             return  # whether they come is still open
-    if given and given.choice != Answer.Choice.CANT_COME and _is_from_colleague(given, question):
+    if question.has_colleague_coming():
         pass  # they only said whether they come themselves, and a colleague of theirs does
     elif given and given.choice == Answer.Choice.SENDING and reply.status == "DECLINED":
         pass  # they clear their own diary, and have said who comes instead
@@ -88,10 +87,3 @@ def _answer(reply, question):
         return
     if was_coming and given.choice == Answer.Choice.CANT_COME:
         emails.dropped_out(question)
-
-
-def _is_from_colleague(given, question):
-    """Whether the answer `given` is that of someone else who still answers for the school."""
-    if given.given_by == question.person:
-        return False
-    return question.school.pk in roles_of(given.given_by).seats.get(question.meeting.group_id, ())

@@ -177,6 +177,23 @@ def test_whoever_is_away_answers_all_meetings_of_these_days_at_once(cast, sign_i
     assert "You’re not expected" in text(send(client, away, **days))
 
 
+def test_being_away_leaves_what_a_colleague_answered_and_says_so(cast, sign_in, draft, meeting):
+    later = actions.schedule(draft(title="Later", **on(20)), by=cast.organiser)
+    answer(meeting, cast.moss_bank, choice="coming", by=cast.deputy)
+    client, away = sign_in(cast.member), reverse("meetings:away")
+    days = day_in("first", date(2027, 1, 14)) | day_in("last", date(2027, 1, 20))
+    stays = f"Spring meeting, Thursday 14 January: {cast.deputy} has said that Moss Bank is coming."
+
+    asked = send(client, away, **days)
+    assert "You’ll miss 1 meeting" in words(asked)
+    assert stays in words(asked)
+    confirm(client, asked)
+
+    answers = Answer.objects.of_school(cast.moss_bank)
+    assert {each.meeting: each.choice for each in answers} == {meeting: "coming", later: "cant_come"}
+    assert stays in words(send(client, away, **days))
+
+
 def test_nobody_is_sent_to_a_statutory_board(cast, sign_in, meeting):
     type(cast.cluster).objects.update(profile=Profile.STATUTORY)
 
