@@ -1,13 +1,15 @@
 """Whole terms, autumn to summer, by which money is paid. An authority's own dates have two parts for most of them."""
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 
 from common.school_days import year_of
 from meetings.terms.models import Term
 
 USUAL = {"Autumn term": ((9, 1), (12, 18)), "Spring term": ((1, 5), (3, 27)), "Summer term": ((4, 13), (7, 21))}
 """For school years of which the authority hasn't entered dates."""
+EARLIEST_END = timedelta(days=30)
+"""No term ends longer than this before its usual day. Scotland's summer term ends nearly four weeks before."""
 
 
 @dataclass(frozen=True)
@@ -42,7 +44,8 @@ def terms_from(authority, day, number):
 
 
 def _whole(name, year, parts):
-    if parts:
-        return WholeTerm(name, parts[0].first_day, parts[-1].last_day)
-    days = [date(year + (month < 8), month, day) for month, day in USUAL[name]]
-    return WholeTerm(name, *days)
+    first, last = [date(year + (month < 8), month, day) for month, day in USUAL[name]]
+    if not parts:
+        return WholeTerm(name, first, last)
+    is_half_entered = last - parts[-1].last_day > EARLIEST_END
+    return WholeTerm(name, parts[0].first_day, last if is_half_entered else parts[-1].last_day)

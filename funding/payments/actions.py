@@ -75,7 +75,7 @@ def pay(budget, *, by):
     owed = Counter()
     for each in due:
         owed[each.school] -= each.pence
-    (term,) = terms_from(budget.group.authority, timezone.localdate(), 1)
+    (term,) = terms_from(budget.group.authority, max(each.due_on for each in due), 1)
     invoice = SharedInvoice(
         group=budget.group,
         title=f"{budget}, {term.name.lower()}",

@@ -16,6 +16,7 @@ from ledger import actions as ledger
 from ledger.models import Recharge
 from ledger.payments import actions as payments
 from ledger.recharges.document import draw
+from meetings.models import Term
 from tests.closing import converts
 from tests.pages import pages_in, press, send, submit, text, words
 
@@ -42,6 +43,30 @@ def test_half_is_paid_now_and_counts_once_the_school_confirms_it(money, cast, em
         actions.pay(money.budget, by=cast.organiser)
     purse = money.budget.purse()
     assert (purse.paid, purse.promised, purse.left) == (175_001, 175_001, 549_998)
+
+
+@pytest.mark.parametrize(
+    ("entered", "today", "due"),
+    [
+        (("2027-01-04", "2027-02-12"), "2027-03-01", "2027-03-01"),  # only its first half
+        (("2027-04-19", "2027-06-25"), "2027-07-05", "2027-09-01"),  # as in Scotland
+    ],
+)
+def test_a_term_is_over_only_if_all_of_it_is(money, cast, time_machine, entered, today, due):
+    Term.objects.create(authority=cast.ashworth, first_day=entered[0], last_day=entered[1])
+    request = money.request(terms=1)
+    time_machine.move_to(f"{today}T09:00Z")
+
+    actions.promise(request, 100_000)
+
+    assert str(request.instalments.get().due_on) == due
+
+
+def test_what_is_paid_in_the_holidays_is_called_after_the_term_for_which_it_was_due(money, cast, time_machine):
+    money.award(money.request(terms=1), by=cast.organiser)
+    time_machine.move_to("2027-04-01T09:00Z")
+
+    assert actions.pay(money.budget, by=cast.organiser).title == "SEND money, spring term"
 
 
 def test_a_project_is_paid_at_once_to_its_first_school(money, cast):
