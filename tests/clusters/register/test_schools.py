@@ -105,8 +105,17 @@ def test_what_people_corrected_locally_stays(bring_in):
     assert (moss.local_name, moss.name, moss.display_name) == ("Mossy", "Moss Bank Academy", "Mossy")
 
 
+def test_refuses_a_file_of_tomorrow_even_if_it_is_forced(bring_in):
+    with pytest.raises(CommandError, match="Its date must be today or in the past"):
+        bring_in(school(1), name="edubasealldata20261124.csv", force=True)
+
+    bring_in(school(2), name="edubasealldata20261123.csv")
+
+    assert School.objects.get().urn == 2
+
+
 def test_refuses_an_older_file_unless_it_is_forced(bring_in):
-    bring_in(school(1), name="edubasealldata20261201.csv", dry_run=True)
+    bring_in(school(1), name="edubasealldata20261120.csv", dry_run=True)
     bring_in(school(1, "New name"), name="edubasealldata20261101.csv", authority=["801"])
 
     with pytest.raises(CommandError, match="This file is dated 31 October 2026, but one dated 1 November 2026"):
@@ -122,11 +131,11 @@ def test_refuses_an_older_file_unless_it_is_forced(bring_in):
 
 
 def test_the_order_of_files_is_judged_for_each_authority(bring_in):
-    bring_in(school(1), name="edubasealldata20261201.csv")
+    bring_in(school(1), name="edubasealldata20261120.csv")
     ours = bring_in(school(2, **{"LA (code)": "802"}), name="edubasealldata20261101.csv", authority=["802"])
 
     assert ours.is_done
-    with pytest.raises(CommandError, match="but one dated 1 December 2026"):
+    with pytest.raises(CommandError, match="but one dated 20 November 2026"):
         bring_in(school(1), name="edubasealldata20261101.csv", authority=["801"])
 
 
