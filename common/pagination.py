@@ -16,7 +16,7 @@ def id_in(text):
 
 
 def page_of(rows, request, size=ROWS):
-    """The page of `rows` that the address asks for (`?page=2`); a number out of range gives the nearest page.
+    """The page of `rows` that the address asks for (`?page=2`); a number out of range gives the last page.
 
     Rows are counted only where there are more than the first page shows, so that most lists take one query.
     """
