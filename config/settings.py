@@ -8,6 +8,7 @@ from urllib.parse import urljoin
 
 import environ
 from csp.constants import NONE, SELF
+from django.conf import global_settings
 from django.core.exceptions import ImproperlyConfigured
 from django_guid.integrations import CeleryIntegration
 from redis.backoff import NoBackoff
@@ -38,6 +39,7 @@ ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", default=[])
 CSRF_TRUSTED_ORIGINS = [PORTAL_URL]
 # A shared invoice sends four fields for each school, and a course a certificate for each person.
 DATA_UPLOAD_MAX_NUMBER_FIELDS, DATA_UPLOAD_MAX_NUMBER_FILES = 5000, 300
+FILE_UPLOAD_HANDLERS = ["config.uploads.ReadLittleUnlessSignedIn", *global_settings.FILE_UPLOAD_HANDLERS]
 
 INSTALLED_APPS = [
     "config",

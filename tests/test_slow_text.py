@@ -1,9 +1,12 @@
 """Text that is made to be slow keeps no server busy."""
 
 import time
+from io import BytesIO
+from urllib.parse import urlencode
 
 import pytest
 from django import forms
+from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
@@ -11,13 +14,14 @@ from django.urls import reverse
 from clusters.forms import read_lines
 from clusters.governors.forms import GovernorsForm
 from clusters.lists.people import people_of
+from clusters.register.files import RegisterFile, WrongFile
 from common import pdf, separate
 from common.forms import LinkField, MarkdownField, PoundsField
 from common.markdown import html_of
 from funding.models import Question
 from funding.requests.forms import QUESTION
 from ledger.payments import bank_file
-from meetings.minutes.forms import ReadNoteFormSet
+from meetings.minutes.forms import PasteForm, ReadNoteFormSet
 from meetings.minutes.merging import merge
 from meetings.models import AgendaItem
 from meetings.terms.forms import ClosedDaysForm
@@ -44,7 +48,26 @@ def test_a_long_name_of_a_field_is_refused_quickly(db):
 
 
 def test_signing_in_ignores_a_very_long_address_to_go_to(db, client, no_earlier_attempts):
-    assert client.post(reverse("account_login"), {"next": f"//a{ACCENTS}"}).status_code == 200
+    sent = urlencode({"next": f"//a{ACCENTS}"})
+
+    assert client.post(reverse("account_login"), sent, "application/x-www-form-urlencoded").status_code == 200
+
+
+def test_little_is_read_of_a_strangers_form_with_thousands_of_parts(db):
+    stranger = Client(enforce_csrf_checks=True)
+    stranger.cookies[settings.CSRF_COOKIE_NAME] = "a" * 32
+    sent = (b"--b\r\nx: " + b";" * 990 + b"\r\n\r\n\r\n") * 4_990 + b"--b--\r\n"
+
+    assert stranger.post("/", sent, "multipart/form-data; boundary=b").status_code == 403
+
+
+def test_whoever_was_signed_out_can_still_copy_what_they_typed_above_a_large_file(cast, client):
+    sent = {"title": "Our attendance policy", "file": upload("policy.pdf", b"." * 3_000_000)}
+
+    page = client.post(reverse("documents:add", args=[cast.cluster.slug]), sent)
+
+    assert "You’re signed out" in words(page)
+    assert "Our attendance policy" in words(page)
 
 
 @pytest.mark.parametrize(
@@ -163,6 +186,36 @@ def test_term_dates_below_a_very_long_heading_are_read_quickly(cast, sign_in):
     text = "midterm start " * 700 + "\n" + "1 may\n" * 200
 
     assert submit(sign_in(cast.officer), "meetings:terms", cast.ashworth.code, text=text).status_code == 200
+
+
+@pytest.mark.parametrize(
+    ("text", "said"),
+    [
+        ("1 jan-1 may,1 sep-1 nov," * 830, "too many dates for one line"),
+        ("1 jan-1 may\n1 sep-1 nov\n" * 760, "100 terms"),
+    ],
+    ids=["one line", "many lines"],
+)
+def test_centuries_of_terms_are_refused(cast, sign_in, text, said):
+    assert said in words(submit(sign_in(cast.officer), "meetings:terms", cast.ashworth.code, text=text))
+
+
+def test_a_closed_day_decades_ahead_is_refused_unless_it_was_there_before(cast):
+    line = "4 January 2072 INSET"
+
+    assert "more than 5 years away" in ClosedDaysForm({"closed": line}, school=cast.moss_bank).errors["closed"][0]
+    assert ClosedDaysForm({"closed": line, "before": line}, school=cast.moss_bank).is_valid()
+
+
+def test_pasted_minutes_have_at_most_two_thousand_lines_that_say_something():
+    assert PasteForm({"text": "a\n\n" * 2_000}).is_valid()
+    assert "more than 2,000 lines" in PasteForm({"text": "a\n" * 2_001}).non_field_errors()[0]
+
+
+@pytest.mark.parametrize(("columns", "said"), [(20_000, "more than 500 columns"), (3_000_000, "Line 1 is too long")])
+def test_a_register_file_with_thousands_of_columns_is_refused(columns, said):
+    with pytest.raises(WrongFile, match=said):
+        RegisterFile(BytesIO(b"ab," * columns))
 
 
 def _forms(kind):

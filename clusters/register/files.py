@@ -43,6 +43,7 @@ IN_A_LIST = {
 """The register's columns that a plain list may have, and what stands above them there, in small letters."""
 OVERFLOWS = "Linked establishments"
 """The last column of the search-results export: further links spill into cells without a heading."""
+MOST_COLUMNS, LONGEST_LINE = 500, 1_000_000
 CUT_SHORT = "The file is cut short: line {}, the last, ends in the middle. Download the file again."
 
 # The register writes cp1252. Its few letters that are not in ASCII make no valid UTF-8, so they are told apart one by
@@ -70,12 +71,20 @@ class RegisterFile:
         if start.startswith((b"PK", b"%PDF", b"<")) or b"\0" in start:
             raise WrongFile(f"This is not a CSV file. {AS_CSV}")
         self.text = io.TextIOWrapper(file, "utf-8-sig", errors="cp1252", newline="")
-        self.reader = csv.reader(line.replace("\0", "") for line in self.text)
+        self.reader = csv.reader(self._lines())
         try:
             self.header = [cell.strip() for cell in next(self.reader)]
         except (csv.Error, StopIteration) as fault:
             raise WrongFile(f"The first line can’t be read. {AS_CSV}") from fault
+        if len(self.header) > MOST_COLUMNS:
+            raise WrongFile(f"The file has more than {MOST_COLUMNS} columns. Delete those that you don’t need.")
         self.kind = self._kind()
+
+    def _lines(self):
+        while line := self.text.readline(LONGEST_LINE):
+            if len(line) == LONGEST_LINE:
+                raise WrongFile(f"Line {self.reader.line_num + 1} is too long to be a school. {AS_CSV}")
+            yield line.replace("\0", "")
 
     def _kind(self):
         for kind, needed in NEEDED.items():

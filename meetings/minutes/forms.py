@@ -16,6 +16,7 @@ from meetings.minutes.reading import MOST_SUGGESTIONS
 from meetings.models import AgendaItem, Decision, Followup, Paper
 
 MOST_NOTES = 200
+MOST_LINES = 2_000
 
 
 class LineForm(SharedForm, forms.ModelForm):
@@ -172,6 +173,8 @@ class PasteForm(forms.Form):
             raise ValidationError("Paste your notes, or choose a file")
         elif file and not self.text_of_file:
             self.add_error("file", "We couldn’t read any text in this file. Copy your notes and paste them instead")
+        elif not self.errors and len(self.lines) > MOST_LINES:
+            raise ValidationError(f"That’s more than {MOST_LINES:,} lines. Add your notes a part at a time")
         return cleaned
 
     @cached_property
@@ -181,8 +184,9 @@ class PasteForm(forms.Form):
 
     @property
     def lines(self):
-        """What was pasted, and the paragraphs of the file."""
-        return self.cleaned_data["text"].splitlines() + self.text_of_file.splitlines()
+        """What was pasted, and the paragraphs of the file, without empty ones."""
+        lines = self.cleaned_data["text"].splitlines() + self.text_of_file.splitlines()
+        return [line for line in lines if line.strip()]
 
 
 class FoundForm(forms.Form):

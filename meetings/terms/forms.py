@@ -13,6 +13,8 @@ MOST_BYTES = 1_000_000
 MOST_SECONDS = 20
 LONGEST_TEXT = 100_000
 """Enough characters for over a thousand events."""
+MOST_TERMS = 100
+MOST_YEARS_AHEAD = 5
 UNREADABLE = "This isn’t a calendar file that we can read. Choose another that ends in .ics, or paste the dates"
 
 
@@ -70,6 +72,8 @@ class TermsForm(forms.Form):
             self.add_error("text", "We found no terms. Write them like this: 1 September to 23 October 2026")
             for line, why in self.read.left_out[:3]:
                 self.add_error("text", f"“{line}”: {why}")
+        elif len(self.read.terms) > MOST_TERMS:
+            self.add_error("text", f"That’s more than {MOST_TERMS} terms. Add a few school years at a time")
         return cleaned
 
 
@@ -101,8 +105,12 @@ class ClosedDaysForm(forms.Form):
         except ValueError as problem:
             self.add_error("closed", str(problem))
             return cleaned
-        if over := [day for day in cleaned["closed"] if day < today and day not in cleaned["before"]]:
+        added = [day for day in cleaned["closed"] if day not in cleaned["before"]]
+        if over := [day for day in added if day < today]:
             self.add_error("closed", f"{dates.day(over[0])} has passed. Check the year")
+            return cleaned
+        if far := [day for day in added if day.year > today.year + MOST_YEARS_AHEAD]:
+            self.add_error("closed", f"{dates.day(far[0])} is more than {MOST_YEARS_AHEAD} years away. Check the year")
             return cleaned
         # Past days decide what shared staff cost, so they stay as they are, whatever the hidden field says.
         for name in ("before", "closed"):

@@ -19,6 +19,7 @@ from meetings.terms.models import ClosedDay, Term
 ONE_DAY, THREE_WEEKS, ELEVEN_WEEKS = timedelta(days=1), timedelta(days=20), timedelta(days=77)
 FIVE_MONTHS, ELEVEN_MONTHS, A_YEAR = timedelta(days=150), timedelta(days=335), timedelta(days=364)
 LONGEST_REASON = ClosedDay._meta.get_field("reason").max_length
+MOST_IN_A_LINE = 100
 
 WEEKDAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
 WEEKDAY = r"(?:mon|tue(?:s)?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b[.,]*"
@@ -280,6 +281,8 @@ class TermDates:
         found, rest = _days_in_row(line, self._heading, near=_middle_of(named[0]) if named else self._near)
         if not named and found and self._is_listed_below_its_term(found[0]):
             found, rest = _days_in_row(line, self._heading, near=found[0].first - A_YEAR)
+        if len(found) > MOST_IN_A_LINE:
+            raise ValueError("That’s too many dates for one line. Start a new line for each term")
         if not found:
             self._read_heading(line)
         for days in found:
