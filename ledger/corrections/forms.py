@@ -3,8 +3,9 @@
 from django import forms
 
 from common.forms import PoundsField, ReasonField, VatField
+from common.money import pounds
 from ledger import totals
-from ledger.corrections.actions import ShareNow, shares_now, totals_now
+from ledger.corrections.actions import ShareNow, last_correction, shares_now, totals_now
 from ledger.shares.table import SharesForm, Split, key_of, members_and
 
 
@@ -23,13 +24,14 @@ class CorrectionForm(SharesForm, forms.Form):
         missing="Enter a reason for the correction",
     )
     seen = forms.IntegerField(required=False, widget=forms.HiddenInput)
-    """The `last_correction` of the invoice when the differences were checked."""
+    """The `last_correction` of the invoice when the page was opened."""
 
     def __init__(self, *args, invoice, **kwargs):
         super().__init__(*args, **kwargs)
         self.instance, self.parts, self.rows, self.before = invoice, {}, [], shares_now(invoice)
         self.sign = -1 if invoice.net_pence < 0 else 1
         self.initial |= dict(zip(("net", "vat"), map(abs, totals_now(invoice)), strict=True))
+        self.initial["seen"] = last_correction(invoice)
         for school in members_and(self.before, invoice.group):
             now, key = self.before.get(school, ShareNow(school)), key_of(school)
             self.initial |= {f"takes_{key}": now.takes_part, f"figure_{key}": self._figure(now)}
@@ -55,6 +57,8 @@ class CorrectionForm(SharesForm, forms.Form):
 
     def clean(self):
         cleaned = super().clean()
+        if cleaned.get("seen") not in (None, self.initial["seen"]):
+            self._say_what_it_is_now()
         for row in self.rows:
             is_left_out = not (row.now.takes_part or cleaned.get(row.takes_part.name))
             if is_left_out and cleaned.get(row.figure.name) and row.figure.name in self.changed_data:
@@ -63,3 +67,13 @@ class CorrectionForm(SharesForm, forms.Form):
         if self.chosen_split == Split.EXACT:
             self.parts = {school: self.sign * (net or 0) for school, net in self.parts.items()}
         return cleaned
+
+    def _say_what_it_is_now(self):
+        """The boxes still hold the figures of before, which would undo the other correction. It is said once."""
+        self.add_error(
+            None,
+            f"This has been corrected since you opened the page. It now costs {pounds(self.initial['net'])} plus "
+            f"{pounds(self.initial['vat'])} VAT. Check every figure and school below, or you may undo that correction",
+        )
+        self.data = self.data.copy()
+        self.data["seen"] = self.initial["seen"]

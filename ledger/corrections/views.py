@@ -4,7 +4,7 @@ from clusters import members
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.money import pounds
-from common.pages import form_page, typed
+from common.pages import form_page
 from ledger.corrections import actions
 from ledger.corrections.forms import CorrectionForm
 from ledger.models import SharedInvoice
@@ -50,7 +50,6 @@ def _differences_to_check(form, user):
         "title": "Check each difference",
         "lead": "",
         "about": "ledger/corrections/_differences.html",
-        "typed": [*typed(form), ("seen", actions.last_correction(form.instance))],
         "rows": [
             ("Whole invoice", f"{pounds(net)} plus {pounds(vat)} VAT"),
             ("Reason for the correction", form.cleaned_data["reason"]),

@@ -9,7 +9,7 @@ from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
-from tests.pages import confirm, most_joins_around_a_union, queries, text, words
+from tests.pages import confirm, most_joins_around_a_union, press, queries, text, words
 
 
 @pytest.fixture
@@ -101,11 +101,23 @@ def test_what_is_refused_keeps_all_that_was_typed(seven, sign_in, invoice, typed
 
 def test_a_correction_issued_meanwhile_is_checked_anew(seven, sign_in, invoice, late, typed):
     client = sign_in(seven.organiser)
-    checked = client.post(page("correct", invoice), {**typed, "figure_school_108": "4"})
+    checked = press(client, client.get(page("correct", invoice)), **typed | {"figure_school_108": "4"})
     seven.issued(correct(invoice, parts={**seven.parts, late: 2}, reason="Late", by=seven.organiser))
 
     assert "This has been corrected since you opened the page." in words(confirm(client, checked))
     assert SharedInvoice.objects.filter(corrects=invoice).count() == 1
+
+
+def test_a_credit_note_issued_while_the_form_is_open_is_not_undone_unawares(seven, sign_in, invoice, typed):
+    client = sign_in(seven.organiser)
+    opened = client.get(page("correct", invoice))
+    seven.issued(correct(invoice, parts=seven.parts, totals=(1150_00, 230_00), reason="Credit", by=seven.organiser))
+
+    stopped = press(client, opened, **typed)
+    assert "since you opened the page. It now costs £1,150.00 plus £230.00 VAT" in words(stopped)
+    confirm(client, press(client, stopped, net="1,150", vat="230"))
+
+    assert (invoice.corrections.latest("pk").reason, invoice.corrections.latest("pk").net_pence) == (typed["reason"], 0)
 
 
 def test_pupils_stay_as_they_were_when_the_cost_was_shared(seven, sign_in, late):
@@ -146,7 +158,7 @@ def test_what_cannot_be_corrected_says_why_and_offer_no_form(seven, sign_in):
 def test_queries_of_correcting(seven, sign_in, late, schools, django_assert_num_queries):
     parts, client = dict.fromkeys(seven.schools[1 : 1 + schools], 1), sign_in(seven.organiser)
     invoice = seven.issued(parts=parts)
-    assert queries(client, page("correct", invoice)) == 9
+    assert queries(client, page("correct", invoice)) == 10
 
     seven.issued(correct(invoice, parts=parts, totals=(700, 140), reason="Less", by=seven.organiser))
     with django_assert_num_queries(13) as captured:
