@@ -20,15 +20,16 @@ def hold(meeting, room, *, by):
     if meeting.why_closed:
         raise ValidationError(meeting.why_closed)
     former = [each.resource for each in Booking.objects.held_for(meeting) if each.resource != room]
+    names_former = any(rooms.is_named(each, meeting.place) for each in former)
     booking = rooms.hold(room, meeting, schools=members.member_schools(meeting.group), by=by)
     if room.owner != meeting.host_school:
         moved = copy.copy(meeting)
         moved.host_school, moved.place = room.owner, "" if booking.is_asked else room.name
         meetings.change(moved, seen=meeting.version, by=by)
-    elif not booking.is_asked:
+    elif names_former:  # it has given that room back
+        meetings.name_room(meeting, "" if booking.is_asked else room.name, by=by)
+    elif not booking.is_asked and not rooms.is_named(room, meeting.place):
         meetings.name_room(meeting, room.name, by=by)
-    elif any(rooms.is_named(each, meeting.place) for each in former):
-        meetings.name_room(meeting, "", by=by)  # it has given that room back
     return booking
 
 
@@ -40,7 +41,7 @@ def change(meeting, *, seen, by):
     # The room goes first, so that one email says all that has changed.
     lost = rooms.follow(meeting, before=before, by=by)
     held = Booking.objects.held_for(meeting) if meeting.times != before.times else ()
-    is_asked_again = any(each.is_asked and meeting.place == each.resource.name for each in held)
+    is_asked_again = any(each.is_asked and rooms.is_named(each.resource, meeting.place) for each in held)
     if meeting.place == before.place and (is_asked_again or rooms.is_lost(meeting.place, meeting, lost)):
         meeting.place = ""
     return meetings.change(meeting, seen=seen, by=by), lost

@@ -112,6 +112,34 @@ def test_only_rooms_that_are_free_then_are_offered(cast, sign_in, meeting):
     assert "No room that you can book is free then." in text(client.get(page))
 
 
+def test_booking_the_room_that_a_meeting_names_keeps_its_directions(cast, meeting):
+    Meeting.objects.update(place="The hall, by the side door")
+
+    actions.hold(meeting, room(cast), by=cast.organiser)
+
+    assert Meeting.objects.get().place == "The hall, by the side door"
+
+
+def test_a_room_that_is_given_back_is_not_taken_for_one_whose_name_it_begins_with(cast, meeting):
+    actions.hold(meeting, room(cast, "Hall 2"), by=cast.organiser)
+
+    actions.hold(meeting, room(cast, "Hall"), by=cast.organiser)
+
+    assert Meeting.objects.get().place == "Hall"
+
+
+def test_directions_to_a_room_that_must_be_approved_again_go_when_the_meeting_moves(cast, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-01-14")
+    Meeting.objects.update(place="Library, first floor")
+    booking = actions.hold(meeting, room(cast, "Library", needs_approval=True), by=cast.member)
+    send(sign_in(cast.lender), reverse("resources:decide", args=[booking.pk]), decision="approve")
+    client = sign_in(cast.member)
+
+    press(client, client.get(reverse("move_meeting", args=[meeting.pk])), "save", day="2027-01-21")
+
+    assert (Booking.objects.get().is_asked, Meeting.objects.get().place) == (True, "")
+
+
 def test_another_room_at_the_same_school_is_named_and_the_answers_stand(cast, meeting, emails_to):
     actions.hold(meeting, room(cast), by=cast.organiser)
     answer(Meeting.objects.get(), cast.moss_bank, choice=Answer.Choice.COMING, by=cast.member)
