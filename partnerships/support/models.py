@@ -24,6 +24,11 @@ OPEN_FOR = timedelta(weeks=4)
 """How long schools can offer help."""
 
 
+def open_since():
+    """From when on requests are still open. Each is for the whole of its last day."""
+    return dates.midnight(timezone.localdate() - OPEN_FOR)
+
+
 class HelpRequestQuerySet(ScopedQuerySet):
     def of_group(self, group):
         return self.filter(group=group)
@@ -31,7 +36,7 @@ class HelpRequestQuerySet(ScopedQuerySet):
     def open(self):
         """Those for which help can still be offered, or was offered and waits for a yes."""
         offered = Exists(HelpOffer.objects.to_accept().filter(request=OuterRef("pk")))
-        return self.filter(Q(asked_at__gt=timezone.now() - OPEN_FOR) | offered, closed_at=None)
+        return self.filter(Q(asked_at__gte=open_since()) | offered, closed_at=None)
 
     def for_listing(self):
         """The newest first, each with the schools that were asked."""
@@ -74,11 +79,11 @@ class HelpRequest(models.Model):
     @property
     def last_day(self):
         """The last day on which help can be offered."""
-        return timezone.localdate(self.asked_at + OPEN_FOR)
+        return timezone.localdate(self.asked_at) + OPEN_FOR
 
     @property
     def is_open(self):
-        return self.closed_at is None and self.asked_at > timezone.now() - OPEN_FOR
+        return self.closed_at is None and self.asked_at >= open_since()
 
 
 class HelpOfferQuerySet(ScopedQuerySet):
@@ -102,7 +107,7 @@ class HelpOfferQuerySet(ScopedQuerySet):
 
     def to_answer(self):
         """Those that wait for the school that was asked."""
-        asked_lately = {"request__closed_at": None, "request__asked_at__gt": timezone.now() - OPEN_FOR}
+        asked_lately = {"request__closed_at": None, "request__asked_at__gte": open_since()}
         return self.filter(offered_at=None, declined_at=None, **asked_lately)
 
     def to_accept(self):

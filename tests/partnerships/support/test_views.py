@@ -361,3 +361,13 @@ def test_the_same_offer_is_sent_again_only_after_declining(cast, offer):
     actions.decline(offer, by=cast.organiser)
     send_offer()
     assert emails.count() == 2
+
+
+@pytest.mark.parametrize(("moment", "is_open"), [("2026-12-21T23:59Z", True), ("2026-12-22T00:00Z", False)])
+def test_help_can_be_offered_for_the_whole_of_the_last_day(offer, moment, is_open):
+    assert str(offer.request.last_day) == "2026-12-21"
+
+    with time_machine.travel(moment):
+        found = [offer.request.is_open, HelpRequest.objects.open().exists(), HelpOffer.objects.to_answer().exists()]
+
+    assert found == [is_open] * 3
