@@ -4,13 +4,14 @@ Northern Ireland, nurseries and colleges. Each is known by the number that it ha
 import re
 
 from clusters.models import School
+from clusters.partners.actions import ADDRESS
 from clusters.register import rows
 from clusters.register.rows import BadRow
 from clusters.register.schools import SchoolImport
 
 PHASES = {"secondary": "Secondary", "post-primary": "Secondary", "post primary": "Secondary", "high": "Secondary"}
 PHASES |= {"primary": "Primary", "infant": "Primary", "junior": "Primary"}
-PHASES |= {"nurser": "Nursery", "early": "Nursery", "all": "All-through"}
+PHASES |= {"nurser": "Nursery", "early": "Nursery", r"\ball": "All-through"}
 """What stands in a cell of the phase, in small letters, and the register's word for it. The first counts."""
 COLLEGE = re.compile("college|further education", re.IGNORECASE)
 NO_NUMBER = "it has no number, such as a SEED code or a UKPRN, by which the next list would find it again"
@@ -42,7 +43,10 @@ class ListImport(SchoolImport):
         row["EstablishmentStatus (name)"] = "Closed" if status.lower().startswith("close") else "Open"
         if kind := row.get("PhaseOfEducation (name)"):
             row.setdefault("TypeOfEstablishment (name)", kind)
-            row["PhaseOfEducation (name)"] = next((PHASES[word] for word in PHASES if word in kind.lower()), "")
+            phases = (phase for words, phase in PHASES.items() if re.search(words, kind.lower()))
+            row["PhaseOfEducation (name)"] = next(phases, "")
+        if pupils := row.get("NumberOfPupils"):
+            row["NumberOfPupils"] = re.sub(r",(?=\d{3}$)", "", pupils)
         super().prepare(row)
 
     def _code(self, code, name):
@@ -99,8 +103,11 @@ class ListImport(SchoolImport):
         return found
 
     def values_for(self, school, values):
-        """A row without a status reopens nothing, and no list turns a college into a school."""
+        """A row without a status reopens nothing, and no list turns a college into a school. Nor does an empty cell
+        remove a college's address, which its own people may have typed."""
         kept = ["kind", "status", "status_text"] if values["register_number"] in self.without_status else ["kind"]
+        if school.is_partner:
+            kept += [name for name in ADDRESS if not values.get(name)]
         return values | {name: getattr(school, name) for name in kept}
 
     def store(self, schools):

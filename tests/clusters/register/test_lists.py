@@ -213,3 +213,22 @@ def test_a_quotation_mark_left_open_in_a_list_loses_no_school_unsaid(bring_in):
 
     assert not School.objects.filter(name__contains="2,Ullapool").exists()
     assert "quotation mark" in str(run.report)
+
+
+def test_empty_cells_leave_the_address_that_a_college_has_typed(bring_in):
+    bring_in(SCOTTISH)
+    School.objects.partners().update(street="Carmichael Way", town="Inverness", telephone="01397 874000")
+
+    bring_in(SCOTTISH)
+
+    college = School.objects.partners().get()
+    assert (college.street, college.town, college.telephone) == ("Carmichael Way", "Fort William", "01397 874000")
+
+
+@pytest.mark.parametrize(
+    ("cells", "read"), [('All age,"1,204"', ("All-through", 1204)), ("Special (small),10", ("", 10))]
+)
+def test_a_phase_and_a_roll_are_read_as_people_write_them(bring_in, cells, read):
+    bring_in(f"Name,Number,Phase,Roll\nUllapool School,1,{cells}\n")
+
+    assert School.objects.values_list("phase", "pupils").get(register_number="1") == read
