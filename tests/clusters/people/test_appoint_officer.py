@@ -70,3 +70,21 @@ def test_a_code_that_no_authority_can_have_is_refused(db, capsys, code):
 def test_what_is_wrong_is_said(cast, capsys, email, words):
     with pytest.raises(CommandError, match=words):
         appoint(capsys, email, "801", "--name", "Officer")
+
+
+def test_run_again_after_a_month_it_prints_a_link_that_still_appoints(cast, capsys, sign_in, time_machine):
+    appoint(capsys, cast.member.email, "801", "--name", "Head teacher")
+    time_machine.move_to("2026-12-23T09:00Z")
+
+    out = appoint(capsys, cast.member.email, "801", "--name", "Head teacher")
+    send(sign_in(cast.member), re.search(r"/posts/\d+/answer/", out).group())
+
+    assert User.objects.get(pk=cast.member.pk).has_perm(Permission.AREA_RUN, cast.ashworth)
+
+
+def test_a_refused_appointment_changes_no_nation(cast, capsys):
+    with pytest.raises(CommandError):
+        appoint(capsys, cast.officer.email, "801", "--name", "Officer", "--nation", "SCT")
+
+    cast.ashworth.refresh_from_db()
+    assert cast.ashworth.nation == "ENG"
