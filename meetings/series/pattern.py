@@ -70,13 +70,18 @@ def _missing(terms, first, last):
     if not terms:
         yield "We don’t have the term dates. Choose “Each month”, or ask the governance officer for them"
         return
+    if _is_too_long_for_holidays(first, terms[0].first_day):
+        yield f"We don’t have the term dates before {dates.day(terms[0].first_day)}"
     for one, following in pairwise(terms):
         ends, begins = one.last_day, following.first_day
-        longest = LONGEST_SUMMER if begins.month in (8, 9) else LONGEST_HOLIDAY
-        if begins - ends > longest and first < begins and ends < last:
+        if _is_too_long_for_holidays(ends, begins) and first < begins and ends < last:
             yield f"We don’t have the term dates between {dates.day(ends)} and {dates.day(begins)}"
     if terms[-1].last_day < last:
         yield f"We don’t have the term dates after {dates.day(terms[-1].last_day)}"
+
+
+def _is_too_long_for_holidays(first, term_begins):
+    return term_begins - first > (LONGEST_SUMMER if term_begins.month in (8, 9) else LONGEST_HOLIDAY)
 
 
 def _half_terms(terms):

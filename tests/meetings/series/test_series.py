@@ -191,6 +191,16 @@ def test_a_february_break_of_two_days_ends_a_half_term():
     assert found == ([date(2027, 1, 12), date(2027, 2, 23)], [])
 
 
+@pytest.mark.parametrize(
+    ("first", "said"),
+    [(date(2026, 11, 24), ["We don’t have the term dates before Monday 12 April 2027"]), (date(2027, 3, 27), [])],
+)
+def test_terms_that_are_missing_before_the_first_are_named_but_not_holidays(first, said):
+    terms = [Term(first_day=date(2027, 4, 12), last_day=date(2027, 5, 28))]
+
+    assert Pattern(2, 1, HALF_TERM).days(first, date(2027, 5, 28), terms=terms, closed={})[1] == said
+
+
 def test_a_term_that_is_missing_between_two_others_is_named():
     terms = [Term(first_day=date(2026, 11, 2), last_day=date(2026, 12, 18))]
     terms += [Term(first_day=date(2027, 4, 12), last_day=date(2027, 5, 28))]
