@@ -43,13 +43,24 @@ def _check(form):
     return {
         "title": f"Save {what}?",
         "lead": "",
-        "warnings": [f"A date is left out. {sentence}" for sentence in form.left_out] + form.unknown_types(),
+        "warnings": [
+            *_cut_short(form.terms),
+            *(f"A date is left out. {sentence}" for sentence in form.left_out),
+            *form.unknown_types(),
+        ],
         "rows": rows[:SHOWN],
         "about": "clusters/lists/_all.html",
         "others": rows[SHOWN:],
         "happens": ["Anyone whose term end date changes will see this in their daily summary"],
         "button": f"Save {what}",
     }
+
+
+def _cut_short(terms):
+    """A sentence about each of `terms` that would end sooner: it may have been renewed since the list was made."""
+    for post, term in terms.items():
+        if post.ends_on and term.get("ends_on", post.ends_on) < post.ends_on:
+            yield f"This shortens the term of {post.holder}, which now ends on {dates.short_day(post.last_day)}."
 
 
 def _describe_term(term):

@@ -291,3 +291,14 @@ def test_a_renewal_before_the_award_says_whose_it_is(cast, sign_in, page):
     client, pasted = sign_in(cast.officer), f"{HEADINGS}\n,,{cast.governor.email},,,,Clerking,1/1/2026,1/1/2020"
 
     assert f"The renewal date of {cast.governor.email} must be" in text(press(client, client.get(page), text=pasted))
+
+
+@pytest.mark.parametrize(("last_day", "is_warned"), [("31/12/2026", True), ("31/12/2031", False)])
+def test_a_list_that_shortens_a_term_says_so(cast, sign_in, page, last_day, is_warned):
+    cast.governor.posts.update(ends_on="2031-01-01")
+    client, pasted = sign_in(cast.officer), f"School,Name,Email,Term ends\nMoss Bank,,{cast.governor.email},{last_day}"
+
+    checked = words(press(client, client.get(page), text=pasted))
+
+    assert "Save 1 term?" in checked
+    assert (f"This shortens the term of {cast.governor}, which now ends on 31 December 2030" in checked) == is_warned
