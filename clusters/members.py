@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters.models import Group, Membership, Post, ReorganisationPart, School
-from clusters.periods import TIME_TO_ACCEPT
+from clusters.periods import oldest_to_accept
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
 from clusters.permissions.scope import PARTS
@@ -114,7 +114,7 @@ def _by_school(posts, schools):
 
 def with_people(schools, **job):
     """The ids of those of `schools` where someone has a post, or can still accept one: any, or that of `job`."""
-    can_accept = Q(accepted_at=None, offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
+    can_accept = Q(accepted_at=None, offered_at__gte=oldest_to_accept())
     has_it = Q(accepted_at__isnull=False, user__is_active=True)
     posts = Post.objects.held_or_offered().filter(can_accept | has_it, school__in=schools, **job)
     return set(posts.values_list("school", flat=True))

@@ -7,6 +7,8 @@ from django.db import models
 from django.db.models import F, Func, Q
 from django.utils import timezone
 
+from common import dates
+
 
 class DateRange(Func):
     """PostgreSQL's daterange(starts_on, ends_on, '[)')."""
@@ -20,6 +22,11 @@ TIME_TO_ACCEPT = timedelta(days=28)
 PERIOD = DateRange("starts_on", "ends_on", RangeBoundary())
 OVERLAPS = RangeOperators.OVERLAPS
 EQUAL = RangeOperators.EQUAL
+
+
+def oldest_to_accept():
+    """The moment from which invitations can still be accepted. Each is open for the whole of its last day."""
+    return dates.midnight(timezone.localdate() - TIME_TO_ACCEPT + timedelta(days=1))
 
 
 def ends_after_it_starts(name):

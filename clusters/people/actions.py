@@ -14,7 +14,7 @@ from accounts import actions as accounts
 from clusters import history, leaving, members
 from clusters.models import Group, LocalAuthority, Post
 from clusters.people import emails
-from clusters.periods import TIME_TO_ACCEPT
+from clusters.periods import TIME_TO_ACCEPT, oldest_to_accept
 from clusters.permissions.table import ACCOUNTABLE, Job, Permission
 from common import constraints, dates
 from outbox import actions as outbox
@@ -72,7 +72,7 @@ def hand_over(post, to, *, note="", by):
     """
     post = Post.objects.locked(post)
     _refuse_unless_passes(post, to)
-    expired = post.successors.offered().filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT)
+    expired = post.successors.offered().filter(offered_at__lt=oldest_to_accept())
     expired.update(ends_on=timezone.localdate())
     offered = _offer(Post(user=to, group=post.group, job=post.job, replaces=post, note=note), by=by)
     if by != post.user:

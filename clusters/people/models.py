@@ -11,7 +11,16 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import Invitation
-from clusters.periods import EQUAL, OVERLAPS, PERIOD, TIME_TO_ACCEPT, Dated, DatedQuerySet, ends_after_it_starts
+from clusters.periods import (
+    EQUAL,
+    OVERLAPS,
+    PERIOD,
+    TIME_TO_ACCEPT,
+    Dated,
+    DatedQuerySet,
+    ends_after_it_starts,
+    oldest_to_accept,
+)
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import (
@@ -80,7 +89,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
 
     def not_expired(self):
         """Those offered so lately that their person can still accept them."""
-        return self.offered().filter(offered_at__gt=timezone.now() - TIME_TO_ACCEPT)
+        return self.offered().filter(offered_at__gte=oldest_to_accept())
 
     def of_staff(self):
         """Without those of governors, who don't work at their school."""
@@ -114,7 +123,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         now = timezone.now()
         again = Q(reminded_at__gt=F("offered_at"), reminded_at__lte=now - 2 * A_WEEK)
         first = Q(offered_at__lte=now - A_WEEK) & (Q(reminded_at=None) | Q(reminded_at__lt=F("offered_at")))
-        return self.unanswered().filter(first | again, offered_at__gt=now - TIME_TO_ACCEPT, group__closed_at=None)
+        return self.unanswered().filter(first | again, offered_at__gte=oldest_to_accept(), group__closed_at=None)
 
     def not_replaced(self):
         """Without offers of a job that usually one person has, where someone else has accepted it since. A head teacher
@@ -130,7 +139,7 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         August, of which nobody has been told."""
         today = timezone.localdate()
         offers = self.unanswered().not_replaced().filter(school__isnull=False, starts_on__range=(today - A_WEEK, today))
-        offers = offers.filter(offered_at__lte=timezone.now() - TIME_TO_ACCEPT)
+        offers = offers.filter(offered_at__lt=oldest_to_accept())
         return offers.exclude(reminded_at__date__gte=F("starts_on"))
 
     def unanswered_heads_of(self, authority, *, but=None):
@@ -370,7 +379,7 @@ class Post(Dated, models.Model):
 
     @property
     def last_day_to_accept(self):
-        return timezone.localdate(self.offered_at + TIME_TO_ACCEPT - timedelta(days=1))
+        return timezone.localdate(self.offered_at) + TIME_TO_ACCEPT - timedelta(days=1)
 
     @property
     def latest_start(self):

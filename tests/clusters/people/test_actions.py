@@ -385,3 +385,13 @@ def test_a_chair_of_governors_does_not_renew_an_invitation_to_a_second_head(cast
 
     with pytest.raises(ValidationError, match="Only the governance officer can invite another one"):
         actions.resend(offered, by=chair)
+
+
+@pytest.mark.parametrize(("moment", "is_open"), [("2026-12-20T23:59Z", True), ("2026-12-21T00:00Z", False)])
+def test_an_offer_is_listed_for_just_as_long_as_it_can_be_accepted(cast, time_machine, moment, is_open):
+    post = actions.offer(cast.cluster, job=Job.CHAIR, email=cast.member.email, name="Head", by=cast.organiser)
+
+    time_machine.move_to(moment)
+
+    assert post.has_expired != is_open
+    assert Post.objects.not_expired().filter(pk=post.pk).exists() == is_open
