@@ -10,8 +10,10 @@ from clusters.models import Post
 from common import constraints, dates
 from common.wording import count
 from outbox import actions as outbox
+from training.costs.actions import ATTENDED
 from training.helpers.emails import who_books
 from training.models import Course, Feedback, Session
+from training.places.emails import changed_since_shared
 from training.places.models import Place
 from training.qualifications import actions as qualifications
 
@@ -32,7 +34,11 @@ def record_attendance(session, marks, *, by):
     if session.cancelled_at or not session.is_on_last_day:
         raise ValidationError(f"You can record who came from {dates.moment(session.marked_from)}.")
     _take_in(session, [place.pk for place, (mark, _) in marks.items() if mark == Place.Attendance.ATTENDED])
-    changed = [place for place in session.places.for_listing() if place in marks and _mark(place, *marks[place], by)]
+    places = [place for place in session.places.for_listing() if place in marks]
+    came_before = _who_came(places)
+    changed = [place for place in places if _mark(place, *marks[place], by)]
+    if _who_came(places) != came_before:
+        changed_since_shared(course, "Attendance changed", split=ATTENDED, by=by)
     if changed:
         came = count(session.places.attended().count(), "person", "people")
         text = f"recorded that {came} came to “{course}” on {dates.moment(session.starts_at)}"
@@ -71,6 +77,10 @@ def record_everyone(session, *, by):
     marks = {place: (Place.Attendance.ATTENDED, "") for place in unmarked if not place.is_of(by)}
     record_attendance(session, marks, by=by)
     return len(marks)
+
+
+def _who_came(places):
+    return [place for place in places if place.attendance == Place.Attendance.ATTENDED]
 
 
 def _take_in(session, ids):

@@ -43,7 +43,7 @@ def _parts(course, typed, user):
             ("Date of the course", dates.day(typed["invoiced_on"])),
             *((school, count(number, "place")) for school, number in places.items()),
         ],
-        "warnings": _may_still_change(course) if typed["split"] == actions.BOOKED else [],
+        "warnings": _may_still_change(course) if typed["split"] == actions.BOOKED else _not_yet_marked(course),
         "happens": ["No school is asked to agree before you have seen every share"],
         "button": "Save the invoice",
         "same_invoice": actions.same_invoices(course, typed["invoice_reference"], user),
@@ -57,6 +57,16 @@ def _may_still_change(course):
         return []
     until = dates.near_day(max(days))
     return [f"Places can be cancelled for free until {until}. If one is, you’ll have to change this invoice."]
+
+
+def _not_yet_marked(course):
+    number = course.places.held().of_schools().unmarked().count()
+    if not number:
+        return []
+    return [
+        f"Attendance isn’t recorded for {count(number, 'place')}, so the other places share the whole cost. "
+        "If more people attend, you’ll have to change this invoice."
+    ]
 
 
 def warnings_of_cancelling(course):

@@ -198,3 +198,27 @@ def test_the_cost_of_a_course_that_took_place_is_shared_after_its_group_has_clos
     invoice = share_cost(course, net_pence=40_000, vat_pence=0, split=BOOKED, payer=cast.brook_lane, by=cast.organiser)
 
     assert ledger.ask(invoice, by=cast.organiser).is_asked
+
+
+def test_sharing_by_attendance_warns_of_sessions_to_come_and_tells_who_came_later(
+    cast, opened, on, now, sign_in, news_to
+):
+    course = opened(on(14), on(21))
+    first, second = course.sessions.order_by("starts_at")
+    (ann,) = places.reserve(course, cast.moss_bank, number=1, session=first, by=cast.sbm)
+    (bob,) = places.reserve(course, cast.brook_lane, number=1, session=second, by=cast.organiser)
+    actions.confirm(course, by=cast.organiser)
+    now.move_to(first.ends_at)
+    record_attendance(first, {ann: ("attended", "Ann")}, by=cast.organiser)
+    client, typed = sign_in(cast.organiser), {"net_pence": "1250", "vat_pence": "0", **today_in("invoiced_on")}
+
+    url = reverse("training:share_cost", args=[course.pk])
+    checked = send(client, url, **typed, split=ATTENDED, payer=cast.brook_lane.pk)
+    assert "Attendance isn’t recorded for 1 place" in text(checked)
+    confirm(client, checked)
+    now.move_to(second.ends_at)
+
+    record_attendance(second, {bob: ("absent", "")}, by=cast.officer)
+    assert "after the cost was shared" not in str(news_to(cast.organiser))
+    record_attendance(second, {bob: ("attended", "Bob")}, by=cast.officer)
+    assert "Attendance changed after the cost was shared" in str(news_to(cast.organiser))
