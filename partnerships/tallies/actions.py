@@ -10,6 +10,9 @@ from clusters import history, members
 from clusters.models import Group
 from partnerships.tallies.models import Tally, TermNumber
 
+MUST_STAY = re.compile(r"[\d<>≤≥%+]|\b[A-Z]{2,}\b|\b\w\w?")
+"""What no correction of spelling changes: figures, signs, abbreviations and the starts of words."""
+
 
 @transaction.atomic
 def choose(group, titles, *, by):
@@ -27,16 +30,18 @@ def _correct_spelling(group, titles):
     """A title that changes by a letter or two is the same thing, and keeps its numbers."""
     new = set(titles) - set(group.tallies.values_list("title", flat=True))
     for tally in group.tallies.current().exclude(title__in=titles):
-        like = [title for title in new if _is_respelt(tally.title.casefold(), title.casefold())]
+        like = [title for title in new if _is_respelt(tally.title, title)]
         if len(like) == 1:
             Tally.objects.filter(pk=tally.pk).update(title=like[0])
             new.remove(like[0])
 
 
 def _is_respelt(before, now):
-    """Not “Year 5” and “Year 6”, nor “Authorised” and “Unauthorised”: figures and the starts of words must stay."""
-    has_same_starts = re.findall(r"\d|\b\w\w?", before) == re.findall(r"\d|\b\w\w?", now)
-    return has_same_starts and sum(letter[0] != " " for letter in ndiff(before, now)) <= 2
+    """Not “Year 5” and “Year 6”, “Authorised” and “Unauthorised”, or “CIN” and “CIC”: see MUST_STAY."""
+    if before.casefold() == now.casefold():
+        return True
+    kept_before, kept_now = ([part.casefold() for part in MUST_STAY.findall(title)] for title in (before, now))
+    return kept_before == kept_now and sum(letter[0] != " " for letter in ndiff(before.casefold(), now.casefold())) <= 2
 
 
 @transaction.atomic

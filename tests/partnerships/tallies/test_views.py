@@ -148,3 +148,19 @@ def test_a_school_that_splits_off_isnt_told_that_its_numbers_are_entered_already
 
     assert "Numbers of Moss Bank Infants" in page
     assert "Don’t enter them again" not in page
+
+
+@pytest.mark.parametrize(
+    ("before", "now", "keeps"),
+    [
+        ("Attendance <90%", "Attendance >90%", False),
+        ("CIN", "CIC", False),
+        ("Pupils with Send", "Pupils with SEND", True),
+    ],
+)
+def test_another_sign_or_abbreviation_is_no_spelling_mistake(cast, counted, before, now, keeps):
+    cast.cluster.tallies.update(title=before)
+
+    actions.choose(cast.cluster, [now], by=cast.organiser)
+
+    assert cast.cluster.tallies.current().get(title=now).numbers.exists() == keeps
