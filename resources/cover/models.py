@@ -152,8 +152,8 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def coverable_by(self, schools, *, groups):
         """Those that ask for no qualification, or for one that staff of `schools` hold."""
-        staff = Post.objects.of_staff().on(OuterRef(OuterRef("last_day"))).filter(school__in=schools)
-        staff = staff.exclude(school=OuterRef(OuterRef("school")))
+        staff = Post.objects.of_staff().on(OuterRef(OuterRef("first_day"))).on(OuterRef(OuterRef("last_day")))
+        staff = staff.filter(school__in=schools).exclude(school=OuterRef(OuterRef("school")))
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
         is_held = Exists(held.filter(user__in=staff.values("user"))) | Exists(
             held.filter(user=None, school__in=schools).exclude(school=OuterRef("school"))

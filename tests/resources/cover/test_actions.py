@@ -1,5 +1,7 @@
 """Asking for cover, accepting, withdrawing, cancelling, confirming the hours."""
 
+from datetime import timedelta
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
@@ -10,7 +12,7 @@ from clusters.models import HistoryLine, Qualification, School
 from home.actions import close_group
 from outbox.models import Email
 from resources.cover import actions
-from resources.cover.candidates import asked
+from resources.cover.candidates import asked, candidates
 from resources.models import CoverRequest
 from resources.tasks import warn_of_closures, warn_of_unqualified_cover, withdraw_from_closed_schools
 from tests import factories
@@ -370,3 +372,18 @@ def test_emails_in_a_closed_group_link_to_the_request_only_for_those_who_can_ope
         then(request_, reason="Plans have changed", by=cast.sbm if then == actions.cancel else cast.organiser)
 
     assert (page in emails_to(lender)[-1].text) == (sign_in(lender).get(page).status_code == 200)
+
+
+@pytest.mark.parametrize(("starts_on", "is_there"), [("2027-01-11", True), ("2027-01-12", False)])
+def test_only_who_works_at_the_school_from_the_first_day_can_cover(cast, need, starts_on, is_there):
+    person = factories.person()
+    factories.post(person, cast.brook_lane, "site_manager")
+    certify(person, renew_by="2027-07-01")
+    cover = need(day=11)
+    cover.ends_at += timedelta(days=4)
+    cover = actions.ask(cover, by=cast.sbm)
+
+    person.posts.update(starts_on=starts_on)
+
+    assert bool(candidates(cover, [cast.brook_lane])) == is_there
+    assert CoverRequest.objects.coverable_by([cast.brook_lane.pk], groups=[cast.cluster.pk]).exists() == is_there
