@@ -3,7 +3,8 @@
 from collections import Counter
 from datetime import date, timedelta
 
-from django.db.models import Count, DecimalField, ExpressionWrapper, F, Q, Sum
+from django.db.models import Count, DecimalField, F, Q, Sum
+from django.db.models.functions import Round
 from django.utils import timezone
 
 from common import dates
@@ -15,7 +16,7 @@ from training.models import Place
 ROWS = ["Cover, in hours", "Rooms, in hours", "Trips in vehicles", "Miles in vehicles", "Bookings of other things"]
 ROWS += ["Places on courses", "Help, in days"]
 AGREED = Q(agreed_at__isnull=False)
-PENCE = ExpressionWrapper(F("rate_pence") * F("used_quantity"), DecimalField())
+PENCE = Round(F("rate_pence") * F("used_quantity"), output_field=DecimalField())  # each use, as it is charged
 CHARGED = AGREED & Q(recharge__invoice__credit_note=None)
 HOUR = timedelta(hours=1)
 

@@ -95,3 +95,14 @@ def test_it_takes_few_queries(cast, shared, sign_in, count):
         shared(day)
 
     assert queries(sign_in(cast.sbm), reverse("give_and_take", args=[cast.moss_bank.pk])) == 7
+
+
+def test_each_use_is_rounded_as_it_is_charged(cast, shared, sign_in):
+    cover = CoverRequest.objects.get()
+    cover.pk, cover.person_name = None, "Bob"
+    cover.save()
+    CoverRequest.objects.update(rate_pence=15_01, used_quantity=Decimal("3.5"))
+
+    page = sign_in(cast.sbm).get(reverse("give_and_take", args=[cast.moss_bank.pk]))
+
+    assert page.context["charged"][0] == 2 * 52_54
