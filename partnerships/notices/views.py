@@ -38,12 +38,12 @@ def post_notice(request, authority):
 
     def check(form):
         groups, notice = form.cleaned_data["groups"], form.instance
-        until = f"before {dates.day(notice.ends_on)}" if notice.ends_on else "until you withdraw it"
+        until = f"until the start of {dates.day(notice.ends_on)}" if notice.ends_on else "until you withdraw it"
         return {
             "title": "Check before you post it",
             "lead": "",
             "about": "partnerships/notices/_preview.html",
-            "happens": [f"{', '.join(map(str, groups))} can read it {until}"],
+            "happens": [f"It’s listed for {', '.join(map(str, groups))} {until}"],
             "told": members.who_is_told(*groups),
             "in_summary": True,
             "button": "Post it",

@@ -101,7 +101,7 @@ def test_the_list_shows_someone_their_own_places_and_qualifications(cast, reserv
     shown = text(sign_in(cast.site_manager).get("/training/"))
 
     assert "Thursday 14 January 2027, 9am to 4pm" in shown
-    assert "Until 2 January 2027" in shown
+    assert "Runs out on 2 January 2027" in shown
     assert "Staff qualifications" not in shown
 
 
