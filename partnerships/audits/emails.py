@@ -29,8 +29,8 @@ def reminder(audit):
 
 def last_day_changed(audit, *, by):
     """Those that have answered hear it too: they can change their answer until then."""
-    to = who_is_asked(audit.group)
-    outbox.tell(f"The last day to answer is now {dates.day(audit.closes_on)}", to=to, about=audit, by=by)
+    line, to = f"The last day to answer is now {dates.day(audit.closes_on)}", who_is_asked(audit.group)
+    outbox.tell(line, to=to, about=audit, day=audit.closes_on, expires_at=audit.closes_at, by=by)
 
 
 def result(audit, *, by):
