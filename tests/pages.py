@@ -80,6 +80,14 @@ def press(client, response, step=None, **typed):
     return client.post(response.wsgi_request.get_full_path(), sent, follow=True)
 
 
+def press_after(client, colleague, url, theirs, **typed):
+    """Open the form at `url`, let the client `colleague` save `theirs` there, and only then fill in what is `typed` and
+    press the button; the page that follows."""
+    opened = client.get(url)
+    assert press(colleague, colleague.get(url), **theirs).redirect_chain, "The colleague's form was refused"
+    return press(client, opened, **typed)
+
+
 def follow(client, response, begins):
     """On the page that `response` shows, follow the first link whose text `begins` so."""
     href = re.search(rf'href="([^"]*)"[^>]*>{re.escape(begins)}', text(response))[1]

@@ -13,6 +13,7 @@ from clusters.lists.people import JOBS
 from clusters.models import Group, Post
 from clusters.people.models import Category
 from clusters.permissions.table import BOARD, Job, job_name
+from common.editing import SharedForm
 from common.forms import DateField, EmailField, FormLayout, LinesField
 from common.validators import refuse_invisible, refuse_links, refuse_unlikely
 from common.wording import comparable
@@ -177,7 +178,7 @@ class RepresentativesForm(forms.Form):
         return cleaned
 
 
-class JobsForm(forms.Form):
+class JobsForm(SharedForm, forms.Form):
     """What people do at the schools of an authority besides the jobs that every school has."""
 
     jobs = LinesField(
@@ -222,7 +223,7 @@ class HandOverForm(forms.Form):
         self.fields["to"].offer_people_near(post.group, but=post.user, job=post.job)
 
 
-class TermForm(forms.Form):
+class TermForm(SharedForm, forms.Form):
     last_on = TermField(help_text="For example, 31 8 2030. It’s their last day in this role")
     category = CategoryField()
 

@@ -119,6 +119,7 @@ def move_reorganisation(request, plan):
         DayForm(request.POST or None, initial={"takes_effect_on": plan.takes_effect_on}),
         lambda form: actions.plan(plan.authority, **form.cleaned_data, by=request.user),
         title="Choose another day",
+        lead=f"At the moment, it’s {dates.day(plan.takes_effect_on)}.",
         happens=_asks_again(plan),
         refusal=plan.why_closed,
         back=plan,

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from common.editing import SharedForm
 from common.forms import Choice, PoundsField, ReasonField
 from ledger.shares.actions import CHANGED
 
@@ -60,7 +61,7 @@ class ReplyForm(forms.Form):
         self.fields["share"].queryset = invoice.shares.select_related("invoice")
 
 
-class SilenceLimitForm(forms.Form):
+class SilenceLimitForm(SharedForm, forms.Form):
     limit = PoundsField(
         label="If we don’t reply, treat it as agreed up to",
         called="the amount",

@@ -67,7 +67,7 @@ class FollowupForm(LineForm):
         return day
 
 
-class NoteTakerForm(forms.Form):
+class NoteTakerForm(SharedForm, forms.Form):
     """Which of the `people` takes the notes."""
 
     marks_optional = False

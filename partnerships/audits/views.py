@@ -77,8 +77,9 @@ def change_audit(request, audit):
         LastDayForm(request.POST or None, initial={"closes_on": audit.closes_on}),
         lambda form: actions.change_last_day(audit, **form.cleaned_data, by=request.user),
         title="Change the last day to answer",
+        lead=f"At the moment, it’s {dates.day(audit.closes_on)}.",
         happens=[
-            "The schools see the new day in their daily summary",
+            "The schools see the new day in their daily summary, or get an email now if it’s very soon",
             "Those that haven’t answered get a reminder in the last week",
         ],
         refusal="" if audit.is_open else actions.CLOSED,

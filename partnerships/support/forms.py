@@ -66,7 +66,7 @@ class AskForm(forms.ModelForm):
         return cleaned
 
 
-class OfferForm(forms.Form):
+class OfferForm(SharedForm, forms.Form):
     text = forms.CharField(
         label="What can you offer?",
         max_length=1000,

@@ -131,6 +131,7 @@ def help_offer(request, offer):
         act,
         title=f"Can {offer.school.short_name} help {asked.school.short_name} with {asked.topic}?",
         lead=f"“{asked.text}”",
+        warnings=[f"{offer.school.short_name} has said that it can’t help this time."] if offer.declined_at else [],
         happens=[
             f"We send your offer to the head teacher of {asked.school.short_name}",
             f"Nothing is agreed until {asked.school.short_name} accepts",

@@ -8,6 +8,7 @@ from clusters import members
 from clusters.models import Post, School
 from clusters.permissions.table import GOVERNORS
 from common import dates
+from common.editing import SharedForm
 from common.forms import DateField, Details, FormLayout, IfAsked, TimeField
 from common.hours import may_be_early, read_working_hours
 from common.validators import refuse_unlikely
@@ -89,7 +90,7 @@ class ShareForm(PeriodForm):
         return cleaned | {"vat_percent": _vat_of(cleaned, cleaned.get("work"))}
 
 
-class PriceForm(forms.Form):
+class PriceForm(SharedForm, forms.Form):
     """Another price for someone who is `shared`."""
 
     rate_pence = RateField(label="Price per hour")

@@ -6,7 +6,7 @@ from django.urls import reverse
 from clusters.models import Post
 from clusters.people import actions
 from tests.clusters.people.conftest import NEW
-from tests.pages import confirm, send, text, today_in
+from tests.pages import confirm, press_after, send, text, today_in, words
 
 
 def test_people_can_have_a_role_that_the_council_added(cast, sign_in):
@@ -30,3 +30,13 @@ def test_no_added_role_can_pass_for_one_of_the_portal(cast, sign_in, name):
     assert "is already listed" in text(page)
     cast.ashworth.refresh_from_db()
     assert cast.ashworth.added_jobs == []
+
+
+def test_of_two_lists_written_at_once_the_second_officer_chooses(cast, sign_in):
+    url, theirs = reverse("clusters:jobs", args=[cast.ashworth.code]), {"jobs": "Attendance lead"}
+
+    asked = press_after(sign_in(cast.officer), sign_in(cast.officer), url, theirs, jobs="Music lead")
+
+    cast.ashworth.refresh_from_db()
+    assert cast.ashworth.added_jobs == ["Attendance lead"]
+    assert "Which do you want to keep?" in words(asked)

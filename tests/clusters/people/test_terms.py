@@ -1,7 +1,10 @@
 """Terms of office of governors and clerks: set, renewed, and the email before one ends."""
 
+from datetime import date
+
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 
 from clusters import tasks
 from clusters.governors import actions as governors
@@ -10,7 +13,7 @@ from clusters.people import actions
 from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
-from tests.pages import day_in, press, send, text
+from tests.pages import day_in, press, press_after, send, text
 from tests.present import in_days
 from tests.together import at_once
 
@@ -150,3 +153,14 @@ def test_whoever_renews_a_term_is_warned_that_the_governor_is_leaving(cast, sign
     assert "is leaving" in text(asked)
     assert "Term of office ends on 28 December 2027" in text(renewed)
     assert "is leaving" not in text(client.get(page))
+
+
+def test_renewing_on_a_page_left_open_keeps_the_type_that_a_colleague_chose(cast, sign_in):
+    post = cast.governor.posts.get()
+    Post.objects.filter(pk=post.pk).update(ends_on="2027-09-01", category="parent")
+    url, renewed = reverse("clusters:term", args=[post.pk]), day_in("last_on", date(2030, 8, 31))
+
+    press_after(sign_in(cast.officer), sign_in(cast.officer), url, {"category": "staff"}, **renewed)
+
+    post.refresh_from_db()
+    assert (post.category, post.last_day) == ("staff", date(2030, 8, 31))

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import HistoryLine, Membership, School
@@ -13,7 +14,7 @@ from ledger.models import Agreement
 from ledger.shares.actions import query, set_silence_limit
 from tests import factories
 from tests.ledger.pages import let_the_day_pass, page, share_of
-from tests.pages import follow, hidden, press, queries, text, words
+from tests.pages import follow, hidden, press, press_after, queries, text, words
 
 
 def test_a_head_teacher_agrees_the_share_of_their_school(seven, sign_in):
@@ -226,3 +227,12 @@ def test_queries_of_the_limit(seven, sign_in, memberships):
         factories.cluster(None, seven.schools[1])
 
     assert queries(sign_in(seven.heads[1]), page("silence", seven.schools[1])) == 3
+
+
+def test_a_page_left_open_doesnt_switch_agreeing_by_silence_back_on(cast, sign_in):
+    url = reverse("ledger:silence", args=[cast.moss_bank.pk])
+
+    press_after(sign_in(cast.sbm), sign_in(cast.member), url, {"limit": "0"})
+
+    cast.moss_bank.refresh_from_db()
+    assert cast.moss_bank.silence_limit_pence == 0

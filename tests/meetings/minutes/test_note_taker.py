@@ -15,7 +15,7 @@ from meetings.models import Meeting, Minutes
 from outbox.models import Email
 from tests import factories
 from tests.meetings.changing import change
-from tests.pages import press, queries, submit, text
+from tests.pages import press, press_after, queries, submit, text
 
 
 def to_do(user):
@@ -195,3 +195,12 @@ def test_minutes_left_behind_in_another_group_do_not_hide_those_to_write(cast, b
     name_note_taker(begun, cast.member, by=cast.organiser)
 
     assert to_do(cast.member) == [("Write the minutes", address("write_minutes", begun))]
+
+
+def test_a_page_left_open_doesnt_remove_whoever_was_asked_since(cast, sign_in, meeting):
+    url = reverse("meetings:note_taker", args=[meeting.pk])
+
+    press_after(sign_in(cast.organiser), sign_in(cast.organiser), url, {"person": cast.member.pk})
+
+    meeting.refresh_from_db()
+    assert meeting.note_taker == cast.member

@@ -1,5 +1,7 @@
 """The pages of the audit of need: who answers through them, and what they show to whom."""
 
+from datetime import date
+
 import pytest
 import time_machine
 from django.contrib.auth import get_user
@@ -11,7 +13,7 @@ from partnerships import years
 from partnerships.audits import actions
 from partnerships.models import AuditAnswer, NeedsAudit
 from tests import factories
-from tests.pages import press, queries, send, text, today_in
+from tests.pages import day_in, press, press_after, queries, send, text, today_in, words
 
 
 @pytest.fixture
@@ -126,7 +128,7 @@ def test_an_audit_is_not_withdrawn_once_a_school_has_answered(cast, lead, page, 
     assert NeedsAudit.objects.get().is_open
 
 
-def test_the_last_day_can_be_changed_until_the_audit_is_closed(cast, lead, page, answered, news_to):
+def test_the_last_day_can_be_changed_until_the_audit_is_closed(cast, lead, page, answered, emails_to):
     change = page("change_audit", answered)
     assert "must be today or later" in text(send(lead, change, **today_in("closes_on") | {"closes_on_year": 2025}))
 
@@ -134,7 +136,7 @@ def test_the_last_day_can_be_changed_until_the_audit_is_closed(cast, lead, page,
 
     today = dates.day(timezone.localdate())
     assert f"The last day is {today}" in shown
-    assert news_to(cast.member)[-1].endswith(f"The last day to answer is now {today}")
+    assert f"The last day to answer is now {today}" in emails_to(cast.member)[-1].text
     actions.close(answered, by=cast.lead)
     assert actions.CLOSED in text(lead.get(change))
 
@@ -160,3 +162,19 @@ def test_pasted_themes_lose_their_numbers_and_bullets(lead, page):
     send(lead, page("open_audit"), themes="1. Art\n• 11 plus\nart", year=years.year_of(), **today_in("closes_on"))
 
     assert [theme.text for theme in NeedsAudit.objects.get().themes.all()] == ["Art", "11 plus"]
+
+
+def test_a_page_left_open_doesnt_take_back_more_time(cast, sign_in, audit):
+    url, later = reverse("partnerships:change_audit", args=[audit.pk]), day_in("closes_on", date(2026, 12, 14))
+
+    asked = press_after(sign_in(cast.lead), sign_in(cast.lead), url, later)
+
+    audit.refresh_from_db()
+    assert audit.closes_on == date(2026, 12, 14)
+    assert "At the moment, it’s Monday 14 December 2026" in words(asked)
+
+
+def test_a_last_day_that_is_weeks_away_waits_for_the_summary(cast, audit, news_to):
+    actions.change_last_day(audit, closes_on=date(2026, 12, 14), by=cast.lead)
+
+    assert news_to(cast.member)[-1].endswith("The last day to answer is now Monday 14 December 2026")

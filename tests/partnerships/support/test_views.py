@@ -17,7 +17,7 @@ from partnerships.support import actions
 from partnerships.support.models import OPEN_FOR
 from tests import factories
 from tests.leaving import person_leaves, school_leaves, takes_over
-from tests.pages import confirm, pages_in, press, queries, send, text, today_in
+from tests.pages import confirm, pages_in, press, press_after, queries, send, text, today_in, words
 from tests.together import overlapping
 
 at = pages_in("partnerships")
@@ -371,3 +371,22 @@ def test_help_can_be_offered_for_the_whole_of_the_last_day(offer, moment, is_ope
         found = [offer.request.is_open, HelpRequest.objects.open().exists(), HelpOffer.objects.to_answer().exists()]
 
     assert found == [is_open] * 3
+
+
+def test_a_page_left_open_keeps_the_offer_as_a_colleague_changed_it(cast, sign_in, offer):
+    actions.offer(offer, text="Five days.", by=cast.organiser)
+
+    press_after(sign_in(cast.organiser), sign_in(cast.lender), at("help_offer", offer), {"text": "Two days."})
+
+    assert HelpOffer.objects.get().text == "Two days."
+
+
+def test_whoever_offers_help_learns_first_that_a_colleague_has_declined(cast, sign_in, offer):
+    head, url = sign_in(cast.organiser), at("help_offer", offer)
+
+    asked = press_after(head, sign_in(cast.lender), url, {"instead": "yes"}, text="Come and see.")
+    assert "Brook Lane has said that it can’t help this time" in words(asked)
+    assert HelpOffer.objects.get().declined_at
+    press(head, asked)
+
+    assert HelpOffer.objects.to_accept().get().text == "Come and see."

@@ -17,7 +17,7 @@ from resources.tasks import withdraw_from_closed_schools
 from tests import factories
 from tests.closing import LATER, converts
 from tests.leaving import school_leaves
-from tests.pages import day_in, press, queries, send, submit, text, words
+from tests.pages import day_in, press, press_after, queries, send, submit, text, words
 from tests.resources.helpers import boxes, page
 
 TYPED = {
@@ -431,3 +431,12 @@ def test_only_the_school_is_offered_to_take_back_a_past_absence(cast, add, agree
 
     assert "Coming after all" in words(done)
     assert "Coming after all" not in words(sign_in(cast.lender).get(therapist.get_absolute_url()))
+
+
+def test_a_page_left_open_keeps_the_price_that_a_colleague_has_corrected(cast, sign_in, therapist):
+    url = reverse("resources:change_price", args=[therapist.pk])
+
+    press_after(sign_in(cast.lender), sign_in(cast.organiser), url, {"rate_pence": "45"}, vat_percent="20")
+
+    therapist.refresh_from_db()
+    assert (therapist.rate_pence, therapist.vat_percent) == (45_00, 20)
