@@ -60,7 +60,8 @@ def _cut_short(terms):
     """A sentence about each of `terms` that would end sooner: it may have been renewed since the list was made."""
     for post, term in terms.items():
         if post.ends_on and term.get("ends_on", post.ends_on) < post.ends_on:
-            yield f"This shortens the term of {post.holder}, which now ends on {dates.short_day(post.last_day)}."
+            day = dates.short_day(post.last_day)
+            yield f"This shortens the term of {post.holder}. At the moment, it ends on {day}."
 
 
 def _describe_term(term):

@@ -73,7 +73,7 @@ class CorrectionForm(SharesForm, forms.Form):
         self.add_error(
             None,
             f"This has been corrected since you opened the page. It now costs {pounds(self.initial['net'])} plus "
-            f"{pounds(self.initial['vat'])} VAT. Check every figure and school below, or you may undo that correction",
+            f"{pounds(self.initial['vat'])} VAT. Check every figure and school below, so that you don’t undo that",
         )
         self.data = self.data.copy()
         self.data["seen"] = self.initial["seen"]

@@ -301,4 +301,5 @@ def test_a_list_that_shortens_a_term_says_so(cast, sign_in, page, last_day, is_w
     checked = words(press(client, client.get(page), text=pasted))
 
     assert "Save 1 term?" in checked
-    assert (f"This shortens the term of {cast.governor}, which now ends on 31 December 2030" in checked) == is_warned
+    warning = f"This shortens the term of {cast.governor}. At the moment, it ends on 31 December 2030"
+    assert (warning in checked) == is_warned
