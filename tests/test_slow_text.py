@@ -58,16 +58,18 @@ def test_little_is_read_of_a_strangers_form_with_thousands_of_parts(db):
     stranger.cookies[settings.CSRF_COOKIE_NAME] = "a" * 32
     sent = (b"--b\r\nx: " + b";" * 990 + b"\r\n\r\n\r\n") * 4_990 + b"--b--\r\n"
 
-    assert stranger.post("/", sent, "multipart/form-data; boundary=b").status_code == 403
+    assert stranger.post("/", sent, "multipart/form-data; boundary=b").status_code == 400  # its ends don't fit
 
 
-def test_whoever_was_signed_out_can_still_copy_what_they_typed_above_a_large_file(cast, client):
-    sent = {"title": "Our attendance policy", "file": upload("policy.pdf", b"." * 3_000_000)}
+def test_whoever_was_signed_out_can_still_copy_what_they_typed_round_a_large_file(cast, client):
+    sent = {"title": "Our attendance policy", "file": upload("policy.pdf", b"." * 3_000_000), "note": "Draft 2"}
 
     page = client.post(reverse("documents:add", args=[cast.cluster.slug]), sent)
 
     assert "You’re signed out" in words(page)
-    assert "Our attendance policy" in words(page)
+    assert "Title Our attendance policy Note Draft 2" in words(page)
+    assert "some of it may be missing" in words(page)
+    assert page.wsgi_request.read() == b""
 
 
 @pytest.mark.parametrize(
