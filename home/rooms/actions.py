@@ -28,7 +28,7 @@ def hold(meeting, room, *, by):
         meetings.change(moved, seen=meeting.version, by=by)
     elif names_former:  # it has given that room back
         meetings.name_room(meeting, "" if booking.is_asked else room.name, by=by)
-    elif not booking.is_asked and not rooms.is_named(room, meeting.place):
+    elif not booking.is_asked and not rooms.is_surely_named(room, meeting.place):
         meetings.name_room(meeting, room.name, by=by)
     return booking
 

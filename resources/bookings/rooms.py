@@ -65,6 +65,11 @@ def is_named(room, place):
     return bool(re.match(rf"(the )?{re.escape(room.name)}(?!\w)", place, re.IGNORECASE))
 
 
+def is_surely_named(room, place):
+    """Whether `place` is `room`, perhaps with directions. "Hall 2" may be another room than "Hall"."""
+    return bool(re.match(rf"(the )?{re.escape(room.name)}([,:;]| [(–-]|$)", place, re.IGNORECASE))
+
+
 @transaction.atomic
 def follow(thing, *, before, by):
     """Move what is held for `thing` if it has another time or school than `before`. A room that can't be had then, or

@@ -112,12 +112,13 @@ def test_only_rooms_that_are_free_then_are_offered(cast, sign_in, meeting):
     assert "No room that you can book is free then." in text(client.get(page))
 
 
-def test_booking_the_room_that_a_meeting_names_keeps_its_directions(cast, meeting):
-    Meeting.objects.update(place="The hall, by the side door")
+@pytest.mark.parametrize(("before", "after"), [("The hall, by the door", "The hall, by the door"), ("Hall 2", "Hall")])
+def test_booking_the_room_that_a_meeting_names_keeps_its_directions(cast, meeting, before, after):
+    Meeting.objects.update(place=before)
 
     actions.hold(meeting, room(cast), by=cast.organiser)
 
-    assert Meeting.objects.get().place == "The hall, by the side door"
+    assert Meeting.objects.get().place == after
 
 
 def test_a_room_that_is_given_back_is_not_taken_for_one_whose_name_it_begins_with(cast, meeting):
