@@ -10,8 +10,7 @@ from clusters import history, members
 from clusters.models import Group
 from partnerships.tallies.models import Tally, TermNumber
 
-MUST_STAY = re.compile(r"[\d<>≤≥%+]|\b[A-Z]{2,}\b|\b\w\w?")
-"""What no correction of spelling changes: figures, signs, abbreviations and the starts of words."""
+LONGEST_ABBREVIATION = 5
 
 
 @transaction.atomic
@@ -37,11 +36,16 @@ def _correct_spelling(group, titles):
 
 
 def _is_respelt(before, now):
-    """Not “Year 5” and “Year 6”, “Authorised” and “Unauthorised”, or “CIN” and “CIC”: see MUST_STAY."""
-    if before.casefold() == now.casefold():
-        return True
-    kept_before, kept_now = ([part.casefold() for part in MUST_STAY.findall(title)] for title in (before, now))
-    return kept_before == kept_now and sum(letter[0] != " " for letter in ndiff(before.casefold(), now.casefold())) <= 2
+    """Not “Year 5” and “Year 6”, “Authorised” and “Unauthorised”, or “CiN” and “CiC”."""
+    changes = sum(letter[0] != " " for letter in ndiff(before.casefold(), now.casefold()))
+    return not changes or (changes <= 2 and _must_stay(before) == _must_stay(now))
+
+
+def _must_stay(title):
+    """What no correction of spelling changes: figures, signs, the starts of words, and abbreviations."""
+    words = [word.removesuffix("s") for word in re.findall(r"\w+", title)]
+    short = [word.casefold() for word in words if len(word) <= LONGEST_ABBREVIATION and sum(map(str.isupper, word)) > 1]
+    return re.findall(r"[\d<>≤≥%+]|\b\w\w?", title.casefold()), short
 
 
 @transaction.atomic

@@ -154,7 +154,10 @@ def test_a_school_that_splits_off_isnt_told_that_its_numbers_are_entered_already
     ("before", "now", "keeps"),
     [
         ("Attendance <90%", "Attendance >90%", False),
-        ("CIN", "CIC", False),
+        ("CiN", "CiC", False),
+        ("Number of EHCPs", "Number of EHCAs", False),
+        ("Number of EHCP", "Number of EHCPs", True),
+        ("PERSISTANT ABSENCE", "PERSISTENT ABSENCE", True),
         ("Pupils with Send", "Pupils with SEND", True),
     ],
 )
