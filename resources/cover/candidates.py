@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from math import inf
 
+from django.db.models import Exists, OuterRef
+
 from accounts.models import User
 from clusters import members
 from clusters.models import Post, Qualification, School
@@ -32,8 +34,9 @@ def candidates(cover, schools):
     """The Candidates at `schools` who are certified on all days of `cover` and work there then."""
     schools = {school.pk: school for school in schools}
     held = certified(cover.qualification, cover.first_day, cover.last_day)
-    staff = Post.objects.on(cover.first_day).on(cover.last_day).of_staff()
-    posts = staff.filter(school__in=schools, user__in=held.values("user"))
+    staff = Post.objects.of_staff()
+    at_first = staff.on(cover.first_day).filter(school=OuterRef("school"), user=OuterRef("user"))  # in any job
+    posts = staff.on(cover.last_day).filter(Exists(at_first), school__in=schools, user__in=held.values("user"))
     users = [(post.school_id, post.user) for post in posts.by_name()]
     names = held.filter(school__in=schools, user=None).order_by("name", "pk").values_list("school", "name")
     found = [Candidate(schools[school], user, str(user)) for school, user in users]

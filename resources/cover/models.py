@@ -152,10 +152,10 @@ class CoverRequestQuerySet(UsedQuerySet):
 
     def coverable_by(self, schools, *, groups):
         """Those that ask for no qualification, or for one that staff of `schools` hold."""
-        staff = Post.objects.of_staff().on(OuterRef(OuterRef("first_day"))).on(OuterRef(OuterRef("last_day")))
-        staff = staff.filter(school__in=schools).exclude(school=OuterRef(OuterRef("school")))
+        staff = Post.objects.of_staff().filter(school__in=schools).exclude(school=OuterRef(OuterRef("school")))
+        at_first, at_last = (staff.on(OuterRef(OuterRef(day))).values("user") for day in ("first_day", "last_day"))
         held = certified(OuterRef("qualification"), OuterRef("first_day"), OuterRef("last_day"))
-        is_held = Exists(held.filter(user__in=staff.values("user"))) | Exists(
+        is_held = Exists(held.filter(user__in=at_first).filter(user__in=at_last)) | Exists(
             held.filter(user=None, school__in=schools).exclude(school=OuterRef("school"))
         )
         return self.of_others(schools, groups=groups).alias(**DAYS).filter(Q(qualification="") | is_held)

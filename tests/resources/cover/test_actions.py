@@ -387,3 +387,19 @@ def test_only_who_works_at_the_school_from_the_first_day_can_cover(cast, need, s
 
     assert bool(candidates(cover, [cast.brook_lane])) == is_there
     assert CoverRequest.objects.coverable_by([cast.brook_lane.pk], groups=[cast.cluster.pk]).exists() == is_there
+
+
+def test_whoever_gets_another_job_at_their_school_meanwhile_can_cover(cast, need):
+    person = factories.person()
+    factories.post(person, cast.brook_lane, "site_manager")
+    certify(person, renew_by="2027-07-01")
+    cover = need(day=11)
+    cover.ends_at += timedelta(days=4)
+    cover = actions.ask(cover, by=cast.sbm)
+
+    person.posts.update(ends_on="2027-01-13")
+    factories.post(person, cast.brook_lane, "sbm")
+    person.posts.filter(job="sbm").update(starts_on="2027-01-13")
+
+    assert [each.user for each in candidates(cover, [cast.brook_lane])] == [person]
+    assert CoverRequest.objects.coverable_by([cast.brook_lane.pk], groups=[cast.cluster.pk]).exists()
