@@ -194,6 +194,15 @@ def resend(post, *, by):
     _invite(post, by=by)
 
 
+@transaction.atomic
+def renew(post):
+    """Begin the time to accept `post` again, for a link that is passed on by hand; return it."""
+    post.offered_at = timezone.now()
+    post.save(update_fields=["offered_at"])
+    _record(f"invited {post.holder} again to be {post.title}", post, by=None)
+    return post
+
+
 def why_not_resent(post, *, by):
     """Why `by` can't invite the person of `post` again; empty if they can."""
     if post.group and post.group.is_closed:

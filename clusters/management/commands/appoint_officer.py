@@ -6,9 +6,7 @@ import re
 from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError
 from django.core.validators import validate_email
-from django.db import transaction
 from django.urls import reverse
-from django.utils import timezone
 
 from accounts import actions as accounts
 from accounts.models import User
@@ -34,21 +32,18 @@ class Command(BaseCommand):
         parser.add_argument("--authority", help="the authority's name, where no register file has been brought in yet")
         parser.add_argument("--nation", choices=LocalAuthority.Nation.values, help="where it is, if not in England")
 
-    @transaction.atomic
     def handle(self, *, email, code, name, authority, nation, **options):
         try:
             validate_email(email)
             authority = self._authority(code, authority)
-            if nation:
-                authority.nation = nation
-                authority.save(update_fields=["nation"])
-            waiting = Post.objects.offered().filter(
-                authority=authority, user__email=User.objects.normalize_email(email)
-            )
-            waiting.update(offered_at=timezone.now())  # or the new link would be for an offer that has run out
-            post = waiting.first() or posts.offer(authority, job=Job.OFFICER, email=email, name=name)
+            offered = Post.objects.offered().filter(authority=authority, job=Job.OFFICER)
+            waiting = offered.filter(user__email=User.objects.normalize_email(email)).first()
+            post = posts.renew(waiting) if waiting else posts.offer(authority, job=Job.OFFICER, email=email, name=name)
         except ValidationError as refusal:
             raise CommandError(" ".join(refusal.messages)) from refusal
+        if nation:
+            authority.nation = nation
+            authority.save(update_fields=["nation"])
         user, token = accounts.invite(post.user.email, name, purpose=post.title, about=post, by=None)
         page = reverse("clusters:open_invitation", kwargs={"token": token}) if token else post.answer_url
         others = Post.objects.current().accepted().filter(authority=post.authority, job=Job.OFFICER).for_listing()

@@ -6,6 +6,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from accounts.models import User
+from clusters.people import actions
 from clusters.permissions.table import Permission
 from tests import factories
 from tests.pages import send
@@ -88,3 +89,11 @@ def test_a_refused_appointment_changes_no_nation(cast, capsys):
 
     cast.ashworth.refresh_from_db()
     assert cast.ashworth.nation == "ENG"
+
+
+def test_someone_who_is_invited_to_be_adviser_is_appointed_all_the_same(cast, capsys):
+    actions.offer(cast.ashworth, job="adviser", email="new@ashworth.example", name="Nia Long", by=cast.officer)
+
+    out = appoint(capsys, "new@ashworth.example", "801", "--name", "Nia Long")
+
+    assert "is invited to be governance officer" in out
