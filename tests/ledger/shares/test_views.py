@@ -236,3 +236,11 @@ def test_a_page_left_open_doesnt_switch_agreeing_by_silence_back_on(cast, sign_i
 
     cast.moss_bank.refresh_from_db()
     assert cast.moss_bank.silence_limit_pence == 0
+
+
+def test_two_people_who_type_the_same_limit_are_not_asked_which_to_keep(cast, sign_in):
+    url = reverse("ledger:silence", args=[cast.moss_bank.pk])
+
+    page = press_after(sign_in(cast.sbm), sign_in(cast.member), url, {"limit": "1000"}, limit="1,000")
+
+    assert "The limit is saved" in words(page)
