@@ -83,7 +83,7 @@ def move(booking, *, seen, by):
     booking.sequence += 1
     constraints.save(booking)
     _record(f"moved the booking of {before} to {booking.when}", booking, by=by)
-    _withdraw_emails(booking)
+    _withdraw_emails(before, changed_weeks=[booking])
     emails.send(booking, emails.APPROVE_AGAIN if booking.is_asked else "Moved", before=before.when, by=by)
     return booking
 

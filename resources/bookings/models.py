@@ -127,6 +127,7 @@ class BookingQuerySet(UsedQuerySet):
         """Those to approve or reject, the first needed first. Weekly ones are decided together with their first."""
         waiting = Q(state=Booking.State.ASKED, starts_at__gt=timezone.now())
         with_first = Q(repeats__state=Booking.State.ASKED, repeats__starts_at__gt=timezone.now())
+        with_first &= Q(repeats__starts_at__lt=F("starts_at"))  # it may have been moved
         earlier = Booking.objects.filter(waiting, repeats=OuterRef("repeats"), starts_at__lt=OuterRef("starts_at"))
         return self.filter(waiting, ~Exists(earlier)).exclude(with_first).order_by("starts_at", "pk")
 

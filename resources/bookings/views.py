@@ -59,8 +59,8 @@ def booking_page(request, resource):
 
     def book(form):
         until, checked = form.cleaned_data["until"], request.POST.get("free_days")
-        if checked is not None and not set(_free_days(weekly.weeks(booking, until))) <= set(checked.split()):
-            raise ValidationError("More weeks have just become free. Nothing is booked yet, so check them again.")
+        if checked is not None and _free_days(weekly.weeks(booking, until)) != checked.split():
+            raise ValidationError("The free weeks have just changed. Nothing is booked yet, so check them again.")
         return actions.book(booking, until=until, by=request.user)
 
     return form_page(

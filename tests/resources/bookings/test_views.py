@@ -248,5 +248,27 @@ def test_no_more_weeks_are_booked_than_were_checked(cast, sign_in, share, third)
 
     actions.cancel(other, reason="No choir", later_too=True, by=third)
 
-    assert "More weeks have just become free" in words(confirm(client, checked))
+    assert "The free weeks have just changed" in words(confirm(client, checked))
     assert not Booking.objects.filter(school=cast.moss_bank)
+
+
+def test_no_week_that_was_checked_is_left_out_unseen(cast, sign_in, share, third):
+    bus, client, until = share(needs_approval=False), sign_in(cast.sbm), date(2027, 2, 11)
+    typed = {"date": "2027-01-07", "start": "10am", "end": "midday", "purpose": "Swimming", **day_in("until", until)}
+    checked = send(client, bus.get_absolute_url(), **typed)
+
+    other = Booking(resource=bus, school=cast.ferndale, purpose="Choir", starts_at=at(21, 10), ends_at=at(21, 12))
+    actions.book(other, by=third)
+
+    assert "The free weeks have just changed" in words(confirm(client, checked))
+    assert not Booking.objects.filter(school=cast.moss_bank)
+
+
+def test_the_owner_is_still_asked_about_weeks_that_the_first_has_been_moved_past(cast, draft):
+    first = actions.book(draft(), until=date(2027, 1, 28), by=cast.sbm)
+    first.starts_at, first.ends_at = at(29, 10), at(29, 12)
+
+    actions.move(first, seen=first.version, by=cast.sbm)
+
+    assert [each.starts_at for each in Booking.objects.to_decide()] == [at(21, 10), at(29, 10)]
+    assert "28 January" in Email.objects.to(cast.lender).not_sent().earliest("pk").text
