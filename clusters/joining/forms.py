@@ -5,6 +5,7 @@ from collections import Counter
 from django import forms
 from django.core.exceptions import ValidationError
 
+from accounts.models import User
 from clusters.forms import LEAVE_OUT
 from clusters.lists.forms import ListForm, list_says
 from clusters.lists.people import role_in
@@ -87,7 +88,7 @@ class InvitationsForm(ListForm):
             if not school or not email or job in (None, LEAVE_OUT):
                 self.left_out.append(person.called)
                 continue
-            found[school, job, email] = cleaned.get(f"name-{person.number}", person.name)
+            found[school, job, User.objects.normalize_email(email)] = cleaned.get(f"name-{person.number}", person.name)
         posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
         taken = set(posts.values_list("school", "job", "user__email"))
         self.known = [name or email for (school, job, email), name in found.items() if (school.pk, job, email) in taken]

@@ -43,6 +43,17 @@ def test_the_officer_reads_who_would_become_head_teacher(cast, paste, rows, said
     assert said in words(paste("invite", rows))
 
 
+def test_an_address_that_is_added_in_capitals_is_recognised_too(cast, sign_in):
+    Post.objects.filter(user=cast.member).update(ends_on=date(2026, 9, 1))
+    client, rows = sign_in(cast.officer), "School,Name,Email\nMoss Bank,Nadia Khan,unknown"
+    asked = press(client, client.get(f"/area/{cast.ashworth.code}/invite/"), text=rows)
+    (box,) = [name for name in asked.context["form"].fields if name.startswith("email-")]
+
+    checked = press(client, asked, **{box: "Head@MossBank.example"})
+
+    assert "Nadia Khan would go to their account" in words(checked)
+
+
 def test_the_officer_is_warned_of_each_account_that_one_name_would_go_to(cast, paste):
     rows = f"School,Name,Email\nMoss Bank,Nadia Khan,{cast.member.email}\nBrook Lane,Nadia Khan,{cast.organiser.email}"
     Post.objects.filter(user__in=[cast.member, cast.organiser], group=None).update(ends_on=date(2026, 9, 1))
