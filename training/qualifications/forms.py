@@ -58,7 +58,7 @@ class QualificationForm(SharedForm, forms.ModelForm):
 
 class ResultsForm(forms.Form):
     """A row for each of the `places` whose person attended: the result if the course has a pass mark, the number of the
-    certificate and its file. `held` is {place: its qualification}."""
+    certificate and its file. `held` is {place: its qualification}. `own` are the places of whoever fills it in."""
 
     marks_optional = False
 
@@ -66,9 +66,9 @@ class ResultsForm(forms.Form):
         label="Paste the list from the training company", required=False, widget=forms.Textarea({"rows": 6})
     )
 
-    def __init__(self, *args, course, places, held, **kwargs):
+    def __init__(self, *args, course, places, held, own, **kwargs):
         super().__init__(*args, **kwargs)
-        self.places, self.held = places, held
+        self.places, self.held, self.own_names = places, held, {comparable(place.name_alone) for place in own}
         self.columns, line = {"number": "Certificate number", "file": "Certificate"}, "Ann Lee, C-1234"
         if course.pass_mark:
             self.columns = {"result": f"Result in % (pass mark {course.pass_mark})"} | self.columns
@@ -112,6 +112,8 @@ class ResultsForm(forms.Form):
                 raise ValidationError("The results must be in per cent. Work them out, and delete the heading")
             if name.casefold() in ("", "name"):
                 continue  # an empty line, or the heading
+            if comparable(name) in self.own_names - set(by_name):
+                raise ValidationError(f"You can’t enter your own result. Delete the line of {name}")
             if comparable(name) not in by_name:
                 raise ValidationError(f"Nobody called “{name}” attended. Correct the name, or delete the line")
             place, *others = by_name[comparable(name)]

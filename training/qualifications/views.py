@@ -159,6 +159,7 @@ def results(request, session):
             course=course,
             places=attended,
             held=actions.awarded_at(attended),
+            own=set(all_places) - set(attended),
         ),
         lambda form: actions.enter(session, form.entered, by=user),
         title="Results and certificates" if course.pass_mark else "Certificates",

@@ -125,6 +125,20 @@ def test_nobody_enters_their_own_result(cast, course, session, reserve, sign_in,
     assert f"number_{own.pk}" not in text(page)
 
 
+def test_ones_own_line_in_a_pasted_list_is_named_as_such(cast, course, session, reserve, sign_in, now):
+    cast.organiser.name = "Ann Lee"
+    cast.organiser.save()
+    name(*reserve(cast.brook_lane), person=cast.organiser, by=cast.organiser)
+    name(*reserve(cast.moss_bank), typed_name="Jo Hill", by=cast.sbm)
+    now.move_to(session.ends_at)
+    record_everyone(session, by=cast.officer)
+
+    url = reverse("training:results", args=[session.pk])
+    page = send(sign_in(cast.organiser), url, pasted="Ann Lee, C-1\nJo Hill, C-2")
+
+    assert "You can’t enter your own result. Delete the line of Ann Lee" in text(page)
+
+
 def test_qualifications_follow_a_corrected_course_and_none_is_taken_away(cast, course, attended, enter, sign_in):
     page = text(sign_in(cast.organiser).get(course.get_absolute_url()))
     assert "Change the course" in page
