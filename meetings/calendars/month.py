@@ -8,7 +8,7 @@ from django.utils import timezone
 from django.utils.functional import cached_property
 
 from common.dates import day_in, in_london, midnight, near_day
-from common.school_days import next_weekday, weekdays
+from common.school_days import next_weekday
 from common.wording import listed
 from meetings.models import Meeting
 from meetings.terms import closures
@@ -74,7 +74,7 @@ class Month:
             when = f"on {near_day(day.on)}"
         else:
             return ""
-        closed = [school.short_name for school in schools if school.pk in day.closed and not day.why_closed]
+        closed = [school.short_name for school in schools if school.pk in day.closed]
         return f"{day.note.capitalize()} {when}" + (f", except at {listed(closed)}" if closed else "")
 
     @property
@@ -149,7 +149,10 @@ def _notes(holidays, closed):
     notes = {}
     for each in holidays:
         if each.why in closures.HOLIDAYS.values():
-            notes[max(weekdays(each.first - timedelta(days=4), each.first - ONE_DAY))] = "term ends"
+            day = each.first - ONE_DAY
+            while day in closed or day.weekday() >= calendar.SATURDAY:
+                day -= ONE_DAY
+            notes[day] = "term ends"
             day = next_weekday(each.last)
             while day in closed:
                 day = next_weekday(day)

@@ -105,8 +105,8 @@ def test_someone_at_two_schools_reads_where_term_starts_later(cast, terms, now, 
     assert "Term starts on Monday, except at Brook Lane." in words(sign_in(cast.organiser).get("/"))
 
 
-def test_nobody_reads_that_term_ends_except_at_all_their_schools(cast, terms, now):
+def test_term_ends_before_an_inset_day_of_all_ones_schools(cast, terms, now):
     cast.moss_bank.closed_days.create(day="2026-12-18", reason="INSET day")
     now.move_to(datetime(2026, 12, 15, 9, tzinfo=UTC))
 
-    assert month.ahead([], schools=[cast.moss_bank]).next_change([cast.moss_bank]) == "Term ends on Friday"
+    assert month.ahead([], schools=[cast.moss_bank]).next_change([cast.moss_bank]) == "Term ends on Thursday"
