@@ -161,8 +161,8 @@ def _next_step(recharge, school):
     other, amount = recharge.payee if is_payer else recharge.payer, pounds(abs(recharge.left_pence))
     if recharge.pk and not recharge.due_on:
         return f"Nothing to do now: {amount} is settled with the next recharge between you and {other}."
+    earlier = abs(recharge.left_pence) - abs(recharge.payable_pence)
     if recharge.route == Recharge.Route.JOURNAL:
-        earlier = abs(recharge.left_pence) - abs(recharge.payable_pence)
         more = f" That includes {pounds(earlier)} from earlier recharges." if earlier > 0 else ""
         if is_payer:
             return f"Pay {amount}{back} to {other} by journal.{more}"
@@ -171,6 +171,8 @@ def _next_step(recharge, school):
     whole = pounds(max(abs(recharge.payable_pence), abs(recharge.left_pence)))
     rest = f" {amount} of it is left to pay{back}." if whole != amount else ""
     invoice = f"a credit note for {whole}" if recharge.is_credit else f"an invoice for {whole}"
+    if earlier > 0:
+        invoice += f": {pounds(earlier)} from earlier recharges and {pounds(abs(recharge.payable_pence))} for this one"
     if recharge.vat_pence:
         invoice += f", including {pounds(abs(recharge.vat_pence))} VAT"
     if isinstance(recharge.payer, Fund):

@@ -156,3 +156,14 @@ def test_an_invoice_with_vat_has_its_rate_and_a_vat_number_or_says_not(seven, va
 
     assert line in paper
     assert ("This isn’t a VAT invoice" not in paper) == is_vat_invoice
+
+
+def test_the_vat_that_an_email_names_is_not_said_to_be_that_of_an_amount_that_waited_too(seven, emails_to):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    small_amounts_wait(seven)
+    seven.issued(net_pence=2_800, vat_pence=560)
+
+    seven.issued(net_pence=70_000, vat_pence=14_000)
+
+    said = "an invoice for £124.80: £4.80 from earlier recharges and £120.00 for this one, including £20.00 VAT"
+    assert said in emails_to(seven.heads[1])[-1].text
