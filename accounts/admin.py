@@ -1,14 +1,22 @@
 """People and invitations, for support staff. No password is shown or set here."""
 
 from allauth.account.adapter import get_adapter
+from django import forms
 from django.contrib import admin, messages
 from django.contrib.auth.admin import GroupAdmin
 from django.contrib.auth.models import Group
 from django.core.exceptions import ValidationError
 
 from accounts import actions
-from accounts.models import Invitation, User
+from accounts.models import ERASED, Invitation, User
 from common.admin import ReadOnlyAdmin, SupportAdmin
+from common.editing import SharedForm
+
+
+class UserForm(SharedForm, forms.ModelForm):
+    """A page that was left open must not bring back an address or a right that has been taken away since."""
+
+    opened = forms.CharField(required=False, widget=forms.HiddenInput)  # the admin shows only declared fields
 
 
 @admin.register(User)
@@ -18,7 +26,8 @@ class UserAdmin(SupportAdmin):
     list_display = ["email", "name", "joined_at", "is_active", "is_staff"]
     list_filter = ["is_active", "is_staff"]
     search_fields = ["email", "name"]
-    fields = ["email", "name", "joined_at", "last_login", "is_active", "is_staff", "is_superuser", "groups"]
+    form = UserForm
+    fields = ["email", "name", "joined_at", "last_login", "is_active", "is_staff", "is_superuser", "groups", "opened"]
     filter_horizontal = ["groups"]
     readonly_fields = ["joined_at", "last_login", "is_active"]
     actions = ["close_accounts", "reopen_accounts", "sign_out_everywhere", "turn_off_two_step"]
@@ -68,8 +77,8 @@ class UserAdmin(SupportAdmin):
 
     @admin.action(description="Open the accounts again", permissions=["change"])
     def reopen_accounts(self, request, chosen):
-        """Reopen each chosen account that was closed."""
-        for user in chosen.who_joined_once():
+        """Reopen each chosen account that was closed, unless its person was erased."""
+        for user in chosen.who_joined_once().exclude(email__endswith=ERASED):
             actions.reopen_account(user)
             self.message_user(request, f"The account of {user} is open.")
 

@@ -16,6 +16,7 @@ from accounts.models import Invitation, User
 from clusters.models import Post
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from home.personal_data.actions import erase
 from outbox.models import Email
 from tests import factories
 from tests.factories import PASSWORD
@@ -239,3 +240,23 @@ def test_support_signs_out_anyone_but_a_colleague(sign_in, support, head, client
     sign_in(support).post("/admin/accounts/user/", {"action": "sign_out_everywhere", "_selected_action": [head.pk]})
 
     assert client.get("/account/settings/").status_code == (200 if is_staff else 302)
+
+
+def test_a_page_that_was_left_open_brings_back_no_address_and_no_right(sign_in, superuser, support):
+    client = sign_in(superuser)
+    opened = client.get(page_of(support)).context["adminform"].form["opened"].value()
+    User.objects.filter(pk=support.pk).update(email="right@portal.example", is_staff=False)
+
+    client.post(page_of(support), {"opened": opened, "email": support.email, "name": "Ann Lee", "is_staff": "on"})
+
+    support.refresh_from_db()
+    assert (support.name, support.email, support.is_staff) == ("Ann Lee", "right@portal.example", False)
+
+
+def test_an_erased_account_is_not_opened_again(sign_in, superuser, cast):
+    gone = factories.person("gone@mossbank.example", "Gina Gone")
+    erase(gone)
+
+    sign_in(superuser).post("/admin/accounts/user/", {"action": "reopen_accounts", "_selected_action": [gone.pk]})
+
+    assert not User.objects.get(pk=gone.pk).is_active
