@@ -60,9 +60,10 @@ def in_the_database(sentence, sql):
 def _between_files_and_rows():
     stored = set(stored_files())
     named = named_files()
-    yield from (f"The file {name} is missing." for name in sorted(named - stored))
+    # Each difference is looked at again: the file may have been uploaded or deleted between the two lists.
+    yield from (f"The file {name} is missing." for name in sorted(named - stored) if not default_storage.exists(name))
     for name in sorted(stored - named):
-        if default_storage.get_modified_time(name) < timezone.now() - UPLOADED_BY_NOW:
+        if default_storage.exists(name) and default_storage.get_modified_time(name) < timezone.now() - UPLOADED_BY_NOW:
             yield f"Nothing names the file {name}: it can be deleted."
 
 

@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from config import notices, tasks
 from config.celery import app
-from config.reconcile import in_the_database, reconcile
+from config.reconcile import in_the_database, named_files, reconcile
 from tests import factories
 from tests.ledger.conftest import assemble
 
@@ -117,3 +117,16 @@ def test_backups_that_never_worked_are_named_after_a_night(db):
         assert notices.notices()["backup"].startswith("None has finished since")
         notices.backed_up(timezone.now())
         assert "backup" not in notices.notices()
+
+
+def test_files_that_are_uploaded_or_deleted_while_it_runs_are_no_difference(cast, monkeypatch):
+    deleted = default_storage.save("documents/old.pdf", ContentFile(b"%PDF"))
+
+    def named_a_moment_later():
+        default_storage.delete(deleted)
+        factories.document(cast.cluster, cast.organiser)
+        return named_files()
+
+    monkeypatch.setattr("config.reconcile.named_files", named_a_moment_later)
+
+    assert not [difference for difference in reconcile() if "file" in difference]
