@@ -17,7 +17,7 @@ from common.templatetags import kit
 register = template.Library()
 
 FORMS_IN_CONTEXT = ("form", "formset", "forms", "verify_form", "change_form")
-PHONE = re.compile(r"(?<![\w.+-])(\+?\d[\d ]{8,13}\d)(?![\w@])")
+PHONE = re.compile(r"(?<![\w.+/=#-])((?:\+\d|0)[\d ]{8,13}\d)(?![\w@])")
 DATE_EXAMPLE = re.compile(r"\b\d\d? \d\d? \d{4}\b")
 BUTTONS = {"primary": "go", "secondary": "", "warning": "stop", "plain": "plain"}
 VISITOR = "visitor"

@@ -35,6 +35,11 @@ def test_button(tag, drawn):
     assert drawn in draw(tag)
 
 
+@pytest.mark.parametrize("contact", ["+44 (0)1632 960144", "https://help.council.example/form/0123456789"])
+def test_no_link_dials_what_is_not_a_whole_phone_number(contact):
+    assert "tel:" not in draw("{{ contact|with_links }}", contact=contact)
+
+
 def test_phone_numbers_and_addresses_are_links():
     html = draw("{{ contact|with_links }}", contact="Jo <Field>: 01632 960144 or clusters1632960144@council.example")
 
