@@ -98,9 +98,10 @@ class PartnerForm(forms.Form):
         name = " ".join(self.cleaned_data["name"].split())
         refuse_invisible(name)
         refuse_account_numbers(name)
-        refuse_name_of_school(name, self.group.authority)
+        refuse_name_of_school(name, School.objects.of_authority(self.group.authority))
         if name and (found := members.member_schools(self.group).called(name).first()):
             raise ValidationError(f"{found} is already a member")
+        refuse_name_of_school(name, members.member_schools(self.group))  # they may be of another council
         if name and self.data.get("namesake") not in self.namesakes and self.known.called(name).exists():
             raise ValidationError("There’s already an organisation with this name. Choose it from the list")
         return name

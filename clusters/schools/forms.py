@@ -14,9 +14,9 @@ from common.wording import comparable
 A_FEW = 5
 
 
-def refuse_name_of_school(name, authority):
-    """Refuse a partner the `name` of a school of `authority`, which others would take it for and pay."""
-    if name and _passes_for(name, School.objects.schools().of_authority(authority)):
+def refuse_name_of_school(name, schools):
+    """Refuse a partner the `name` of one of `schools`, which others would take it for and pay."""
+    if name and _passes_for(name, schools.schools()):
         raise ValidationError("There is a school with this name. Choose another name")
 
 
@@ -52,7 +52,7 @@ class NameForm(SharedForm, forms.ModelForm):
         name = " ".join(self.cleaned_data["local_name"].split())
         refuse_invisible(name)
         if self.instance.is_partner:
-            refuse_name_of_school(name, self.instance.authority)
+            refuse_name_of_school(name, School.objects.of_authority(self.instance.authority))
         fellows = members.schools_in(self.instance.memberships.not_ended().values("group"))
         is_new = name not in ("", self.instance.name, self.instance.local_name)
         if is_new and _passes_for(name, fellows.other_than(self.instance)):

@@ -226,3 +226,12 @@ def test_a_governor_group_offers_to_invite_representatives_only_of_schools(cast,
     shown = text(sign_in(cast.officer).get(cast.governors.get_absolute_url()))
     assert "Invite representatives" in shown
     assert reverse("clusters:invite_representatives", args=[membership.pk]) not in shown
+
+
+def test_no_organisation_passes_for_a_member_from_another_council(cast, organiser):
+    factories.membership(cast.cluster, cast.far_away)
+    page = reverse("clusters:add_partner", args=[cast.cluster.slug])
+
+    said = text(send(organiser, page, name="Far Away", kind="other", **today_in("starts_on")))
+
+    assert "There is a school with this name" in said
