@@ -87,7 +87,10 @@ def remove_item(request, item):
     why_kept = actions.why_kept_of(item)
     move = "Move it to the next meeting", lambda _: actions.put_off(item, by=request.user), "The item has been moved."
     remove = "Remove it", lambda _: actions.remove(item, by=request.user), "The item has been removed."
-    button, act, done = move if why_kept else remove
+    # What is moved is on the next agenda, so nobody may move their own suggestion.
+    may_move = item.is_accepted or request.user.has_perm(Permission.MEETING_MOVE, item.meeting)
+    button, act, done = move if why_kept and may_move else remove
+    happens = ["If you move it, its papers and views go with it"] if may_move else []
     return form_page(
         request,
         None,
@@ -95,10 +98,10 @@ def remove_item(request, item):
         title=f"Take “{item}” off the agenda?",
         lead=why_kept,
         rows=[("Meeting", item.meeting.when), *(("Paper", paper) for paper in item.papers.all())],
-        happens=["If you move it, its papers and views go with it", "If you remove it, its papers are deleted"],
+        happens=[*happens, "If you remove it, its papers are deleted"],
         refusal=item.meeting.why_closed,
         button=button,
-        instead=None if why_kept else move,
+        instead=move if may_move and not why_kept else None,
         stops=not why_kept,
         done=done,
         back=item.meeting,

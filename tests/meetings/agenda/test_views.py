@@ -300,3 +300,15 @@ def test_a_suggestion_is_not_promised_to_a_booker_who_has_left(cast, sign_in, me
     form = sign_in(cast.member).get(page("add_item", meeting))
 
     assert "Whoever runs the meeting puts it on the agenda" in text(form)
+
+
+def test_nobody_puts_their_own_suggestion_on_the_next_agenda(cast, sign_in, meeting):
+    following = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-03-04")
+    item, client = actions.add(AgendaItem(meeting=meeting, text="Uniforms"), by=cast.member), sign_in(cast.member)
+    page = client.get(reverse("meetings:remove_item", args=[item.pk]))
+
+    press(client, page, instead="1")
+
+    assert "Move it" not in words(page)
+    assert list(meeting.agenda.filter(text="Uniforms")) == [item]
+    assert not following.agenda.filter(text="Uniforms")
