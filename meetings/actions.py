@@ -49,7 +49,7 @@ def repeat_for(groups, meeting, *, by):
     Raises ValidationError once `meeting` has begun or was cancelled, and for a closed group.
     """
     _refuse_unless_open(meeting)
-    agenda = [f"{item} {item.minutes} min" if item.minutes else str(item) for item in meeting.agenda.accepted()]
+    agenda = [f"{item} ({item.minutes} min)" if item.minutes else str(item) for item in meeting.agenda.accepted()]
     same = {name: getattr(meeting, name) for name in ("starts_at", "ends_at", *simple_fields(Meeting))}
     booked, elsewhere = [], cut(meeting.where_with_postcode, Meeting._meta.get_field("place").max_length)
     for group in sorted(groups, key=lambda group: group.pk):

@@ -26,6 +26,8 @@ WITH_MINUTES = re.compile(
     re.IGNORECASE | re.VERBOSE,
 )
 """A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
+ABOUT_MINUTES = re.compile(r"\b(?:by|for|of|than|to) \d+ ?min\w*\.?$", re.IGNORECASE)
+"""In "Extend the day by 15 minutes" they belong to the words."""
 PAPERS = "Papers to read"
 """The item for papers that come with the booking."""
 
@@ -55,7 +57,7 @@ def with_papers_item(lines):
 
 def _text_and_minutes(line):
     line = without_bullet(line)
-    found = WITH_MINUTES.fullmatch(line)
+    found = not ABOUT_MINUTES.search(line) and WITH_MINUTES.fullmatch(line)
     return found.groups() if found else (line, None)
 
 

@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from common.editing import Overtaken
 from meetings import actions as meetings
+from meetings.actions import repeat_for, schedule
 from meetings.agenda import actions
 from meetings.models import AgendaItem, View
 from outbox.models import News
@@ -255,3 +256,15 @@ def test_an_agenda_that_is_pasted_loses_its_own_numbers_and_bullets(meeting):
 
     texts = [item.text for item in meeting.agenda.accepted()]
     assert texts == ["Apologies", "Budget", "Any other business", "11 plus", "1.5 days"]
+
+
+def test_minutes_that_belong_to_the_words_stay_there_also_for_other_groups(cast, draft):
+    lines = ["Extend the school day by 15 minutes", "What to look out for, 10 min"]
+    meeting = schedule(draft(), agenda=lines, by=cast.organiser)
+
+    (copy,) = repeat_for([factories.cluster("South cluster", factories.school())], meeting, by=cast.officer)
+
+    assert list(copy.agenda.accepted().values_list("text", "minutes")) == [
+        (lines[0], None),
+        ("What to look out for", 10),
+    ]
