@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from meetings.minutes import actions, reading
 from meetings.minutes.reading import Suggestion
+from meetings.models import AgendaItem
 from meetings.schools import rows_of
 from tests.documents import files
 from tests.pages import press, text
@@ -247,3 +248,12 @@ def test_an_action_goes_to_the_namesake_whose_town_it_says(cast, begun):
     (found,) = reading.read(lines, items, rows_of(begun), day=date(2027, 1, 14)).suggestions
 
     assert found == Suggestion(items[0], "Ask for quotes.", True, cast.member, date(2027, 1, 15))
+
+
+def test_an_action_in_the_line_of_a_decision_is_found_too():
+    lines = ["Agreed: we share a minibus. Action: get quotes by 29 February"]
+
+    notes = reading.read(lines, [AgendaItem(pk=1, text="Transport")], [], day=date(2027, 11, 23))
+
+    found = [(each.is_action, each.text, each.due_on) for each in notes.suggestions]
+    assert found == [(False, "we share a minibus.", None), (True, "get quotes", date(2028, 2, 29))]
