@@ -49,7 +49,7 @@ def page_of(group, user, *, year="", chosen=""):
 
 
 def _term_of(day):
-    return TERMS[0] if day.month >= 9 else TERMS[1] if day.month <= 4 else TERMS[2]
+    return TERMS[0] if day.month >= 9 else TERMS[1] if day < day.replace(month=4, day=10) else TERMS[2]
 
 
 def _by_term(sessions):

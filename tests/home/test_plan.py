@@ -160,3 +160,10 @@ def test_a_schools_plan_for_a_year_that_is_over_cant_be_changed(cast, sign_in):
     own = reverse("partnerships:enter_plan", args=[cast.cluster.slug], query={"year": years.year_of() - 1})
 
     assert f"priorities for {years.label(years.year_of())}" in text(sign_in(cast.member).get(own))
+
+
+@pytest.mark.parametrize(("day", "term"), [("2027-04-01", "Spring"), ("2027-04-27", "Summer")])
+def test_summer_term_begins_in_april(cast, sign_in, page, time_machine, day, term):
+    time_machine.move_to(f"{day}T09:00Z")
+
+    assert sign_in(cast.member).get(page).context["now"] == term
