@@ -284,6 +284,8 @@ def change_session(session, *, seen, by):
             _end_swaps(session)
         dropped = list(before.each_day())[len(session.times) :]
         emails.session_changed(session, changed, dropped=dropped, free_until=_free_if_moved(session, before), by=by)
+    if session.capacity > before.capacity:
+        places.fill_from_waiting_list(course, by=by)
     return changed
 
 
@@ -367,6 +369,8 @@ def _refuse_unless_possible(session, before=None):
         raise ValidationError("The first day has begun, so it stays as it is.")
     if session.has_begun and not had_begun:
         raise ValidationError("The session must start in the future.")
+    if had_begun and any(start <= timezone.now() and start not in dict(before.times) for start, _ in session.times):
+        raise ValidationError("A day can’t be moved into the past.", code="further_days")
     course = session.course
     is_new_host = session.host_school and (before is None or session.host_school != before.host_school)
     if is_new_host and session.host_school not in course.schools():

@@ -7,6 +7,7 @@ from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.models import Group
@@ -406,8 +407,19 @@ class Course(models.Model):
 
     @property
     def left(self):
-        """Places that nobody has. Needs `with_numbers()`."""
-        return max(self.maximum - self.held, 0)
+        """Places that nobody has, without seats that stayed empty in an earlier session. Needs `with_numbers()`."""
+        left = self.maximum - self.held
+        return max(left if self.room_ahead is None else min(left, self.room_ahead), 0)
+
+    @cached_property
+    def room_ahead(self):
+        """Once one session has begun, how many more places fit into those to come: below 0 if too many have yet to
+        choose one. None before that, and after the last. Needs `with_numbers()`."""
+        is_under_way = self.begins_at and self.begins_at <= timezone.now() < self.ends_at
+        ahead = list(self.sessions.open().with_taken()) if is_under_way else []
+        if not ahead:
+            return None
+        return sum(each.room_left for each in ahead) - self.places.held().filter(session=None).count()
 
     @property
     def missing(self):

@@ -321,7 +321,13 @@ def refuse_clashes(session, people):
 
 
 def _left(course):
-    return max(course.maximum - course.places.held().count(), 0)
+    return Course.objects.with_numbers().get(pk=course.pk).left
+
+
+def can_be_passed_on(place):
+    """Whether a school that waits would get `place` if it were cancelled."""
+    course = Course.objects.with_numbers().get(pk=place.course_id)
+    return bool(course.waiting) and takes_people(course) and (course.room_ahead or 0) >= 0
 
 
 def takes_people(course):

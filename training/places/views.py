@@ -177,7 +177,7 @@ def cancel(request, place):
         follows = "You’ll lose your place in the queue"
     elif invoice_of(place.course):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
-    elif place.course.queue().exists():
+    elif actions.can_be_passed_on(place):
         follows = "The first school on the waiting list gets it"
         if place.course.net_pence:
             follows += " and pays for it"

@@ -12,10 +12,11 @@ from outbox.models import Email
 from resources import actions as resources
 from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
-from tests.pages import press, text
+from tests.pages import press, text, words
 from tests.training.changing import change_session, fresh, name
 from training import actions, home
 from training.attendance.actions import record_everyone
+from training.models import Session
 from training.places import actions as places
 from training.places.schools import times_taken
 
@@ -224,3 +225,13 @@ def test_a_further_day_with_a_mistyped_year_is_refused(cast, weekly, sign_in, ty
     page = press(client, client.get(reverse("training:change_session", args=[weekly.pk])), further_days=typed)
 
     assert "Check the year" in text(page)
+
+
+def test_a_later_day_is_not_moved_into_the_past(cast, weekly, now, sign_in):
+    now.move_to("2027-01-26T09:00Z")
+    client, page = sign_in(cast.organiser), reverse("training:change_session", args=[weekly.pk])
+
+    shown = press(client, client.get(page), further_days="21 1 2027\n25 1 2027")
+
+    assert "A day can’t be moved into the past" in words(shown)
+    assert Session.objects.get(pk=weekly.pk).ends_at == weekly.ends_at

@@ -1,0 +1,50 @@
+"""Places on a course of which one session has run with an empty seat, and the other is full."""
+
+import pytest
+from django.urls import reverse
+
+from tests.pages import press, words
+from training import actions
+from training.places import actions as places
+
+
+@pytest.fixture
+def course(cast, opened, on):
+    course = opened(on(14, capacity=2), on(21, capacity=2), maximum=4, places_per_school=3)
+    first, second = course.sessions.order_by("starts_at")
+    places.reserve(course, cast.brook_lane, session=first, by=cast.organiser)
+    places.reserve(course, cast.brook_lane, number=2, session=second, by=cast.organiser)
+    actions.confirm(course, by=cast.organiser)
+    return course
+
+
+def test_a_school_waits_until_a_session_to_come_has_room(cast, course, sign_in, now):
+    now.move_to("2027-01-18T10:00Z")
+    client = sign_in(cast.sbm)
+    page = client.get(reverse("training:reserve", args=[course.pk]))
+
+    press(client, page, number="1")
+
+    assert "Join the waiting list" in words(page)
+    assert course.places.get(school=cast.moss_bank).is_waiting
+
+    second = course.sessions.latest("starts_at")
+    second.capacity = 3
+    actions.change_session(second, seen=second.version, by=cast.organiser)
+
+    assert course.places.get(school=cast.moss_bank).is_held
+
+
+@pytest.mark.parametrize("when", ["2027-01-20T15:00Z", "2027-01-21T10:00Z"])
+def test_a_place_that_fits_no_session_is_not_passed_on(cast, course, sign_in, now, when):
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    places.reserve(course, cast.ferndale, by=cast.third)
+    now.move_to(when)
+    client = sign_in(cast.sbm)
+    page = client.get(reverse("training:cancel_place", args=[place.pk]))
+
+    press(client, page)
+
+    assert "Moss Bank pays for it until another school takes it" in words(page)
+    assert course.places.get(school=cast.moss_bank).still_pays
+    assert not course.places.get(school=cast.ferndale).is_held
