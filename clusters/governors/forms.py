@@ -9,7 +9,7 @@ from django.utils import timezone
 from clusters.forms import LEAVE_OUT
 from clusters.lists import people
 from clusters.lists.forms import ListForm
-from clusters.models import Post, Qualification
+from clusters.models import Post, Qualification, School
 from clusters.people.forms import LONGEST_TERM
 from clusters.people.models import Category
 from clusters.permissions.table import BOARD
@@ -75,6 +75,7 @@ class GovernorsForm(ListForm):
             self.by_school.setdefault(post.school_id, []).append(post)
             for key in {post.user.email, comparable(post.holder)}:
                 self.known.setdefault(key, []).append(post)
+        self.going_on = School.objects.of_authority(authority).going_on().only("pk")
         super().__init__(data, files, authority=authority)
         self.fields["text"].help_text = "With headings such as school, name, type of governor, term ends, course, date"
 
@@ -118,7 +119,7 @@ class GovernorsForm(ListForm):
         cleaned, self.terms, self.certificates, self.left_out = super().clean(), {}, [], []
         for person in self.people:
             post, days = self.chosen.get(person.number), self._days_of(person)
-            if post and post.notice_at and days.get("ends", post.last_day) > post.last_day:
+            if post and self._is_leaving(post) and days.get("ends", post.last_day) > post.last_day:
                 del days["ends"]
                 last_day = dates.short_day(post.last_day)
                 self.left_out.append(f"{post.holder} is leaving on {last_day}, so their term won’t be extended")
@@ -130,7 +131,7 @@ class GovernorsForm(ListForm):
                 self.left_out.append(f"{person.called} already had this role before {dates.short_day(days['starts'])}")
             if person.said.get("certificate") and (post or cleaned.get(f"person-{person.number}") == BY_NAME):
                 self._add_certificate(person, post, days)
-        self.certificates = _new_ones(self.certificates)
+        self._keep_new_certificates()
         if self.problems:
             self.add_error("text", self.problems[:MOST_PROBLEMS])
         if not self.terms and not self.certificates and not self.errors:
@@ -171,6 +172,21 @@ class GovernorsForm(ListForm):
                 f"{person.called} has a day to renew by, but no certificate. If it’s the last day of their term, "
                 "change the column’s heading to “Term ends”"
             )
+
+    def _keep_new_certificates(self):
+        """Leave out those that are on record, or that stand in the list twice."""
+        people, schools = {each.user_id for each, _ in self.certificates}, {school for _, school in self.certificates}
+        known, new = {_key(each): each for each in Qualification.objects.of_people(people, schools)}, {}
+        for each, school in self.certificates:
+            if _key(each) not in known:
+                new.setdefault(_key(each), (each, school))
+            elif each.renew_by and each.renew_by != known[_key(each)].renew_by:
+                self.left_out.append(f"{each.holder} already has “{each}”. Its day to renew by stays as it is")
+        self.certificates = list(new.values())
+
+    def _is_leaving(self, post):
+        """Whether the end of `post` is not that of a term: they have given notice, or an academy takes over."""
+        return post.ends_on and (post.notice_at or post.school not in self.going_on)
 
     def _add_certificate(self, person, post, days):
         if "awarded" not in days:
@@ -227,16 +243,6 @@ def _may_be_another(person, *, by_email):
     namesake, or about the same person at another school."""
     says_more = (person.email and not by_email) or any(person.said.get(kind) for kind in ("school", "urn", "number"))
     return bool(says_more) and not (person.line.school or person.line.candidates)
-
-
-def _new_ones(certificates):
-    """[(certificate, school)] without those that are on record, or that stand in the list twice."""
-    people, schools = {each.user_id for each, _ in certificates}, {school for _, school in certificates}
-    known = {_key(each) for each in Qualification.objects.of_people(people, schools)}
-    new = {}
-    for pair in certificates:
-        new.setdefault(_key(pair[0]), pair)
-    return [pair for key, pair in new.items() if key not in known]
 
 
 def _key(certificate):

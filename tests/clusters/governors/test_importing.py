@@ -4,9 +4,10 @@ from datetime import date
 
 import pytest
 
-from clusters.models import Post, Qualification
+from clusters.models import Post, Qualification, School, Succession
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from clusters.successions import actions as successions
 from common import dates
 from tests import factories
 from tests.pages import press, queries, text, words
@@ -303,3 +304,29 @@ def test_a_list_that_shortens_a_term_says_so(cast, sign_in, page, last_day, is_w
     assert "Save 1 term?" in checked
     warning = f"This shortens the term of {cast.governor}. At the moment, it ends on 31 December 2030"
     assert (warning in checked) == is_warned
+
+
+def test_a_list_does_not_undo_the_move_to_an_academy(cast, sign_in, page):
+    cast.governor.posts.update(ends_on="2030-09-01")
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closing", closes_on="2026-12-31")
+    academy = factories.school("Moss Bank Academy", status="opening", opened_on=date(2027, 1, 1))
+    link = Succession.objects.create(
+        predecessor=cast.moss_bank, successor=academy, successor_urn=academy.urn, link_type="Successor"
+    )
+    successions.confirm(link, people=[cast.governor.posts.get()], by=cast.officer)
+    client, pasted = sign_in(cast.officer), f"School,Email,Term ends\n{cast.moss_bank},{cast.governor.email},31/8/2030"
+
+    said = words(press(client, client.get(page), text=pasted))
+
+    assert "is leaving on 31 December" in said
+    assert "Save 1 term" not in said
+
+
+def test_another_day_to_renew_a_known_certificate_is_named_as_left_out(cast, sign_in, page):
+    client = sign_in(cast.officer)
+    pasted = f"School,Email,Course,Date,Expires\nMoss Bank,{cast.governor.email},Safer recruitment,3/10/2025,"
+    press(client, press(client, client.get(page), text=pasted))
+
+    said = words(press(client, client.get(page), text=f"{pasted}3/10/2028"))
+
+    assert "already has “Safer recruitment”. Its day to renew by stays as it is" in said
