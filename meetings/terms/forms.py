@@ -5,9 +5,10 @@ from django.core.exceptions import ValidationError
 from django.utils import timezone
 
 from common import dates, separate
+from common.school_days import next_weekday
 from meetings.terms.calendar_file import events_in
-from meetings.terms.closures import in_a_row
-from meetings.terms.reading import TermDates, closed_days_in
+from meetings.terms.closures import Closure, in_a_row
+from meetings.terms.reading import ELEVEN_WEEKS, TermDates, closed_days_in
 
 MOST_BYTES = 1_000_000
 MOST_SECONDS = 20
@@ -93,7 +94,7 @@ class ClosedDaysForm(forms.Form):
 
     def __init__(self, *args, school, **kwargs):
         super().__init__(*args, **kwargs)
-        closed = in_a_row(dict(school.closed_days.to_come().values_list("day", "reason")))
+        closed = _readable(in_a_row(dict(school.closed_days.to_come().values_list("day", "reason"))))
         lines = [f"{each.when.removesuffix(f' {each.last.year}')} {each.last.year}, {each.why}" for each in closed]
         self.initial["closed"] = self.initial["before"] = "\n".join(lines)
 
@@ -116,3 +117,13 @@ class ClosedDaysForm(forms.Form):
         for name in ("before", "closed"):
             cleaned[name] = {day: why for day, why in cleaned[name].items() if day >= today}
         return cleaned
+
+
+def _readable(closures):
+    """`closures` in parts that are short enough to be read again: a longer one is taken for a mistyped year."""
+    for each in closures:
+        first = each.first
+        while first <= each.last:
+            last = min(each.last, first + ELEVEN_WEEKS)
+            yield Closure(first, last, each.why)
+            first = next_weekday(last)

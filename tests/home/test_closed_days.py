@@ -4,12 +4,13 @@ from datetime import date
 
 from django.urls import reverse
 
+from common.school_days import weekdays
 from home.actions import set_closed_days
 from meetings import actions as meetings
 from meetings.models import Meeting
 from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
-from tests.pages import confirm, send, text
+from tests.pages import confirm, press, send, text, words
 from tests.resources.helpers import at
 
 
@@ -63,3 +64,15 @@ def test_one_email_names_all_the_closed_days_of_a_weekly_booking(cast, emails_to
 
     (email,) = emails_to(cast.sbm)[before:]
     assert "This also affects your later booking: Thursday 28 January" in email.text
+
+
+def test_closed_days_can_be_changed_after_a_closure_of_twelve_weeks(cast, sign_in):
+    for day in weekdays(date(2027, 1, 4), date(2027, 3, 26)):
+        cast.moss_bank.closed_days.create(day=day, reason="Roof repairs")
+    client = sign_in(cast.member)
+    page = client.get(reverse("closed_days", args=[cast.moss_bank.pk]))
+
+    saved = press(client, page, closed=page.context["form"].initial["closed"] + "\n19 April 2027 INSET")
+
+    assert "Check the years" not in words(saved)
+    assert cast.moss_bank.closed_days.count() == 61
