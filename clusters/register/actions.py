@@ -188,9 +188,9 @@ def _import(run, file):
             raise WrongFile(f"This is the register’s file of {found}. Use {command} for it.")
         if run.file_on and run.file_on > timezone.localdate():  # every later file would be refused as older
             raise WrongFile(f"This file is dated {short_day(run.file_on)}. Its date must be today or in the past.")
-        if run.kind == REGISTER and not run.is_forced:
-            refuse_older(run.authority_codes, run.file_on)
         _wait_for_other_imports()  # two at once would lock the same schools in different orders
+        if run.kind == REGISTER and not run.is_forced:
+            refuse_older(run.authority_codes, run.file_on)  # also than the one that it has waited for
         if run.kind == LINKS:
             import_links(run, opened, report)
         else:
