@@ -32,7 +32,8 @@ def share(shared, *, by):
     """Begin the timetable of someone who works at a school. Nobody is asked before it has times."""
     shared.group = Group.objects.lock_open(shared.group)
     refuse_outsiders(shared.group, [shared.employer])
-    if shared.person and not Post.objects.on(shared.last_day).filter(user=shared.person, school=shared.employer):
+    staff = Post.objects.on(shared.last_day).of_staff().filter(school=shared.employer)
+    if shared.person and not staff.filter(user=shared.person):
         raise ValidationError({"last_day": f"{shared.person} will have left {shared.employer}. Choose an earlier day"})
     shared.shared_by, shared.charged_until = by, shared.starts_on
     constraints.save(shared)

@@ -235,6 +235,8 @@ def _why(shared, sharing):
                 text += f" at {shared.price}: {pounds(net)}" + (" without VAT" if vat else "")
             if len(schools) > 1:
                 text += f", shared equally by {len(schools)} schools"
+            if time.ends_on < shared.ends_on:
+                text += f". Only until {dates.day(time.ends_on - timedelta(days=1))}"
             yield time.when, text
 
 

@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from clusters.actions import close
@@ -440,3 +441,30 @@ def test_a_page_left_open_keeps_the_price_that_a_colleague_has_corrected(cast, s
 
     therapist.refresh_from_db()
     assert (therapist.rate_pence, therapist.vat_percent) == (45_00, 20)
+
+
+def test_nobody_is_asked_about_a_lesson_that_has_ended(cast, therapist, add, sign_in, now):
+    lesson = add(cast.brook_lane, cast.moss_bank)
+    actions.ask(therapist, by=cast.lender)
+    now.move_to("2027-01-11T09:00Z")
+    actions.end(therapist, [lesson], last_day=date(2027, 1, 11), by=cast.lender)
+    (asked,) = SharingSchool.objects.to_answer([cast.moss_bank])
+    page = sign_in(cast.sbm).get(reverse("resources:agree_to_share", args=[asked.pk]))
+    assert "Only until Monday 11 January 2027" in words(page)
+
+    now.move_to("2027-01-12T09:00Z")
+
+    assert not SharingSchool.objects.to_answer([cast.moss_bank])
+
+
+def test_being_a_governor_does_not_let_someone_be_shared_beyond_their_job(cast):
+    person = factories.person()
+    factories.post(person, cast.brook_lane, "teacher", ends_on=date(2027, 1, 1))
+    factories.post(person, cast.brook_lane, "governor", ends_on=date(2029, 1, 1))
+    days = {"starts_on": date(2026, 12, 1), "ends_on": date(2027, 7, 20)}
+    shared = SharedPerson(
+        group=cast.cluster, employer=cast.brook_lane, person=person, job_title="Music", work="teacher", **days
+    )
+
+    with pytest.raises(ValidationError, match="will have left"):
+        actions.share(shared, by=cast.lender)
