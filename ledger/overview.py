@@ -247,6 +247,8 @@ class Overview:
         settled = "With later recharges" if self.is_carried_forward else "All paid"
         if invoice.is_issued and invoice.is_cancelled:
             settled = "Cancelled"
+        elif invoice.is_issued and invoice.is_unpaid and not self.is_carried_forward:
+            settled = "Not all paid yet"  # for a reader who sees only their own school's recharges
         if invoice.is_payout:
             left = len({recharge.debtor for recharge in self.unpaid})
             paid = f"{left} still to be paid" if left else settled

@@ -489,3 +489,11 @@ def test_a_school_that_gets_its_money_back_is_not_said_to_pay(seven, sign_in):
     credit = SharedInvoice.objects.get(cancels=invoice)
 
     assert "Still to receive" in words(sign_in(seven.heads[1]).get(credit.get_absolute_url()))
+
+
+def test_a_school_that_has_paid_and_left_does_not_read_that_all_have_paid(seven, sign_in):
+    invoice, school = seven.issued(), seven.schools[3]
+    seven.pay(invoice.recharges.get(debtor_school=school))
+    school.memberships.update(ends_on=timezone.localdate())
+
+    assert "Not all paid yet" in words(sign_in(seven.heads[3]).get(invoice.get_absolute_url()))
