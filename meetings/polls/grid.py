@@ -96,7 +96,7 @@ class Grid:
     @cached_property
     def people(self):
         """{school: who answers for it}, of the schools at which someone has signed up. Only they can be waited for."""
-        found = {school: [post.user for post in posts if post.accepted_at] for school, posts in self.posts.items()}
+        found = {school: [post.user for post in posts if post.has_holder] for school, posts in self.posts.items()}
         return {school: people[0] for school, people in found.items() if people}
 
     @property

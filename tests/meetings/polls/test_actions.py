@@ -315,3 +315,12 @@ def test_a_date_can_be_chosen_after_a_fact_was_removed_from_meetings(cast, poll)
     meeting = actions.choose(poll.dates.first(), by=cast.organiser)
 
     assert meeting.join_link == "https://meet.example/spring"
+
+
+def test_a_poll_does_not_wait_for_someone_whose_account_is_closed(cast):
+    poll = factories.poll(cast.cluster, cast.organiser, "2027-01-14", "2027-01-21")
+    assert cast.moss_bank in dict(Grid(poll).waiting)
+
+    User.objects.filter(posts__school=cast.moss_bank).update(is_active=False)
+
+    assert cast.moss_bank not in dict(Grid(poll).waiting)
