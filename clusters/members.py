@@ -17,7 +17,7 @@ from clusters.permissions.roles import BUDGET_HOLDERS, MAY_ANSWER, roles_of
 from clusters.permissions.scope import PARTS
 from clusters.permissions.table import ACCOUNTABLE, GOVERNORS, LEADERS, Job, Permission, Role, job_rank
 from clusters.schools.models import school_names
-from common.wording import listed
+from common.wording import listed, lower_first
 
 NOBODY_TOLD = "Nobody was told, because nobody has signed up there yet. Please contact them."
 ENOUGH_ORGANISERS = 2
@@ -341,4 +341,4 @@ def main_posts(people, schools=()):
 def job_title_of(person):
     """ "head teacher, Moss Bank Primary School", to put in brackets behind the name; empty without a job."""
     title = job_titles([person]).get(person.pk, "") if person else ""
-    return title[:1].lower() + title[1:]
+    return lower_first(title)

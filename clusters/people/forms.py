@@ -16,7 +16,7 @@ from clusters.permissions.table import BOARD, Job, job_name
 from common.editing import SharedForm
 from common.forms import DateField, EmailField, FormLayout, LinesField
 from common.validators import refuse_invisible, refuse_links, refuse_unlikely
-from common.wording import comparable
+from common.wording import comparable, lower_first
 
 LONGEST_TERM = timedelta(days=10 * 366)
 
@@ -88,7 +88,7 @@ class PersonField(forms.ModelChoiceField):
     def label_from_instance(self, person):
         """ "Name (head teacher, Moss Bank Primary School)"."""
         title = self.titles.get(person.pk)
-        return f"{person} ({title[:1].lower()}{title[1:]})" if title else str(person)
+        return f"{person} ({lower_first(title)})" if title else str(person)
 
 
 class InvitationForm(forms.Form):

@@ -3,8 +3,10 @@
 import pytest
 from django.urls import reverse
 
+from clusters import members
 from clusters.models import Post
 from clusters.people import actions
+from tests import factories
 from tests.clusters.people.conftest import NEW
 from tests.pages import confirm, press_after, send, text, today_in, words
 
@@ -40,3 +42,10 @@ def test_of_two_lists_written_at_once_the_second_officer_chooses(cast, sign_in):
     cast.ashworth.refresh_from_db()
     assert cast.ashworth.added_jobs == ["Attendance lead"]
     assert "Which do you want to keep?" in words(asked)
+
+
+def test_an_abbreviation_keeps_its_capitals_behind_a_name(cast):
+    senco = factories.person()
+    factories.post(senco, cast.moss_bank, "senco")
+
+    assert members.job_title_of(senco) == "SENCO, Moss Bank Primary School"
