@@ -11,6 +11,7 @@ from common.storage import file_fields
 
 DOCUMENTS = "documents/"
 """Files below it never change, and no other file ever has the name of one."""
+TLS = ("sslmode", "sslrootcert", "sslcert", "sslkey", "sslcrl")
 
 
 def run_postgres(program, *options):
@@ -18,6 +19,7 @@ def run_postgres(program, *options):
     database = connection.settings_dict
     account = {"PGHOST": "HOST", "PGPORT": "PORT", "PGUSER": "USER", "PGPASSWORD": "PASSWORD", "PGDATABASE": "NAME"}
     account = {name: str(database[key]) for name, key in account.items() if database[key]}
+    account |= {f"PG{name.upper()}": str(value) for name, value in database["OPTIONS"].items() if name in TLS}
     try:
         done = subprocess.run(  # noqa: S603 - the program's name is ours
             [program, *map(str, options)], env=os.environ | account, capture_output=True, text=True, check=False

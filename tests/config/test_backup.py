@@ -1,7 +1,10 @@
 """Which backups are deleted. tests/trials/test_restore.py makes and restores real ones."""
 
 import pytest
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
+from django.db import connection
+
+from config.copies import run_postgres
 
 
 def test_old_and_unfinished_backups_make_room_though_the_new_one_fails(tmp_path, monkeypatch):
@@ -28,3 +31,11 @@ def test_a_backup_that_cannot_be_deleted_is_named_and_stops_nothing(db, tmp_path
 
     assert f"{stuck} is too old to keep" in capsys.readouterr().err
     assert not old.exists()
+
+
+def test_a_backup_uses_the_tls_settings_of_the_portal(db, monkeypatch):
+    # The database of the tests is behind a socket, where only an unknown mode makes a difference.
+    monkeypatch.setitem(connection.settings_dict["OPTIONS"], "sslmode", "unknown")
+
+    with pytest.raises(CommandError, match='invalid sslmode value: "unknown"'):
+        run_postgres("pg_dump", "--schema-only")
