@@ -39,7 +39,7 @@ def answered(payment):
 
 
 def _question(payment):
-    return f"Please confirm {payment.amount} from {payment.payer}, reference {payment.reference}"
+    return f"Please confirm {payment.amount} from {payment.payer} to {payment.payee}, reference {payment.reference}"
 
 
 def undone(payment, *, by):

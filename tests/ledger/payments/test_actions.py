@@ -36,7 +36,7 @@ def test_a_payment_counts_once_someone_else_confirms_it(seven, recharge, news_to
     payment = record(recharge, reference=" J1042 ", by=seven.heads[1])
     assert (payment.reference, payment.recorded_by) == ("J1042", seven.heads[1])
     assert Recharge.objects.unpaid().count() == 6
-    assert news_to(seven.heads[0])[-1].endswith("Please confirm £178.58 from School 102, reference J1042")
+    assert news_to(seven.heads[0])[-1].endswith("Please confirm £178.58 from School 102 to School 101, reference J1042")
     assert "Please confirm" not in " ".join(news_to(seven.heads[1]))
 
     confirm(payment, by=seven.heads[0])
@@ -257,3 +257,18 @@ def test_the_only_manager_reads_that_their_own_fee_cannot_be_confirmed_until_it_
 
     undo(payment, reason="Wrong school", by=seven.organiser)
     assert not lines.all()
+
+
+def test_confirming_a_payment_leaves_another_school_asked_about_one_just_like_it(seven, news_to):
+    payers = dict.fromkeys(seven.schools[:2], (70_000, 0))
+    recharges = seven.issued(net_pence=140_000, vat_pence=0, payers=payers).recharges.for_listing()
+    both = next(
+        two for school in seven.schools if len(two := [each for each in recharges if each.payer == school]) == 2
+    )
+    heads = dict(zip(seven.schools, seven.heads, strict=True))
+    first, second = record_several([(each, None) for each in both], reference="J1", by=heads[both[0].payer])
+    assert first.amount == second.amount
+
+    confirm(first, by=heads[first.payee])
+
+    assert "Please confirm" in str(news_to(heads[second.payee]))
