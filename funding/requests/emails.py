@@ -37,7 +37,8 @@ def vote_again(request, people, *, by):
 def sent_back(request, *, was_urgent, by):
     """Its school, with the panel for which it can be sent again."""
     said = {"request": request, "was_urgent": was_urgent, "round": request.budget.rounds.open().first()}
-    outbox.send("funding/requests/emails/sent_back", to=who_asks(request), about=request, by=by, **said)
+    to = who_asks(request)
+    outbox.send("funding/requests/emails/sent_back", to=to, about=request, may_repeat=True, by=by, **said)
 
 
 def withdrawn(request, *, by):

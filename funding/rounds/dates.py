@@ -13,8 +13,7 @@ BEFORE_IT_CLOSES, BEFORE_THE_PANEL = 7, 5
 
 def suggested(budget, *, each_half_term):
     """New Rounds of `budget`, not saved, for the terms in which none is planned yet."""
-    authority, today = budget.group.authority, timezone.localdate()
-    day = max(budget.first_day, today)
+    authority, day = budget.group.authority, max(budget.first_day, timezone.localdate())
     if each_half_term:
         terms = list(Term.objects.filter(authority=authority, last_day__gte=day, first_day__lte=budget.last_day))
     else:
@@ -24,7 +23,7 @@ def suggested(budget, *, each_half_term):
     for term in terms:
         if any(term.first_day <= each.meets_on <= term.last_day for each in planned):
             continue
-        closes_on = school_day_after(max(term.first_day, today), BEFORE_IT_CLOSES, authority=authority)
+        closes_on = school_day_after(max(term.first_day, day), BEFORE_IT_CLOSES, authority=authority)
         panel_on = school_day_after(closes_on, BEFORE_THE_PANEL, authority=authority)
         if panel_on <= min(term.last_day, budget.last_day):
             rounds.append(Round(budget=budget, closes_on=closes_on, panel_on=panel_on))

@@ -47,6 +47,8 @@ class RoundForm(SharedForm, forms.ModelForm):
             problem = f"The panel meets when its meeting does: {dates.day(meets_on)}. For another day, "
             problem += "move the meeting or choose “None in the diary yet”"
             self.add_error("panel_on", problem)
+        elif meeting and "panel_on" in cleaned:
+            cleaned["panel_on"] = meets_on
         if not self.instance.pk and meets_on and meets_on < timezone.localdate():
             self.add_error("panel_on", "The day of the panel must be today or later")
         if closes_on and closes_on == meets_on:

@@ -1,6 +1,7 @@
 """What a school can do with its request, and what it can't do to others by it."""
 
 from datetime import date
+from decimal import Decimal
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -10,7 +11,7 @@ from accounts.models import User
 from clusters.models import Post
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Permission, Role
-from funding.models import Disagreement, FundingRequest
+from funding.models import CostLine, Disagreement, FundingRequest
 from funding.requests import actions
 from funding.results import actions as results
 from tests import factories
@@ -104,3 +105,13 @@ def test_staff_and_governors_with_a_seat_keep_what_they_wrote(money, cast, job, 
     assert author.has_perm(Permission.FUNDING_WRITE, draft)
     assert list(FundingRequest.objects.where(author, may=Permission.FUNDING_WRITE)) == [draft]
     assert list(people_with({Role.SELF}, on=draft)) == [author]
+
+
+def test_a_school_is_told_each_time_that_its_request_is_sent_back(cast, money, emails_to):
+    actions.send_back(money.request(), question="How often?", by=cast.organiser)
+    lines = [CostLine(what="Visits", number=Decimal(1), each_pence=100_000)]
+    actions.save(FundingRequest.objects.get(), lines=lines, sends=True, by=cast.member)
+
+    actions.send_back(FundingRequest.objects.get(), question="How often?", by=cast.organiser)
+
+    assert len([each for each in emails_to(cast.member) if "How often?" in each.text]) == 2

@@ -14,7 +14,7 @@ from funding.tasks import tell_panels
 from meetings.actions import cancel
 from meetings.models import Term
 from tests import factories
-from tests.pages import confirm, day_in, send, submit, text
+from tests.pages import confirm, day_in, press, send, submit, text
 
 TERMS = [
     ("2026-09-02", "2026-10-23"),
@@ -236,3 +236,22 @@ def test_no_new_panel_is_planned_for_last_year(money, cast, sign_in):
     refused = send(sign_in(cast.organiser), f"/funding/{money.budget.pk}/panels/new/", **days)
 
     assert "The day of the panel must be today or later" in text(refused)
+
+
+def test_no_panel_is_suggested_before_the_money_begins(money):
+    money.round.delete()
+    money.budget.first_day, money.budget.last_day = date(2027, 3, 1), date(2028, 2, 28)
+
+    first, *_ = suggested(money.budget, each_half_term=False)
+
+    assert (first.closes_on, first.panel_on) == (date(2027, 3, 10), date(2027, 3, 17))
+
+
+def test_a_panel_moves_to_a_later_meeting_together_with_its_last_day_to_ask(cast, money, sign_in):
+    meeting = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, "2027-03-18")
+    client, later = sign_in(cast.organiser), day_in("closes_on", date(2027, 3, 11))
+
+    press(client, client.get(f"/funding/panels/{money.round.pk}/"), meeting=meeting.pk, **later)
+
+    money.round.refresh_from_db()
+    assert (money.round.closes_on, money.round.meets_on) == (date(2027, 3, 11), date(2027, 3, 18))
