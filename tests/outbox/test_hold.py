@@ -1,6 +1,7 @@
 """After a restore nobody gets an email, until someone releases them and says what the original has sent."""
 
 from datetime import timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 from django.core import mail
@@ -37,6 +38,15 @@ def test_what_the_original_has_sent_is_dropped(held, cast):
     an_hour_ago = dates.in_london(timezone.now() - timedelta(hours=1))
 
     call_command("release_emails", sent_until=an_hour_ago.replace(tzinfo=None))
+    deliver()
+
+    assert [email.to for email in mail.outbox] == [[cast.organiser.email]]
+
+
+def test_a_time_that_names_its_zone_keeps_it(held, cast):
+    an_hour_ago = (timezone.now() - timedelta(hours=1)).astimezone(ZoneInfo("Asia/Tokyo"))
+
+    call_command("release_emails", sent_until=an_hour_ago)
     deliver()
 
     assert [email.to for email in mail.outbox] == [[cast.organiser.email]]

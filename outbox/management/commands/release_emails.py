@@ -25,6 +25,6 @@ class Command(BaseCommand):
     def handle(self, *, sent_until, **options):
         if not Hold.objects.exists():
             raise CommandError("Emails aren’t on hold.")
-        dropped = actions.release(sent_until=sent_until and sent_until.replace(tzinfo=LONDON))
+        dropped = actions.release(sent_until=sent_until and sent_until.replace(tzinfo=sent_until.tzinfo or LONDON))
         waiting = count(Email.objects.due().count(), "email")
         self.stdout.write(f"{waiting} will go out now. {count(dropped, 'email')} won’t: the original has sent them.")
