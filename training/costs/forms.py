@@ -38,6 +38,6 @@ class CostForm(forms.Form):
 
     def clean(self):
         cleaned = super().clean()
-        if (cleaned.get("vat_pence") or 0) > (cleaned.get("net_pence") or 0) * MOST_VAT:
+        if "net_pence" in cleaned and (cleaned.get("vat_pence") or 0) > cleaned["net_pence"] * MOST_VAT:
             self.add_error("vat_pence", "The VAT is more than a quarter of the cost. Check both amounts")
         return cleaned

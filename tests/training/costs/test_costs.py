@@ -17,6 +17,8 @@ from training import actions
 from training import actions as courses
 from training.attendance.actions import record_attendance
 from training.costs.actions import ATTENDED, BOOKED, same_invoices, share_cost
+from training.costs.forms import CostForm
+from training.models import Course
 from training.places import actions as places
 
 
@@ -222,3 +224,11 @@ def test_sharing_by_attendance_warns_of_sessions_to_come_and_tells_who_came_late
     assert "after the cost was shared" not in str(news_to(cast.organiser))
     record_attendance(second, {bob: ("attended", "Bob")}, by=cast.officer)
     assert "Attendance changed after the cost was shared" in str(news_to(cast.organiser))
+
+
+def test_a_mistyped_cost_does_not_make_the_vat_wrong(cast, opened, on):
+    course = Course.objects.with_numbers().get(pk=opened(on(14)).pk)
+
+    errors = CostForm({"net_pence": "1250.000", "vat_pence": "250"}, course=course).errors
+
+    assert ("net_pence" in errors, "vat_pence" in errors) == (True, False)
