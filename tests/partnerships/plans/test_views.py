@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from partnerships.models import PlanItem
+from partnerships.plans.forms import PlanForm
 from partnerships.years import year_of
 from tests import factories
 from tests.pages import press, text
@@ -44,3 +45,9 @@ def test_what_a_colleague_saved_meanwhile_is_named_before_it_is_replaced(cast, s
     assert "A colleague has just saved “Attendance” and “Reading”." in text(warned)
     assert "New boiler" in text(warned)
     assert cast.moss_bank.plan_items.count() == 2
+
+
+def test_a_plan_can_be_saved_when_what_was_ticked_is_no_longer_offered():
+    entered = [f"Priority {number}" for number in range(13)]
+
+    assert PlanForm({"own": "\n".join(entered)}, themes=[], entered=entered).is_valid()
