@@ -87,7 +87,8 @@ class SharedForm:
 
     def _means_other(self, name):
         """Whether what was typed differs from what is stored in more than spelling, such as 1000 and 1,000.00."""
-        return self.fields[name].has_changed(self[name].initial, self[name].data)
+        field = self.fields[name]
+        return isinstance(field, forms.ChoiceField) or field.has_changed(self[name].initial, self[name].data)
 
     def as_stored(self):
         """{field: {name of the box: texts}}: what a browser sends if nobody types anything."""

@@ -178,3 +178,12 @@ def test_a_last_day_that_is_weeks_away_waits_for_the_summary(cast, audit, news_t
     actions.change_last_day(audit, closes_on=date(2026, 12, 14), by=cast.lead)
 
     assert news_to(cast.member)[-1].endswith("The last day to answer is now Monday 14 December 2026")
+
+
+def test_emptying_a_choice_that_a_colleague_has_changed_asks_what_to_keep(cast, sign_in, audit, answer_page):
+    client, url, (first, second, third) = sign_in(cast.member), answer_page(cast.moss_bank), audit.themes.all()[:3]
+    send(client, url, choice_1=first.pk, choice_2=second.pk)
+
+    asked = press_after(client, client, url, {"choice_2": third.pk}, choice_2="")
+
+    assert "Someone else changed this while you had it open" in words(asked)
