@@ -7,7 +7,6 @@ from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.functional import cached_property
 
 from clusters import members
 from clusters.models import Group
@@ -244,6 +243,9 @@ class Course(models.Model):
     words = searched("description", "provider", "award", title="title")
 
     session_times = ()  # until `take_numbers_from`
+    room_ahead = None
+    """Once one session has begun, how many more places fit into those to come: below 0 if too many have yet to choose
+    one. None before that, after the last, and until `take_numbers_from`."""
 
     objects = CourseQuerySet.as_manager()
 
@@ -325,7 +327,10 @@ class Course(models.Model):
     def take_numbers_from(self, sessions, places):
         """The same as `with_numbers()` where all its `sessions` and `places` are at hand; the places get theirs too."""
         self.held, self.waiting = (sum(getattr(place, name) for place in places) for name in ("is_held", "is_waiting"))
-        self.has_places_without_session = any(place.is_held and not place.session_id for place in places)
+        without_session = sum(place.is_held and not place.session_id for place in places)
+        self.has_places_without_session = bool(without_session)
+        ahead = [session.room_left for session in sessions if not session.has_begun]
+        self.room_ahead = sum(ahead) - without_session if 0 < len(ahead) < len(sessions) else None
         self.session_times = sorted(session.starts_at for session in sessions)
         self.begins_at = min(self.session_times, default=None)
         self.ends_at = max((session.ends_at for session in sessions), default=None)
@@ -407,19 +412,9 @@ class Course(models.Model):
 
     @property
     def left(self):
-        """Places that nobody has, without seats that stayed empty in an earlier session. Needs `with_numbers()`."""
+        """Places that nobody has, within `room_ahead`. Needs `with_numbers()`."""
         left = self.maximum - self.held
         return max(left if self.room_ahead is None else min(left, self.room_ahead), 0)
-
-    @cached_property
-    def room_ahead(self):
-        """Once one session has begun, how many more places fit into those to come: below 0 if too many have yet to
-        choose one. None before that, and after the last. Needs `with_numbers()`."""
-        is_under_way = self.begins_at and self.begins_at <= timezone.now() < self.ends_at
-        ahead = list(self.sessions.open().with_taken()) if is_under_way else []
-        if not ahead:
-            return None
-        return sum(each.room_left for each in ahead) - self.places.held().filter(session=None).count()
 
     @property
     def missing(self):

@@ -13,6 +13,7 @@ from outbox import actions as outbox
 from training.costs.actions import ATTENDED
 from training.helpers.emails import who_books
 from training.models import Course, Feedback, Session
+from training.places.actions import fill_from_waiting_list
 from training.places.emails import changed_since_shared
 from training.places.models import Place
 from training.qualifications import actions as qualifications
@@ -33,7 +34,8 @@ def record_attendance(session, marks, *, by):
     session = Session.objects.for_guard().get(pk=session.pk)
     if session.cancelled_at or not session.is_on_last_day:
         raise ValidationError(f"You can record who came from {dates.moment(session.marked_from)}.")
-    _take_in(session, [place.pk for place, (mark, _) in marks.items() if mark == Place.Attendance.ATTENDED])
+    if _take_in(session, [place.pk for place, (mark, _) in marks.items() if mark == Place.Attendance.ATTENDED]):
+        fill_from_waiting_list(course, by=by)  # they may have left room in a later session
     places = [place for place in session.places.for_listing() if place in marks]
     came_before = _who_came(places)
     changed = [place for place in places if _mark(place, *marks[place], by)]
@@ -84,12 +86,13 @@ def _who_came(places):
 
 
 def _take_in(session, ids):
-    """Move the places with `ids` into `session`, raising its capacity if needed: these people did come."""
+    """Move the places with `ids` into `session`, raising its capacity if needed: these people did come. Return how
+    many were moved."""
     others = Place.objects.that_may_come_to(session).exclude(session=session).filter(pk__in=ids)
     if (more := others.count()) > session.room_left:
         Session.objects.filter(pk=session.pk).update(capacity=session.capacity + more - session.room_left)
     with constraints.checked(Place):
-        others.update(session=session)
+        return others.update(session=session)
 
 
 def _person_called(name, place):

@@ -39,7 +39,7 @@ def reserve(course, school, *, number=1, session=None, only_waits=False, by):
     """
     course = Course.objects.locked(course)
     _refuse_unless_reservable(course, school, number)
-    now, held = timezone.now(), min(number, _left(course))
+    now, held = timezone.now(), min(number, counted(course).left)
     if held and only_waits:
         raise ValidationError(CAME_FREE)
     session = _with_room(session, held) if session and held else _only_session(course, held)
@@ -95,7 +95,7 @@ def fill_in(course, school, places, *, by):
     """
     course = Course.objects.locked(course)
     new = [place for place in places if not place.pk]
-    if len(new) > (left := _left(course)):
+    if len(new) > (left := counted(course).left):
         raise ValidationError(f"Places left: {left}. Name that many more people, and join the waiting list for others.")
     reserved = reserve(course, school, number=len(new), by=by) if new else []
     for place, wanted in zip(reserved, new, strict=True):
@@ -252,7 +252,7 @@ def fill_from_waiting_list(course, *, given_back=None, by):
     A school that only gets the place that it has just `given_back` has no more time to cancel than it had."""
     if not takes_people(course):
         return []
-    moved_up = list(course.queue().select_related("school")[: _left(course)])
+    moved_up = list(course.queue().select_related("school")[: counted(course).left])
     last_day = moved_up and last_day_to_cancel(course)
     for place in moved_up:
         place.course, place.session = course, _only_session(course, 1)
@@ -320,14 +320,18 @@ def refuse_clashes(session, people):
         raise ValidationError(problem, code="person")
 
 
-def _left(course):
-    return Course.objects.with_numbers().get(pk=course.pk).left
+def counted(course):
+    """`course` with its numbers as they are now, and with `room_ahead`."""
+    course = Course.objects.with_numbers().get(pk=course.pk)
+    if course.begins_at and course.begins_at <= timezone.now():
+        course.take_numbers_from(list(course.sessions.for_listing()), list(course.places.not_cancelled()))
+    return course
 
 
 def can_be_passed_on(place):
     """Whether a school that waits would get `place` if it were cancelled."""
-    course = Course.objects.with_numbers().get(pk=place.course_id)
-    return bool(course.waiting) and takes_people(course) and (course.room_ahead or 0) >= 0
+    course = place.course
+    return course.queue().exists() and takes_people(course) and (counted(course).room_ahead or 0) >= 0
 
 
 def takes_people(course):

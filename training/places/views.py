@@ -129,6 +129,7 @@ def _who_goes(places, sessions):
 def take(request, course):
     """Book one's own place, as governors do for their training."""
     is_open, school = course.opened_at and actions.takes_people(course), school_that_sends(request.user, course)
+    course.room_ahead = actions.counted(course).room_ahead
     return form_page(
         request,
         None,

@@ -3,8 +3,10 @@
 import pytest
 from django.urls import reverse
 
-from tests.pages import press, words
+from tests.pages import press, queries, words
 from training import actions
+from training.attendance.actions import record_attendance
+from training.models import Course
 from training.places import actions as places
 
 
@@ -48,3 +50,24 @@ def test_a_place_that_fits_no_session_is_not_passed_on(cast, course, sign_in, no
     assert "Moss Bank pays for it until another school takes it" in words(page)
     assert course.places.get(school=cast.moss_bank).still_pays
     assert not course.places.get(school=cast.ferndale).is_held
+
+
+def test_whoever_came_to_an_earlier_session_leaves_room_for_a_school_that_waits(cast, course, now):
+    Course.objects.update(maximum=5)
+    course.sessions.update(capacity=3)
+    (undecided,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    now.move_to("2027-01-18T10:00Z")
+    (waiting,) = places.reserve(course, cast.ferndale, by=cast.third)
+    assert waiting.is_waiting
+
+    record_attendance(course.sessions.earliest("starts_at"), {undecided: ("attended", "Bob")}, by=cast.organiser)
+
+    assert course.places.get(school=cast.ferndale).is_held
+
+
+def test_its_page_takes_no_more_queries_once_it_is_under_way(cast, course, sign_in, now):
+    before = queries(sign_in(cast.sbm), course.get_absolute_url())
+
+    now.move_to("2027-01-18T10:00Z")
+
+    assert queries(sign_in(cast.sbm), course.get_absolute_url()) <= before
