@@ -5,7 +5,7 @@ from django import forms
 from django.contrib import admin, messages
 from django.contrib.auth.admin import GroupAdmin
 from django.contrib.auth.models import Group
-from django.core.exceptions import ValidationError
+from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
 
 from accounts import actions
 from accounts.models import ERASED, Invitation, User
@@ -17,6 +17,15 @@ class UserForm(SharedForm, forms.ModelForm):
     """A page that was left open must not bring back an address or a right that has been taken away since."""
 
     opened = forms.CharField(required=False, widget=forms.HiddenInput)  # the admin shows only declared fields
+
+    def full_clean(self):
+        """The admin can't ask which of two values to keep, so such a page is refused until it is opened again."""
+        opened = self.data.get("opened")
+        super().full_clean()
+        if self.both_changed:
+            self.data["opened"] = opened
+            del self.errors[NON_FIELD_ERRORS]
+            self.add_error(None, "Someone else changed this while you had it open. Open this page again.")
 
 
 @admin.register(User)

@@ -260,3 +260,16 @@ def test_an_erased_account_is_not_opened_again(sign_in, superuser, cast):
     sign_in(superuser).post("/admin/accounts/user/", {"action": "reopen_accounts", "_selected_action": [gone.pk]})
 
     assert not User.objects.get(pk=gone.pk).is_active
+
+
+def test_what_two_people_changed_is_refused_however_often_it_is_saved(sign_in, superuser, support):
+    client = sign_in(superuser)
+    page = client.get(page_of(support))
+    User.objects.filter(pk=support.pk).update(name="Ann Theirs")
+
+    for _ in range(2):
+        opened = page.context["adminform"].form["opened"].value()
+        page = client.post(page_of(support), {"opened": opened, "email": support.email, "name": "Ann Mine"})
+        assert "Open this page again" in page.text
+
+    assert User.objects.get(pk=support.pk).name == "Ann Theirs"
