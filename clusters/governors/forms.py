@@ -181,12 +181,13 @@ class GovernorsForm(ListForm):
             if _key(each) not in known:
                 new.setdefault(_key(each), (each, school))
             elif each.renew_by and each.renew_by != known[_key(each)].renew_by:
-                self.left_out.append(f"{each.holder} already has “{each}”. Its day to renew by stays as it is")
+                self.left_out.append(f"{each.holder} already has “{each}”. Its renewal date won’t change")
         self.certificates = list(new.values())
 
     def _is_leaving(self, post):
         """Whether the end of `post` is not that of a term: they have given notice, or an academy takes over."""
-        return post.ends_on and (post.notice_at or post.school not in self.going_on)
+        ends_with_school = post.last_day == post.school.closes_on and post.school not in self.going_on
+        return post.ends_on and (post.notice_at or ends_with_school)
 
     def _add_certificate(self, person, post, days):
         if "awarded" not in days:
