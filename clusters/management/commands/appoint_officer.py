@@ -6,6 +6,7 @@ import re
 from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError
 from django.core.validators import validate_email
+from django.db import transaction
 from django.urls import reverse
 
 from accounts import actions as accounts
@@ -32,6 +33,7 @@ class Command(BaseCommand):
         parser.add_argument("--authority", help="the authority's name, where no register file has been brought in yet")
         parser.add_argument("--nation", choices=LocalAuthority.Nation.values, help="where it is, if not in England")
 
+    @transaction.atomic
     def handle(self, *, email, code, name, authority, nation, **options):
         try:
             validate_email(email)

@@ -6,6 +6,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from accounts.models import User
+from clusters.models import LocalAuthority
 from clusters.people import actions
 from clusters.permissions.table import Permission
 from tests import factories
@@ -97,3 +98,13 @@ def test_someone_who_is_invited_to_be_adviser_is_appointed_all_the_same(cast, ca
     out = appoint(capsys, "new@ashworth.example", "801", "--name", "Nia Long")
 
     assert "is invited to be governance officer" in out
+
+
+def test_a_refused_appointment_leaves_no_new_authority(db, capsys):
+    factories.person("gone@brayford.example")
+    User.objects.update(is_active=False)
+
+    with pytest.raises(CommandError):
+        appoint(capsys, "gone@brayford.example", "802", "--name", "Gina Gone", "--authority", "Brayford")
+
+    assert not LocalAuthority.objects.filter(code="802")
