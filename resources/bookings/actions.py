@@ -184,8 +184,11 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
 
 
 def _withdraw_emails(booking, *, changed_weeks=()):
-    """Those that haven't gone out, unless they may also be about later weeks that stay as they were."""
-    if all(each in changed_weeks for each in Booking.objects.later_weeks(booking)):
+    """Those that haven't gone out, unless they may also be about other weeks that stay as they were."""
+    weeks = (
+        Booking.objects.later_weeks(booking) if booking.repeats_id else Booking.objects.filter(repeats=booking).live()
+    )
+    if all(each in changed_weeks for each in weeks):
         outbox.withdraw(about=booking)
 
 

@@ -9,7 +9,7 @@ from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import DateTimeRangeField, RangeBoundary, RangeOperators
 from django.db import models
 from django.db.models import Exists, F, Func, OuterRef, Q
-from django.db.models.functions import Cast
+from django.db.models.functions import Cast, Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
@@ -128,7 +128,8 @@ class BookingQuerySet(UsedQuerySet):
         waiting = Q(state=Booking.State.ASKED, starts_at__gt=timezone.now())
         with_first = Q(repeats__state=Booking.State.ASKED, repeats__starts_at__gt=timezone.now())
         with_first &= Q(repeats__starts_at__lt=F("starts_at"))  # it may have been moved
-        earlier = Booking.objects.filter(waiting, repeats=OuterRef("repeats"), starts_at__lt=OuterRef("starts_at"))
+        first = Coalesce(OuterRef("repeats"), OuterRef("pk"))
+        earlier = Booking.objects.filter(waiting, repeats=first, starts_at__lt=OuterRef("starts_at"))
         return self.filter(waiting, ~Exists(earlier)).exclude(with_first).order_by("starts_at", "pk")
 
     def all_weeks(self, booking):
@@ -137,9 +138,8 @@ class BookingQuerySet(UsedQuerySet):
         return self.filter(Q(pk=first) | Q(repeats=first))
 
     def later_weeks(self, booking):
-        """The live ones that repeat `booking`, or the same one as it does, and come after it."""
-        same = self.filter(repeats=booking.repeats_id or booking.pk).live()
-        return same.filter(starts_at__gt=booking.starts_at).order_by("starts_at", "pk")
+        """The live ones that were booked with `booking` and come after it."""
+        return self.all_weeks(booking).live().filter(starts_at__gt=booking.starts_at).order_by("starts_at", "pk")
 
     def used(self):
         """Those that were booked, unless both schools agreed that they didn't happen."""

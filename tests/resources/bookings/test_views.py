@@ -266,9 +266,14 @@ def test_no_week_that_was_checked_is_left_out_unseen(cast, sign_in, share, third
 
 def test_the_owner_is_still_asked_about_weeks_that_the_first_has_been_moved_past(cast, draft):
     first = actions.book(draft(), until=date(2027, 1, 28), by=cast.sbm)
-    first.starts_at, first.ends_at = at(29, 10), at(29, 12)
 
-    actions.move(first, seen=first.version, by=cast.sbm)
+    for hour in (10, 11):
+        first.refresh_from_db()
+        first.starts_at, first.ends_at = at(29, hour), at(29, 12)
+        actions.move(first, seen=first.version, by=cast.sbm)
 
-    assert [each.starts_at for each in Booking.objects.to_decide()] == [at(21, 10), at(29, 10)]
+    (earliest,) = Booking.objects.to_decide()
+    assert earliest.starts_at == at(21, 10)
     assert "28 January" in Email.objects.to(cast.lender).not_sent().earliest("pk").text
+    actions.approve(earliest, by=cast.lender)
+    assert [each.state for each in Booking.objects.all()] == [Booking.State.BOOKED] * 3
