@@ -21,7 +21,8 @@ class ReadLittleUnlessSignedIn(FileUploadHandler):
         while more := input_data.read(BYTES_AT_EACH_END):  # all of it, or nginx finds the connection broken
             end = (end + more)[-BYTES_AT_EACH_END:]
         self.request.is_partly_read = True
-        return MultiPartParser(meta, BytesIO(start + end), [], encoding).parse()
+        _, between, last_parts = end.partition(b"\r\n--" + boundary)  # or a file's end would continue a text
+        return MultiPartParser(meta, BytesIO(start + between + last_parts), [], encoding).parse()
 
     def receive_data_chunk(self, raw_data, start):
         return raw_data

@@ -58,7 +58,9 @@ def test_little_is_read_of_a_strangers_form_with_thousands_of_parts(db):
     stranger.cookies[settings.CSRF_COOKIE_NAME] = "a" * 32
     sent = (b"--b\r\nx: " + b";" * 990 + b"\r\n\r\n\r\n") * 4_990 + b"--b--\r\n"
 
-    assert stranger.post("/", sent, "multipart/form-data; boundary=b").status_code == 400  # its ends don't fit
+    refused = stranger.post("/", sent, "multipart/form-data; boundary=b")
+
+    assert (refused.status_code, refused.wsgi_request.is_partly_read) == (403, True)
 
 
 def test_whoever_was_signed_out_can_still_copy_what_they_typed_round_a_large_file(cast, client):
@@ -237,3 +239,12 @@ def test_every_box_whose_text_is_saved_has_a_limit():
     ]
 
     assert unlimited == []
+
+
+def test_nothing_of_a_file_is_shown_as_the_end_of_a_long_text(cast, client):
+    sent = {"note": "word " * 8_000, "file": upload("policy.pdf", b"%" * 3_000_000)}
+
+    page = client.post(reverse("documents:add", args=[cast.cluster.slug]), sent)
+
+    assert "word word" in words(page)
+    assert "%%%" not in words(page)
