@@ -63,7 +63,6 @@ def read(lines, items, rows, *, day):
     is meant. A line that names an item begins it."""
     notes, item, last_sentences = Notes(), items[0], {}
     lines = list(filter(None, (" ".join(line.split()) for line in lines)))
-    lines = [part for line in lines for part in _decision_and_actions(line)]
     # A bullet that names an item is a heading only if most headings have bullets.
     bulleted = {_item_named(line, items) for line in lines if line.startswith(BULLETS)} - {None}
     unbulleted = {_item_named(line, items) for line in lines if not line.startswith(BULLETS)} - {None}
@@ -76,7 +75,6 @@ def read(lines, items, rows, *, day):
             notes.about.setdefault(item, []).append(line)
         elif decision := DECISION.fullmatch(plain):
             notes.suggestions.append(Suggestion(item, decision["what"]))
-            last_sentences[item] = decision["what"]
         elif action := ACTION.fullmatch(plain):
             suggestion, has_it_all = _action(item, action, last_sentences.get(item), rows, day)
             notes.suggestions.append(suggestion)
@@ -91,12 +89,6 @@ def read(lines, items, rows, *, day):
             notes.about.setdefault(item, []).append(line)
             last_sentences[item] = line
     return notes
-
-
-def _decision_and_actions(line):
-    """ "Agreed: we share a bus. Action: Jane to get quotes" as two lines."""
-    is_decision = DECISION.fullmatch(NUMBERED.sub("", line))
-    return re.split(r"(?<=\.) (?=action:)", line, flags=re.IGNORECASE) if is_decision else [line]
 
 
 def _item_named(line, items):

@@ -250,10 +250,9 @@ def test_an_action_goes_to_the_namesake_whose_town_it_says(cast, begun):
     assert found == Suggestion(items[0], "Ask for quotes.", True, cast.member, date(2027, 1, 15))
 
 
-def test_an_action_in_the_line_of_a_decision_is_found_too():
-    lines = ["Agreed: we share a minibus. Action: get quotes by 29 February"]
+def test_an_action_can_be_due_on_29_february_of_next_year():
+    lines = ["Action: get quotes by 29 February"]
 
-    notes = reading.read(lines, [AgendaItem(pk=1, text="Transport")], [], day=date(2027, 11, 23))
+    (found,) = reading.read(lines, [AgendaItem(pk=1, text="Transport")], [], day=date(2027, 11, 23)).suggestions
 
-    found = [(each.is_action, each.text, each.due_on) for each in notes.suggestions]
-    assert found == [(False, "we share a minibus.", None), (True, "get quotes", date(2028, 2, 29))]
+    assert (found.text, found.due_on) == ("get quotes", date(2028, 2, 29))
