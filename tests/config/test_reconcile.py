@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from config import notices, tasks
 from config.celery import app
-from config.reconcile import in_the_database, named_files, reconcile
+from config.reconcile import in_the_database, reconcile
 from tests import factories
 from tests.ledger.conftest import assemble
 
@@ -119,14 +119,17 @@ def test_backups_that_never_worked_are_named_after_a_night(db):
         assert "backup" not in notices.notices()
 
 
-def test_files_that_are_uploaded_or_deleted_while_it_runs_are_no_difference(cast, monkeypatch):
-    deleted = default_storage.save("documents/old.pdf", ContentFile(b"%PDF"))
+def test_files_that_are_uploaded_or_deleted_while_it_runs_are_no_difference(cast):
+    old = [default_storage.save("documents/old.pdf", ContentFile(b"%PDF"))]
 
-    def named_a_moment_later():
-        default_storage.delete(deleted)
-        factories.document(cast.cluster, cast.organiser)
-        return named_files()
+    def before_their_names_are_read(execute, sql, *more):
+        if old and sql.startswith("SELECT") and '"file" AS "file"' in sql:
+            default_storage.delete(old.pop())
+            factories.document(cast.cluster, cast.organiser)
+        return execute(sql, *more)
 
-    monkeypatch.setattr("config.reconcile.named_files", named_a_moment_later)
+    with connection.execute_wrapper(before_their_names_are_read):
+        differences = list(reconcile())
 
-    assert not [difference for difference in reconcile() if "file" in difference]
+    assert not old
+    assert not [difference for difference in differences if "file" in difference]

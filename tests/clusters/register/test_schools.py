@@ -8,9 +8,9 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from clusters.models import HistoryLine, ImportRun, LocalAuthority, Membership, School, Succession
-from clusters.register import actions
 from tests import factories, register_files
 from tests.register_files import said, school, written
+from tests.together import overlapping
 
 pytestmark = pytest.mark.django_db
 
@@ -333,12 +333,12 @@ def test_a_succession_meets_its_school_when_that_appears(bring_in):
     assert Succession.objects.get().successor.urn == 2
 
 
-def test_a_file_is_refused_if_it_has_waited_for_a_newer_one(bring_in, monkeypatch):
-    def wait_while_a_newer_one_is_read():
-        monkeypatch.setattr(actions, "_wait_for_other_imports", lambda: None)
-        bring_in(school(1, "New name"), name="edubasealldata20261120.csv")
+@pytest.mark.django_db(transaction=True)
+def test_a_file_is_refused_if_it_has_waited_for_a_newer_one(bring_in):
+    def bring_in_the_older():
+        with pytest.raises(CommandError, match="but one dated 20 November 2026"):
+            bring_in(school(1, "Old name"), name="edubasealldata20261101.csv")
 
-    monkeypatch.setattr(actions, "_wait_for_other_imports", wait_while_a_newer_one_is_read)
+    overlapping(lambda: bring_in(school(1, "New name"), name="edubasealldata20261120.csv"), bring_in_the_older)
 
-    with pytest.raises(CommandError, match="but one dated 20 November 2026"):
-        bring_in(school(1, "Old name"), name="edubasealldata20261101.csv")
+    assert School.objects.get().name == "New name"
