@@ -20,10 +20,10 @@ class UserForm(SharedForm, forms.ModelForm):
 
     def full_clean(self):
         """The admin can't ask which of two values to keep, so such a page is refused until it is opened again."""
-        opened = self.data.get("opened")
+        sent = self.data
         super().full_clean()
         if self.both_changed:
-            self.data["opened"] = opened
+            self.data = sent
             del self.errors[NON_FIELD_ERRORS]
             self.add_error(None, "Someone else changed this while you had it open. Open this page again.")
 

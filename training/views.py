@@ -35,7 +35,7 @@ from training.forms import (
     SessionForm,
 )
 from training.models import Course, Feedback, Session, Swap
-from training.places.actions import HAS_BEGUN, gives_time_to_cancel, takes_people
+from training.places.actions import HAS_BEGUN, counted, gives_time_to_cancel, takes_people
 from training.places.forms import NamesForm
 from training.places.models import Place
 from training.places.schools import own_schools, schools_of, schools_that_send
@@ -236,6 +236,7 @@ def change(request, course):
 @requires(Permission.COURSE_RUN, on=Course)
 def confirm(request, course):
     """Decide that a course goes ahead."""
+    course.room_ahead = counted(course).room_ahead
     warnings = []
     if course.missing:
         price = course.pence_per_place and f" A place costs {pounds(course.pence_per_place)} if nobody else comes."

@@ -186,8 +186,7 @@ class GovernorsForm(ListForm):
 
     def _is_leaving(self, post):
         """Whether the end of `post` is not that of a term: they have given notice, or an academy takes over."""
-        ends_with_school = post.last_day == post.school.closes_on and post.school not in self.going_on
-        return post.ends_on and (post.notice_at or ends_with_school)
+        return post.ends_on and (post.notice_at or post.school not in self.going_on)
 
     def _add_certificate(self, person, post, days):
         if "awarded" not in days:

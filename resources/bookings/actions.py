@@ -83,7 +83,7 @@ def move(booking, *, seen, by):
     booking.sequence += 1
     constraints.save(booking)
     _record(f"moved the booking of {before} to {booking.when}", booking, by=by)
-    _withdraw_emails(before, changed_weeks=[booking])
+    _withdraw_emails(booking)
     emails.send(booking, emails.APPROVE_AGAIN if booking.is_asked else "Moved", before=before.when, by=by)
     return booking
 
@@ -185,10 +185,7 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
 
 def _withdraw_emails(booking, *, changed_weeks=()):
     """Those that haven't gone out, unless they may also be about other weeks that stay as they were."""
-    weeks = (
-        Booking.objects.later_weeks(booking) if booking.repeats_id else Booking.objects.filter(repeats=booking).live()
-    )
-    if all(each in changed_weeks for each in weeks):
+    if all(each in (booking, *changed_weeks) for each in Booking.objects.all_weeks(booking).live()):
         outbox.withdraw(about=booking)
 
 

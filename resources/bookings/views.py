@@ -194,9 +194,9 @@ def move(request, booking):
 @requires(Permission.BOOKING_DECIDE, on=Booking)
 def decide(request, booking):
     """Approve or reject what a school asked for, with the following weeks."""
-    # The email links to the first week. If that is cancelled or has begun, the others may still wait.
-    waiting = booking.why_closed and Booking.objects.all_weeks(booking).to_decide().first()
-    if waiting and request.method == "GET":
+    # The email links to the first week. If that is cancelled, has begun or was moved, another may come first.
+    waiting = (booking.why_closed or booking.sequence) and Booking.objects.all_weeks(booking).to_decide().first()
+    if waiting and waiting != booking and request.method == "GET":
         return redirect("resources:decide", waiting.pk)
     asked = actions.times_of(booking)
 

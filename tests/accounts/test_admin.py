@@ -265,11 +265,12 @@ def test_an_erased_account_is_not_opened_again(sign_in, superuser, cast):
 def test_what_two_people_changed_is_refused_however_often_it_is_saved(sign_in, superuser, support):
     client = sign_in(superuser)
     page = client.get(page_of(support))
-    User.objects.filter(pk=support.pk).update(name="Ann Theirs")
+    User.objects.filter(pk=support.pk).update(name="Ann Theirs", is_superuser=True)
 
     for _ in range(2):
         opened = page.context["adminform"].form["opened"].value()
         page = client.post(page_of(support), {"opened": opened, "email": support.email, "name": "Ann Mine"})
         assert "Open this page again" in page.text
+        assert not page.context["adminform"].form["is_superuser"].value()  # or it would count as ticked here
 
     assert User.objects.get(pk=support.pk).name == "Ann Theirs"

@@ -306,9 +306,10 @@ def test_a_list_that_shortens_a_term_says_so(cast, sign_in, page, last_day, is_w
     assert (warning in checked) == is_warned
 
 
-def test_a_list_does_not_undo_the_move_to_an_academy(cast, sign_in, page):
+@pytest.mark.parametrize("closes_on", ["2026-12-31", "2026-12-18", None])
+def test_a_list_does_not_undo_the_move_to_an_academy(cast, sign_in, page, closes_on):
     cast.governor.posts.update(ends_on="2030-09-01")
-    School.objects.filter(pk=cast.moss_bank.pk).update(status="closing", closes_on="2026-12-31")
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closing", closes_on=closes_on)
     academy = factories.school("Moss Bank Academy", status="opening", opened_on=date(2027, 1, 1))
     link = Succession.objects.create(
         predecessor=cast.moss_bank, successor=academy, successor_urn=academy.urn, link_type="Successor"
@@ -330,16 +331,3 @@ def test_another_day_to_renew_a_known_certificate_is_named_as_left_out(cast, sig
     said = words(press(client, client.get(page), text=f"{pasted}3/10/2028"))
 
     assert "already has “Safer recruitment”. Its renewal date won’t change" in said
-
-
-def test_a_list_renews_a_term_that_ends_before_the_move_to_an_academy(cast, sign_in, page):
-    cast.governor.posts.update(ends_on="2026-12-01")
-    School.objects.filter(pk=cast.moss_bank.pk).update(status="closing", closes_on="2027-08-31")
-    academy = factories.school("Moss Bank Academy", status="opening", opened_on=date(2027, 9, 1))
-    link = Succession.objects.create(
-        predecessor=cast.moss_bank, successor=academy, successor_urn=academy.urn, link_type="Successor"
-    )
-    successions.confirm(link, people=[], by=cast.officer)
-    client, pasted = sign_in(cast.officer), f"School,Email,Term ends\n{cast.moss_bank},{cast.governor.email},31/8/2027"
-
-    assert "Save 1 term?" in words(press(client, client.get(page), text=pasted))

@@ -264,7 +264,7 @@ def test_no_week_that_was_checked_is_left_out_unseen(cast, sign_in, share, third
     assert not Booking.objects.filter(school=cast.moss_bank)
 
 
-def test_the_owner_is_still_asked_about_weeks_that_the_first_has_been_moved_past(cast, draft):
+def test_the_owner_is_still_asked_about_weeks_that_the_first_has_been_moved_past(cast, sign_in, draft):
     first = actions.book(draft(), until=date(2027, 1, 28), by=cast.sbm)
 
     for hour in (10, 11):
@@ -275,5 +275,6 @@ def test_the_owner_is_still_asked_about_weeks_that_the_first_has_been_moved_past
     (earliest,) = Booking.objects.to_decide()
     assert earliest.starts_at == at(21, 10)
     assert "28 January" in Email.objects.to(cast.lender).not_sent().earliest("pk").text
+    assert sign_in(cast.lender).get(reverse("resources:decide", args=[first.pk])).url.count(f"/{earliest.pk}/")
     actions.approve(earliest, by=cast.lender)
     assert [each.state for each in Booking.objects.all()] == [Booking.State.BOOKED] * 3

@@ -71,3 +71,12 @@ def test_its_page_takes_no_more_queries_once_it_is_under_way(cast, course, sign_
     now.move_to("2027-01-18T10:00Z")
 
     assert queries(sign_in(cast.sbm), course.get_absolute_url()) <= before
+
+
+def test_the_page_that_confirms_it_shows_no_free_places(cast, course, sign_in, now):
+    Course.objects.update(confirmed_at=None)
+    now.move_to("2027-01-18T10:00Z")
+
+    page = sign_in(cast.organiser).get(reverse("training:confirm", args=[course.pk]))
+
+    assert page.context["course"].left == 0
