@@ -94,7 +94,7 @@ def withdraw(cover, *, reason, by):
     others, why_it_ends = emails.schools_asked_again(cover), cover.why_not_asked_again
     _record(f"can’t cover for {cover.school} after all: {cover}", cover, cover.lender, by=by)
     outbox.withdraw(about=cover, but=[emails.WITHDRAWN, emails.TAKEN] if why_it_ends else [emails.WITHDRAWN])
-    emails.withdrawn(cover, reason=reason, by=by)
+    emails.withdrawn(cover, others, reason=reason, by=by)
     cover.lender = cover.person = cover.accepted_by = cover.accepted_at = None
     cover.person_name = ""
     if why_it_ends:

@@ -55,11 +55,11 @@ def accepted(cover, *, by):
     _text(thanks, cover, to=Text.objects.about(cover).readers().filter(pk__in=others))
 
 
-def withdrawn(cover, *, reason, by):
-    """Say that nobody comes after all."""
-    told = who_is_told(cover)
-    _send("withdrawn", cover, to=told, by=by, reason=reason, each=lambda reader: {"is_freed": reader == cover.person})
-    again = "" if cover.why_not_asked_again else " The request is open again."
+def withdrawn(cover, others, *, reason, by):
+    """Say that nobody comes after all, and whether there are `others` to ask."""
+    told, said = who_is_told(cover), {"reason": reason, "others": others}
+    _send("withdrawn", cover, to=told, by=by, each=lambda reader: {"is_freed": reader == cover.person}, **said)
+    again = " The request is open again." if others else ""
     body = f"{_name(cover.lender)} can’t send anyone after all: {cover}.{again}"
     _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
 

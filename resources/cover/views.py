@@ -197,9 +197,12 @@ def _offer(request, cover, person, *, then):
 def withdraw_cover(request, cover):
     """Say that nobody from one's school can come after all."""
     others = "We email the other schools again at once, and one of them may accept"
+    asked_again = emails.schools_asked_again(cover)
     if why_it_ends := cover.why_not_asked_again:
         others = f"{why_it_ends}, so no other school is asked"
-    told = [*emails.who_is_told(cover), *members.budget_holders(emails.schools_asked_again(cover))]
+    elif not asked_again:
+        others = "There’s no other school that we can ask"
+    told = [*emails.who_is_told(cover), *members.budget_holders(asked_again)]
     return form_page(
         request,
         ReasonForm(request.POST or None, question="Why can’t anyone come?"),
@@ -211,7 +214,7 @@ def withdraw_cover(request, cover):
         button=f"Tell {cover.school}",
         stops=True,
         refusal="" if cover.can_be_withdrawn else "Only cover that was accepted and hasn’t begun can be withdrawn.",
-        done=f"We’re telling {cover.school}{'' if why_it_ends else ' and asking the other schools again'}.",
+        done=f"We’re telling {cover.school}{' and asking the other schools again' if asked_again else ''}.",
         back=cover,
     )
 

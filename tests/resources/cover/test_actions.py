@@ -403,3 +403,10 @@ def test_whoever_gets_another_job_at_their_school_meanwhile_can_cover(cast, need
 
     assert [each.user for each in candidates(cover, [cast.brook_lane])] == [person]
     assert CoverRequest.objects.coverable_by([cast.brook_lane.pk], groups=[cast.cluster.pk]).exists()
+
+
+def test_a_school_is_not_left_waiting_where_no_other_can_be_asked(cast, third, accepted, emails_to):
+    actions.withdraw(accepted, reason="He is ill", by=cast.lender)
+
+    assert emails_to(third) == []
+    assert "needs to find cover another way" in " ".join(emails_to(cast.sbm)[-1].text.split())
