@@ -184,12 +184,13 @@ def decide(request, *, outcome, reason, by, pence=0, seen=None):
     _keep_who_took_part(request, seats, by=by)
     request.outcome, request.reason = outcome, reason
     request.decided_at, request.decided_by, request.from_reserve = timezone.now(), by, request.is_urgent
+    were_to_get = {part.school for part in request.instalments.unpaid().for_listing()}
     promise(request, pence)
     constraints.save(request)
     result = f"awarded {pounds(pence)} to" if pence else "decided about a request of"
     source = " from the reserve" if pence and request.from_reserve else ""
     history.record(f"{result} {request.by_schools}{source}", by=by, group=budget.group, about=request)
-    emails.decided(request, by=by)
+    emails.decided(request, were_to_get, by=by)
     return request
 
 

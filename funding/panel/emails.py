@@ -3,6 +3,7 @@
 from clusters.emails import tell_members
 from funding.emails import nobody_decides, people_of, who_asks, who_runs
 from funding.panel.seats import who_awards_reserve
+from funding.payments.emails import award_changed
 from outbox import actions as outbox
 
 
@@ -37,11 +38,14 @@ def stood_aside(requests):
             return
 
 
-def decided(request, *, by):
-    """All the schools that asked together or get the money, with when it is paid."""
+def decided(request, were_to_get, *, by):
+    """All the schools that asked together or get the money, with when it is paid. Any other school that `were_to_get`
+    it by an earlier decision only reads that it won't."""
     parts = list(request.instalments.for_listing())
-    to = who_asks(request, {*request.schools, *(part.school for part in parts)})
-    own = who_asks(request)
+    schools = {*request.schools, *(part.school for part in parts)}
+    for school in were_to_get - schools:
+        award_changed(request, [school], f"The request was decided again, and {school} no longer gets the money", by=by)
+    to, own = who_asks(request, schools), who_asks(request)
     outbox.send(
         "funding/panel/emails/decided",
         to=to,
@@ -50,4 +54,5 @@ def decided(request, *, by):
         each=lambda reader: {"may_disagree": reader in own},
         request=request,
         parts=parts,
+        is_stopped=parts and request.outcome not in (request.Outcome.ALL, request.Outcome.PART),
     )

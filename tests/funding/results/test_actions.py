@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from common.money import short_pounds
 from funding.models import Disagreement, FundingRequest
 from funding.panel import actions as panel
-from funding.payments.actions import move
+from funding.payments.actions import move, pay
 from funding.requests import actions as requests
 from funding.requests import removing
 from funding.results import actions
@@ -118,3 +118,33 @@ def test_a_school_whose_pupil_moved_before_any_payment_is_not_asked_what_came_of
 
     with time_machine.travel(f"{moved.review_on}T10:00Z"):
         assert list(FundingRequest.objects.to_review()) == [stayed]
+
+
+def refuse_after_all(money, cast, request):
+    actions.disagree(request, text="Too little", by=cast.member)
+    actions.answer(Disagreement.objects.get(), text="Again", is_decided_again=True, by=cast.officer)
+    money.award(request, by=cast.organiser, outcome="no", reason="It does not meet the criteria")
+
+
+def test_a_refusal_after_a_first_payment_is_not_called_an_award(money, cast, emails_to):
+    request = money.award(money.request(terms=3), by=cast.organiser, outcome="part", pence=150_000)
+    pay(money.budget, by=cast.organiser)
+
+    refuse_after_all(money, cast, request)
+
+    email = emails_to(cast.member)[-1]
+    assert email.subject.startswith("Decided")
+    assert "Nothing more is awarded" in email.text
+    assert "£500.00 for Moss Bank Primary School, already paid" in email.text
+
+
+def test_the_school_to_which_an_award_was_moved_is_told_that_it_has_gone(money, cast, emails_to):
+    asked, head = money.request(terms=3, kind="pupil", case_reference="AB12"), cast.third
+    request = money.award(asked, by=cast.organiser, outcome="part", pence=150_000)
+    move(request, school=cast.ferndale, by=cast.organiser)
+
+    refuse_after_all(money, cast, request)
+
+    said = " ".join(emails_to(head)[-1].text.split())
+    assert f"{cast.ferndale} no longer gets the money" in said
+    assert "criteria" not in said
