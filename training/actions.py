@@ -69,7 +69,7 @@ def invite(course, groups, *, by):
     if not places.takes_people(course):
         raise ValidationError(places.HAS_BEGUN)
     if new and course.opened_at:
-        emails.opened(course, new, by=by)
+        emails.opened(course, new, is_full=not places.counted(course).left, by=by)
     return course
 
 
@@ -302,7 +302,8 @@ def cancel_session(session, *, reason, by):
     taken = list(session.places.for_listing())
     _end_swaps(session)
     free_until = max(course.free_until, last_day_to_cancel(course))
-    if not course.sessions.open().exclude(pk=session.pk).exists():  # there is nothing to decide between
+    has_others = any(each.room_left for each in course.sessions.open().exclude(pk=session.pk).with_taken())
+    if not has_others:  # there is nothing to decide between
         free_until = max(free_until, dates.in_london(session.starts_at).date())
     session.places.keep_free_until(free_until)
     session.places.update(session=None)
@@ -310,7 +311,8 @@ def cancel_session(session, *, reason, by):
     session.sequence, session.version = session.sequence + 1, session.version + 1
     session.save()
     _record(f"cancelled the session of “{course}” on {dates.moment(session.starts_at)}: {reason}", course, by=by)
-    emails.session_cancelled(session, taken, free_until=None if invoice_of(course) else free_until, by=by)
+    free_until = None if invoice_of(course) else free_until
+    emails.session_cancelled(session, taken, free_until=free_until, has_others=has_others, by=by)
     rooms.release(session, reason="The session is cancelled", by=by)
     return session
 

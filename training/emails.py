@@ -15,12 +15,12 @@ from training.helpers.emails import who_books
 from training.places.emails import cancelled_since_shared, event_of, events_of, invite, uninvite, who_asked
 
 
-def opened(course, groups=None, *, by):
+def opened(course, groups=None, *, is_full=False, by):
     """The schools of `groups`, by default all that are invited, may reserve places, and their own people book one."""
     leaders, others = told_of_opening(groups or course.groups)
-    sessions = course.sessions.open().for_listing()
-    _send("opened", course, leaders, by=by, sessions=sessions)
-    _send("opened", course, others, by=by, sessions=sessions, books_own=True)
+    said = {"sessions": course.sessions.open().for_listing(), "is_full": is_full}
+    _send("opened", course, leaders, by=by, **said)
+    _send("opened", course, others, by=by, books_own=True, **said)
 
 
 def tell_newcomers(course):
@@ -133,12 +133,12 @@ def session_changed(session, changes, *, dropped=(), free_until=None, by):
             invite(place, by=by, changes=changes.values(), dropped=dropped)
 
 
-def session_cancelled(session, places, *, free_until, by):
-    """The schools that had `places` in the session choose another. Whoever was to come is told not to. `free_until`
-    is None once the cost has been shared."""
+def session_cancelled(session, places, *, free_until, has_others, by):
+    """The schools that had `places` in the session choose another, if the course `has_others` with room. Whoever was
+    to come is told not to. `free_until` is None once the cost has been shared."""
     course, why = session.course, session.cancel_reason
     books, files = who_books({place.school for place in places}), _notes(course, places, why=why)
-    said = {"session": session, "free_until": free_until, "has_others": course.sessions.open().exists()}
+    said = {"session": session, "free_until": free_until, "has_others": has_others}
     to = [*books, *_not_invited(course, places)]
     _send("session_cancelled", course, to, by=by, attachments=files, each=lambda user: {"books": user in books}, **said)
     if course.confirmed_at:

@@ -12,6 +12,7 @@ from tests.training.changing import change_session
 from training import actions
 from training.models import Course
 from training.places import actions as places
+from training.places.actions import reserve
 
 
 @pytest.fixture
@@ -136,3 +137,15 @@ def test_the_page_of_a_course_takes_few_queries(cast, sign_in, course, governor,
     actions.invite(course, groups, by=cast.officer)
 
     assert queries(sign_in(governor), course.get_absolute_url()) == 6
+
+
+def test_a_group_that_is_invited_to_a_full_course_is_told_of_the_waiting_list(cast, opened, on, emails_to):
+    course, school, head = opened(on(), maximum=2), factories.school(area=cast.ashworth), factories.person()
+    reserve(course, cast.moss_bank, number=2, by=cast.sbm)
+    factories.post(head, school)
+
+    actions.invite(course, [factories.cluster("South cluster", school, area=cast.ashworth)], by=cast.organiser)
+
+    (email,) = emails_to(head)
+    assert email.subject.startswith("Join the waiting list")
+    assert "You can reserve" not in email.text

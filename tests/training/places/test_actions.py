@@ -514,3 +514,15 @@ def test_only_whoever_has_left_is_taken_off_their_place(cast, course, reserve):
         places.remove_leaver(place)
 
     assert [fresh(place).person for place in (leaves, stays)] == [None, cast.member]
+
+
+def test_nobody_is_told_to_choose_another_session_where_that_is_full(cast, opened, on, emails_to):
+    course = opened(on(14, capacity=2), on(21, capacity=2), maximum=4)
+    first, second = course.sessions.order_by("starts_at")
+    places.reserve(course, cast.moss_bank, number=2, session=first, by=cast.sbm)
+    places.reserve(course, cast.brook_lane, number=2, session=second, by=cast.organiser)
+
+    actions.cancel_session(first, reason="The trainer is ill", by=cast.organiser)
+
+    said = " ".join(emails_to(cast.sbm)[-1].text.split())
+    assert "no other session with room yet, so you may want to cancel them for free by Thursday 14 January" in said
