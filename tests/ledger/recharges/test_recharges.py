@@ -96,7 +96,7 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     assert "were reminded in the last day" in words(said[1])
     reminders = [email for email in emails_to(seven.heads[1]) if "is overdue" in email.subject]
     assert ["First aid" in email.text for email in reminders] == [False, True]
-    assert emails_to(seven.heads[2])[-1].text.count("School 101 for") == 2
+    assert emails_to(seven.heads[2])[-1].text.count("from School 103 to School 101 for") == 2
     assert remind(late) == []
 
 
