@@ -47,7 +47,7 @@ def places_by_school(course, split):
     places = (course.places.held().attended() if split == ATTENDED else course.places.paid()).of_schools()
     if not places:
         raise ValidationError(
-            "Nobody is marked as having attended. Record who came first."
+            "Nobody is marked as having attended. Record attendance first."
             if split == ATTENDED
             else "No school has a place, so there is nobody to share the cost."
         )

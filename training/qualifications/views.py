@@ -138,7 +138,7 @@ def results(request, session):
     course, user = session.course, request.user
     all_places = session.places.attended().for_listing()
     attended = [place for place in all_places if not place.is_of(user)]
-    why_nobody = actions.OWN_RESULT if all_places else "Record who came first."
+    why_nobody = actions.OWN_RESULT if all_places else "Record attendance first."
     refusal = course.why_closed or ("" if attended else why_nobody)
     if not course.award:
         refusal = "This course doesn’t lead to a qualification. Change the course if it does."
