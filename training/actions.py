@@ -302,8 +302,8 @@ def cancel_session(session, *, reason, by):
     taken = list(session.places.for_listing())
     _end_swaps(session)
     free_until = max(course.free_until, last_day_to_cancel(course))
-    has_others = any(each.room_left for each in course.sessions.open().exclude(pk=session.pk).with_taken())
-    if not has_others:  # there is nothing to decide between
+    room = sum(each.room_left for each in course.sessions.open().exclude(pk=session.pk).with_taken())
+    if room < len(taken):  # some have nowhere to go
         free_until = max(free_until, dates.in_london(session.starts_at).date())
     session.places.keep_free_until(free_until)
     session.places.update(session=None)
@@ -312,7 +312,7 @@ def cancel_session(session, *, reason, by):
     session.save()
     _record(f"cancelled the session of “{course}” on {dates.moment(session.starts_at)}: {reason}", course, by=by)
     free_until = None if invoice_of(course) else free_until
-    emails.session_cancelled(session, taken, free_until=free_until, has_others=has_others, by=by)
+    emails.session_cancelled(session, taken, free_until=free_until, has_others=bool(room), by=by)
     rooms.release(session, reason="The session is cancelled", by=by)
     return session
 

@@ -516,8 +516,9 @@ def test_only_whoever_has_left_is_taken_off_their_place(cast, course, reserve):
     assert [fresh(place).person for place in (leaves, stays)] == [None, cast.member]
 
 
-def test_nobody_is_told_to_choose_another_session_where_that_is_full(cast, opened, on, emails_to):
-    course = opened(on(14, capacity=2), on(21, capacity=2), maximum=4)
+@pytest.mark.parametrize(("seats", "advice"), [(2, "with room yet, so you may want to"), (3, "another session, or")])
+def test_places_that_no_other_session_can_take_stay_free_to_cancel(cast, opened, on, emails_to, seats, advice):
+    course = opened(on(14, capacity=2), on(21, capacity=seats), maximum=4)
     first, second = course.sessions.order_by("starts_at")
     places.reserve(course, cast.moss_bank, number=2, session=first, by=cast.sbm)
     places.reserve(course, cast.brook_lane, number=2, session=second, by=cast.organiser)
@@ -525,4 +526,4 @@ def test_nobody_is_told_to_choose_another_session_where_that_is_full(cast, opene
     actions.cancel_session(first, reason="The trainer is ill", by=cast.organiser)
 
     said = " ".join(emails_to(cast.sbm)[-1].text.split())
-    assert "no other session with room yet, so you may want to cancel them for free by Thursday 14 January" in said
+    assert f"{advice} cancel them for free by Thursday 14 January" in said
