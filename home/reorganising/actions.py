@@ -3,6 +3,8 @@
 from django.db import transaction
 
 from clusters import members
+from clusters.permissions.people import people_with
+from clusters.permissions.table import Role
 from clusters.reorganisations import actions as reorganisations
 from clusters.reorganisations import emails
 from clusters.transfers import actions as transfers
@@ -15,7 +17,7 @@ from partnerships.notices import actions as notices
 def take_effect(plan):
     """Carry out `plan` once its day has come, and tell the officers of all sides. However many workers try, it happens
     once."""
-    officers = set(members.officers_of(plan.authority))
+    officers, advisers = set(members.officers_of(plan.authority)), set(people_with({Role.ADVISER}, on=plan.authority))
     division = reorganisations.carry_out(plan)
     if division is None:
         return
@@ -33,8 +35,8 @@ def take_effect(plan):
     for part in parts:
         there = set(members.officers_of(part.authority))
         emails.done(part, officers=there)
-        officers -= there
-    emails.ended(division, officers=officers)
+        officers, advisers = officers - there, advisers - there
+    emails.ended(division, officers=officers | advisers if division.ends else officers)
 
 
 @transaction.atomic

@@ -16,6 +16,7 @@ from clusters.reorganisations import actions
 from clusters.reorganisations.division import Division
 from common.editing import Overtaken
 from config.tasks import reorganise
+from home.reorganising.actions import take_effect
 from meetings.models import Term
 from meetings.tasks import invite_newcomers
 from outbox.models import Email
@@ -311,3 +312,14 @@ def test_an_edit_begun_before_does_not_move_a_group_back(cast, tomorrow):
 
     with pytest.raises(Overtaken):
         change(cast.cluster, seen=1, by=cast.organiser)
+
+
+def test_an_adviser_is_told_that_their_role_has_ended_with_the_council(db, emails_to, time_machine):
+    county, adviser = build(20), factories.person()
+    factories.post(adviser, county.authority, "adviser")
+    plan = split(county, timezone.localdate() + timedelta(days=1))
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+
+    take_effect(plan)
+
+    assert "has ended" in " ".join(emails_to(adviser)[-1].text.split())
