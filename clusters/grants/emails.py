@@ -30,6 +30,7 @@ def invitation(grant, *, token, by):
 
 
 def ended(grant, people, *, by):
-    """They hear that they can't any more."""
+    """They hear that they can't any more. Some of a group's people still can in their own right."""
     people = [person for person in people if person.has_joined]
-    outbox.tell(f"You can no longer read {grant.subject}: {by} ended it", to=people, about=grant.group, by=by)
+    who = f"Your group {grant.to_group}" if grant.to_group else "You"
+    outbox.tell(f"{who} can no longer read {grant.subject}: {by} ended it", to=people, about=grant.group, by=by)

@@ -122,7 +122,7 @@ def test_stopping_it_takes_effect_at_once_and_tells_them(cast, sign_in, give, ne
     send(browser, page)
 
     assert not may_view_meetings(cast.governor, cast.cluster)
-    assert "You can no longer read the papers of North cluster" in news_to(cast.governor)[-1]
+    assert "North governors can no longer read the papers of North cluster" in news_to(cast.governor)[-1]
     assert "This ended on" in text(browser.get(page))
     assert not give().is_over
 
