@@ -10,6 +10,7 @@ from django.utils import timezone
 from clusters import leaving, members
 from clusters.models import Post
 from clusters.permissions.people import people_with
+from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
 from common import dates
 from outbox import actions as outbox
@@ -30,10 +31,19 @@ def invitation(post, *, token, by, is_reminder=False):
         is_reminder=is_reminder,
         has_left=has_left,
         post=post,
+        continues=_continued_by(post),
         role=members.job_title_of(by),
         portal_name=settings.PORTAL_NAME,
         link=reverse("clusters:open_invitation", kwargs={"token": token}) if token else post.answer_url,
     )
+
+
+def _continued_by(post):
+    """The same person's post at the school that the one of `post` follows, if it ends on the day that `post` begins."""
+    if not post.school:
+        return None
+    ending = post.user.posts.accepted().filter(job=post.job, ends_on=post.starts_on)
+    return ending.filter(school__successions__successor=post.school).select_related("school").first()
 
 
 def handed_over_for_you(post, *, by):
@@ -91,7 +101,8 @@ def declined(post, *, by):
 
 def leader_joined(post, to, *, by):
     """Those who lead the school check that they know who joins them."""
-    outbox.send("clusters/people/emails/leader_joined", to=to, about=post, by=by, reply_to="", post=post)
+    said = {"post": post, "sees_all": post.job in BUDGET_HOLDERS}
+    outbox.send("clusters/people/emails/leader_joined", to=to, about=post, by=by, reply_to="", **said)
 
 
 def ended(post, *, is_called_off=False, by):

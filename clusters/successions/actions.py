@@ -189,18 +189,18 @@ def _invite(held, days, *, stays_open, by):
         first = max(min(days.values()), post.starts_on)
         if post.ends_on and post.ends_on <= first:
             continue
-        for school, day in days.items():
-            has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
-            term = {"starts_on": max(day, post.starts_on), "ends_on": None if is_finishing else post.ends_on}
-            term["notice_at"] = None if is_finishing else post.notice_at
-            if not has_it and not (term["ends_on"] and term["ends_on"] <= day):
-                person = {"email": post.user.email, "name": post.user.name}
-                posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
+        ends_on, notice_at = (None, None) if is_finishing else (post.ends_on, post.notice_at)
         if not has_business:
             post.ends_on = post.term_told_on = first  # a term of office goes on at the new school
         elif not post.school.closes_on:  # the register may say so later
             post.ends_on = min(post.ends_on or date.max, max(first, timezone.localdate()) + TIME_TO_FINISH)
-        post.save(update_fields=["ends_on", "term_told_on"])
+        post.save(update_fields=["ends_on", "term_told_on"])  # first, because the invitation says when it ends
+        for school, day in days.items():
+            has_it = school.posts.filter(Q(ends_on=None) | Q(ends_on__gt=day), user=post.user_id, job=post.job).exists()
+            if not has_it and not (ends_on and ends_on <= day):
+                term = {"starts_on": max(day, post.starts_on), "ends_on": ends_on, "notice_at": notice_at}
+                person = {"email": post.user.email, "name": post.user.name}
+                posts.offer(school, job=post.job, category=post.category, **person, **term, by=by)
 
 
 def _leave_time_to_finish(school, first):

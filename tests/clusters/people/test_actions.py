@@ -395,3 +395,12 @@ def test_an_offer_is_listed_for_just_as_long_as_it_can_be_accepted(cast, time_ma
 
     assert post.has_expired != is_open
     assert Post.objects.not_expired().filter(pk=post.pk).exists() == is_open
+
+
+@pytest.mark.parametrize(("job", "can"), [("sbm", "see everything your"), ("chair_of_governors", "act for your")])
+def test_a_head_teacher_reads_what_a_new_leader_can_do(cast, emails_to, job, can):
+    new = factories.person()
+
+    actions.accept(actions.offer(cast.moss_bank, job=job, email=new.email, name=new.name, by=cast.officer), by=new)
+
+    assert f"They can {can} school" in " ".join(emails_to(cast.member)[-1].text.split())

@@ -1,6 +1,6 @@
 """What someone does in a group passes to someone else once they accept."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -181,3 +181,11 @@ def test_the_officer_hears_if_the_successor_of_someone_who_has_left_declines(cas
     actions.decline(Post.objects.get(replaces=organising), by=cast.member)
 
     assert f"{cast.member} declined to be" in news_to(cast.officer)[-1]
+
+
+def test_whoever_is_replaced_is_reminded_of_their_last_day(cast, emails_to):
+    post = factories.post(cast.member, cast.cluster, "clerk", ends_on=date(2026, 11, 28))
+
+    actions.hand_over(post, cast.organiser, by=cast.officer)
+
+    assert "but not after Friday 27 November" in " ".join(emails_to(cast.member)[-1].text.split())
