@@ -122,7 +122,8 @@ class GovernorsForm(ListForm):
             if post and self._is_leaving(post) and days.get("ends", post.last_day) > post.last_day:
                 del days["ends"]
                 last_day = dates.short_day(post.last_day)
-                self.left_out.append(f"{post.holder} is leaving on {last_day}, so their term won’t be extended")
+                why = f"is leaving on {last_day}" if post.notice_at else "is at a school that closes or converts"
+                self.left_out.append(f"{post.holder} {why}, so their term won’t be extended")
             if post and post.is_to_come and days.pop("starts", post.starts_on) != post.starts_on:
                 self.left_out.append(f"{post.holder} was invited from {dates.short_day(post.starts_on)}")
             if post and (term := _new_in(post, person.said.get("category", ""), days)):

@@ -195,7 +195,8 @@ def move(request, booking):
 def decide(request, booking):
     """Approve or reject what a school asked for, with the following weeks."""
     # The email links to the first week. If that is cancelled, has begun or was moved, another may come first.
-    waiting = (booking.why_closed or booking.sequence) and Booking.objects.all_weeks(booking).to_decide().first()
+    is_moved_first = booking.sequence and not booking.repeats_id
+    waiting = (booking.why_closed or is_moved_first) and Booking.objects.all_weeks(booking).to_decide().first()
     if waiting and waiting != booking and request.method == "GET":
         return redirect("resources:decide", waiting.pk)
     asked = actions.times_of(booking)

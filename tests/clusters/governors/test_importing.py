@@ -319,7 +319,7 @@ def test_a_list_does_not_undo_the_move_to_an_academy(cast, sign_in, page, closes
 
     said = words(press(client, client.get(page), text=pasted))
 
-    assert "is leaving on 31 December" in said
+    assert "is at a school that closes or converts, so their term won’t be extended" in said
     assert "Save 1 term" not in said
 
 

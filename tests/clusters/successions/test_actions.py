@@ -283,13 +283,14 @@ def test_a_school_that_joins_a_group_by_itself_does_not_leave_it_with_the_old_on
     assert periods(academy) == BOTH_GROUPS
 
 
-def test_the_invitation_to_the_academy_says_that_the_old_role_ends(cast):
-    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2026-11-30", status="closing")
-    academy = factories.school("Moss Bank Academy", opened_on=date(2026, 12, 1))
+@pytest.mark.parametrize(("month", "ends"), [(12, "ends on Monday 30 November"), (11, "ended on Saturday 31 October")])
+def test_the_invitation_to_the_academy_says_that_the_old_role_ends(cast, month, ends):
+    academy = factories.school("Moss Bank Academy", opened_on=date(2026, month, 1))
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on=academy.opened_on - timedelta(days=1))
     link = Succession.objects.get(pk=follows(academy, cast.moss_bank).pk)
 
     actions.confirm(link, people=[cast.governor.posts.get()], by=cast.officer)
 
     said = " ".join(Email.objects.get(address=cast.governor.email).text.split())
-    assert "Your role at Moss Bank Primary School lasts only until Monday 30 November 2026, so accept" in said
+    assert f"Your role at Moss Bank Primary School {ends} 2026, so accept" in said
     assert "ignore it" not in said

@@ -278,3 +278,12 @@ def test_the_owner_is_still_asked_about_weeks_that_the_first_has_been_moved_past
     assert sign_in(cast.lender).get(reverse("resources:decide", args=[first.pk])).url.count(f"/{earliest.pk}/")
     actions.approve(earliest, by=cast.lender)
     assert [each.state for each in Booking.objects.all()] == [Booking.State.BOOKED] * 3
+
+
+def test_a_later_week_that_was_moved_can_be_answered_on_its_own(cast, sign_in, draft):
+    first = actions.approve(actions.book(draft(), until=date(2027, 1, 28), by=cast.sbm), by=cast.lender)
+    for week in Booking.objects.later_weeks(first).for_guard():
+        week.starts_at -= timedelta(hours=1)
+        actions.move(week, seen=week.version, by=cast.sbm)
+
+    assert sign_in(cast.lender).get(reverse("resources:decide", args=[week.pk])).status_code == 200
