@@ -25,7 +25,7 @@ EQUAL = RangeOperators.EQUAL
 
 
 def oldest_to_accept():
-    """The moment from which invitations can still be accepted. Each is open for the whole of its last day."""
+    """Invitations sent since this moment can still be accepted. Each is open for the whole of its last day."""
     return dates.midnight(timezone.localdate() - TIME_TO_ACCEPT + timedelta(days=1))
 
 

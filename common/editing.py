@@ -80,12 +80,12 @@ class SharedForm:
             if self.data.get(f"keep_{name}") == "theirs" or (_is_same(yours, before) and not _is_same(theirs, before)):
                 for box, texts in theirs.items():
                     self.data.setlist(box, texts)
-            elif not _is_same(theirs, before) and not _is_same(theirs, yours) and self._means_other(name):
+            elif not _is_same(theirs, before) and not _is_same(theirs, yours) and self._really_differs(name):
                 texts = {"yours": _text_of(self.fields[name], yours), "theirs": _text_of(self.fields[name], theirs)}
                 self.both_changed.append({"name": name, "label": self[name].label, **texts})
         self.data[self.add_prefix("opened")] = self._pack()
 
-    def _means_other(self, name):
+    def _really_differs(self, name):
         """Whether what was typed differs from what is stored in more than spelling, such as 1000 and 1,000.00."""
         field = self.fields[name]
         return isinstance(field, forms.ChoiceField) or field.has_changed(self[name].initial, self[name].data)

@@ -21,7 +21,8 @@ class ReadLittleUnlessSignedIn(FileUploadHandler):
         while more := input_data.read(BYTES_AT_EACH_END):  # all of it, or nginx finds the connection broken
             end = (end + more)[-BYTES_AT_EACH_END:]
         self.request.is_partly_read = True
-        _, between, last_parts = end.partition(b"\r\n--" + boundary)  # or a file's end would continue a text
+        # Keep only whole parts of the end: the last bytes of a file must not be added to a text that was cut off.
+        _, between, last_parts = end.partition(b"\r\n--" + boundary)
         return MultiPartParser(meta, BytesIO(start + between + last_parts), [], encoding).parse()
 
     def receive_data_chunk(self, raw_data, start):

@@ -9,7 +9,7 @@ from meetings.terms.models import Term
 USUAL = {"Autumn term": ((9, 1), (12, 18)), "Spring term": ((1, 5), (3, 27)), "Summer term": ((4, 13), (7, 21))}
 """For school years of which the authority hasn't entered dates."""
 EARLIEST_END = timedelta(days=30)
-"""No term ends longer than this before its usual day. Scotland's summer term ends nearly four weeks before."""
+"""The most by which a term can end before its usual last day. Scotland's summer term ends nearly four weeks early."""
 
 
 @dataclass(frozen=True)

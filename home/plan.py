@@ -19,6 +19,8 @@ from partnerships.plans.needs import Needs
 from training.models import Feedback, Place, Session
 
 TERMS = ["Autumn", "Spring", "Summer"]
+SUMMER_TERM_FROM = (4, 10)
+"""Month and day: about the middle of the Easter holidays."""
 
 
 def page_of(group, user, *, year="", chosen=""):
@@ -49,7 +51,10 @@ def page_of(group, user, *, year="", chosen=""):
 
 
 def _term_of(day):
-    return TERMS[0] if day.month >= 9 else TERMS[1] if day < day.replace(month=4, day=10) else TERMS[2]
+    autumn, spring, summer = TERMS
+    if day.month >= 9:
+        return autumn
+    return spring if (day.month, day.day) < SUMMER_TERM_FROM else summer
 
 
 def _by_term(sessions):

@@ -186,7 +186,7 @@ class GovernorsForm(ListForm):
         self.certificates = list(new.values())
 
     def _is_leaving(self, post):
-        """Whether the end of `post` is not that of a term: they have given notice, or an academy takes over."""
+        """Whether `post` can't simply be renewed: its holder has given notice, or its school closes or converts."""
         return post.ends_on and (post.notice_at or post.school not in self.going_on)
 
     def _add_certificate(self, person, post, days):

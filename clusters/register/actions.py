@@ -190,7 +190,7 @@ def _import(run, file):
             raise WrongFile(f"This file is dated {short_day(run.file_on)}. Its date must be today or in the past.")
         _wait_for_other_imports()  # two at once would lock the same schools in different orders
         if run.kind == REGISTER and not run.is_forced:
-            refuse_older(run.authority_codes, run.file_on)  # also than the one that it has waited for
+            refuse_older(run.authority_codes, run.file_on)  # only now: a newer file may have come in meanwhile
         if run.kind == LINKS:
             import_links(run, opened, report)
         else:

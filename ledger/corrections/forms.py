@@ -69,7 +69,7 @@ class CorrectionForm(SharesForm, forms.Form):
         return cleaned
 
     def _say_what_it_is_now(self):
-        """The boxes still hold the figures of before, which would undo the other correction. It is said once."""
+        """Warn once that the boxes still hold the old figures, which would undo the other correction."""
         self.add_error(
             None,
             f"This has been corrected since you opened the page. It now costs {pounds(self.initial['net'])} plus "

@@ -64,7 +64,7 @@ def away(request):
     def check(form):
         asked = questions_between(request.user, **form.cleaned_data)
         missed = [each for each in asked if not each.has_colleague_coming()]
-        staying = [_stays(each) for each in asked if each not in missed]
+        staying = [_why_it_stays(each) for each in asked if each not in missed]
         if not missed:
             return {"refusal": " ".join(staying) or "You’re not expected at any meetings on these days."}
         return {
@@ -92,7 +92,7 @@ def away(request):
     )
 
 
-def _stays(question):
+def _why_it_stays(question):
     given, meeting = question.answer, question.meeting
     return (
         f"{meeting}, {dates.near_day(meeting.starts_at)}: {given.given_by} has said that {given}. "

@@ -94,7 +94,7 @@ class ClosedDaysForm(forms.Form):
 
     def __init__(self, *args, school, **kwargs):
         super().__init__(*args, **kwargs)
-        closed = _readable(in_a_row(dict(school.closed_days.to_come().values_list("day", "reason"))))
+        closed = _in_short_parts(in_a_row(dict(school.closed_days.to_come().values_list("day", "reason"))))
         lines = [f"{each.when.removesuffix(f' {each.last.year}')} {each.last.year}, {each.why}" for each in closed]
         self.initial["closed"] = self.initial["before"] = "\n".join(lines)
 
@@ -119,7 +119,7 @@ class ClosedDaysForm(forms.Form):
         return cleaned
 
 
-def _readable(closures):
+def _in_short_parts(closures):
     """`closures` in parts that are short enough to be read again: a longer one is taken for a mistyped year."""
     for each in closures:
         first = each.first

@@ -30,7 +30,8 @@ class PlanForm(forms.Form):
         known = {comparable(theme): theme for theme in themes}
         self.initial["shared"] = [known[comparable(text)] for text in entered if comparable(text) in known]
         self.initial["own"] = [text for text in entered if comparable(text) not in known]
-        self.fields["own"].most = max(self.fields["own"].most, len(self.initial["own"]))  # some had been ticked
+        # Ticked themes that are no longer offered count as the school's own, which can take it over the limit.
+        self.fields["own"].most = max(self.fields["own"].most, len(self.initial["own"]))
         if not themes:
             del self.fields["shared"]
             self.fields["own"].label = "What is in your school’s development plan?"

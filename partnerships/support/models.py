@@ -25,7 +25,7 @@ OPEN_FOR = timedelta(weeks=4)
 
 
 def open_since():
-    """From when on requests are still open. Each is for the whole of its last day."""
+    """Requests made since this moment are still open. Each stays open for the whole of its last day."""
     return dates.midnight(timezone.localdate() - OPEN_FOR)
 
 

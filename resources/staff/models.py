@@ -280,10 +280,9 @@ class SharingSchoolQuerySet(ScopedQuerySet):
     def to_answer(self, schools):
         """Questions that wait for one of `schools`, the first to begin first."""
         asked = self.filter(school__in=schools, asked_at__isnull=False, agreed_at=None, declined_at=None)
-        to_come = WeeklyTime.objects.filter(schools=OuterRef("pk"), ends_on__gt=timezone.localdate())
-        return asked.filter(Exists(to_come), shared__ends_on__gt=timezone.localdate()).order_by(
-            "shared__starts_on", "pk"
-        )
+        today = timezone.localdate()
+        to_come = WeeklyTime.objects.filter(schools=OuterRef("pk"), ends_on__gt=today)
+        return asked.filter(Exists(to_come), shared__ends_on__gt=today).order_by("shared__starts_on", "pk")
 
     def of_closed_schools(self):
         """Agreed ones that would go on though their school, which isn't the employer, is gone."""

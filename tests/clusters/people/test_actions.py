@@ -403,4 +403,4 @@ def test_a_head_teacher_reads_what_a_new_leader_can_do(cast, emails_to, job, can
 
     actions.accept(actions.offer(cast.moss_bank, job=job, email=new.email, name=new.name, by=cast.officer), by=new)
 
-    assert f"They can {can} school" in " ".join(emails_to(cast.member)[-1].text.split())
+    assert f"They can {can} school" in emails_to(cast.member)[-1].text

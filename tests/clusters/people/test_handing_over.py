@@ -188,4 +188,4 @@ def test_whoever_is_replaced_is_reminded_of_their_last_day(cast, emails_to):
 
     actions.hand_over(post, cast.organiser, by=cast.officer)
 
-    assert "but not after Friday 27 November" in " ".join(emails_to(cast.member)[-1].text.split())
+    assert "but not after Friday 27 November" in emails_to(cast.member)[-1].text

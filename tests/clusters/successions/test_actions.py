@@ -291,6 +291,6 @@ def test_the_invitation_to_the_academy_says_that_the_old_role_ends(cast, month, 
 
     actions.confirm(link, people=[cast.governor.posts.get()], by=cast.officer)
 
-    said = " ".join(Email.objects.get(address=cast.governor.email).text.split())
+    said = Email.objects.get(address=cast.governor.email).text
     assert f"Your role at Moss Bank Primary School {ends} 2026, so accept" in said
     assert "ignore it" not in said

@@ -145,6 +145,6 @@ def test_the_school_to_which_an_award_was_moved_is_told_that_it_has_gone(money, 
 
     refuse_after_all(money, cast, request)
 
-    said = " ".join(emails_to(head)[-1].text.split())
+    said = emails_to(head)[-1].text
     assert f"{cast.ferndale} no longer gets the money" in said
     assert "criteria" not in said

@@ -322,4 +322,4 @@ def test_an_adviser_is_told_that_their_role_has_ended_with_the_council(db, email
 
     take_effect(plan)
 
-    assert "has ended" in " ".join(emails_to(adviser)[-1].text.split())
+    assert "has ended" in emails_to(adviser)[-1].text

@@ -374,29 +374,28 @@ def test_emails_in_a_closed_group_link_to_the_request_only_for_those_who_can_ope
     assert (page in emails_to(lender)[-1].text) == (sign_in(lender).get(page).status_code == 200)
 
 
-@pytest.mark.parametrize(("starts_on", "is_there"), [("2027-01-11", True), ("2027-01-12", False)])
-def test_only_who_works_at_the_school_from_the_first_day_can_cover(cast, need, starts_on, is_there):
+@pytest.fixture
+def week_of_cover(cast, need):
+    """A request for 11 to 15 January, and the one person at Brook Lane who is qualified for it."""
     person = factories.person()
     factories.post(person, cast.brook_lane, "site_manager")
     certify(person, renew_by="2027-07-01")
     cover = need(day=11)
     cover.ends_at += timedelta(days=4)
-    cover = actions.ask(cover, by=cast.sbm)
+    return actions.ask(cover, by=cast.sbm), person
 
+
+@pytest.mark.parametrize(("starts_on", "is_there"), [("2027-01-11", True), ("2027-01-12", False)])
+def test_only_who_works_at_the_school_from_the_first_day_can_cover(cast, week_of_cover, starts_on, is_there):
+    cover, person = week_of_cover
     person.posts.update(starts_on=starts_on)
 
     assert bool(candidates(cover, [cast.brook_lane])) == is_there
     assert CoverRequest.objects.coverable_by([cast.brook_lane.pk], groups=[cast.cluster.pk]).exists() == is_there
 
 
-def test_whoever_gets_another_job_at_their_school_meanwhile_can_cover(cast, need):
-    person = factories.person()
-    factories.post(person, cast.brook_lane, "site_manager")
-    certify(person, renew_by="2027-07-01")
-    cover = need(day=11)
-    cover.ends_at += timedelta(days=4)
-    cover = actions.ask(cover, by=cast.sbm)
-
+def test_whoever_gets_another_job_at_their_school_meanwhile_can_cover(cast, week_of_cover):
+    cover, person = week_of_cover
     person.posts.update(ends_on="2027-01-13")
     factories.post(person, cast.brook_lane, "sbm")
     person.posts.filter(job="sbm").update(starts_on="2027-01-13")
@@ -409,4 +408,4 @@ def test_a_school_is_not_left_waiting_where_no_other_can_be_asked(cast, third, a
     actions.withdraw(accepted, reason="He is ill", by=cast.lender)
 
     assert emails_to(third) == []
-    assert "needs to find cover another way" in " ".join(emails_to(cast.sbm)[-1].text.split())
+    assert "needs to find cover another way" in emails_to(cast.sbm)[-1].text

@@ -525,5 +525,5 @@ def test_places_that_no_other_session_can_take_stay_free_to_cancel(cast, opened,
 
     actions.cancel_session(first, reason="The trainer is ill", by=cast.organiser)
 
-    said = " ".join(emails_to(cast.sbm)[-1].text.split())
+    said = emails_to(cast.sbm)[-1].text
     assert f"{advice} cancel them for free by Thursday 14 January" in said
