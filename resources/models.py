@@ -210,8 +210,8 @@ class Resource(Priced):
 
     @cached_property
     def is_owner_closing(self):
-        """Whether its owner is certain to close. One query if the register gives a day, unless `open_on` has asked."""
-        return bool(self.owner.closes_on) and School.objects.gone().filter(pk=self.owner_id).exists()
+        """Whether its owner is certain to close. `open_on` has asked already."""
+        return self.owner.is_certain_to_close
 
     def expired_on(self, day):
         """The gates that no longer hold on `day`."""

@@ -11,6 +11,7 @@ from django.db.models import Case, Exists, F, Func, OuterRef, Prefetch, Q, Subqu
 from django.db.models.functions import Lower, Upper
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.functional import cached_property
 
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.scope import Scope, ScopedQuerySet
@@ -244,7 +245,11 @@ class School(models.Model):
         "URN", unique=True, null=True, blank=True, help_text="Partners and schools outside England have none"
     )
     register_number = models.CharField(
-        max_length=20, blank=True, db_default="", help_text="Without a URN: its SEED code, DE reference and so on"
+        max_length=20,
+        blank=True,
+        default="",
+        db_default="",
+        help_text="Without a URN: its SEED code, DE reference and so on",
     )
     authority = models.ForeignKey("clusters.LocalAuthority", on_delete=models.PROTECT, related_name="schools")
     establishment_number = models.CharField(max_length=4, blank=True)
@@ -277,7 +282,7 @@ class School(models.Model):
     street = models.CharField(max_length=150, blank=True)
     town = models.CharField(max_length=100, blank=True)
     district = models.CharField(
-        max_length=100, blank=True, db_default="", help_text="Of a county, by which it may be split"
+        max_length=100, blank=True, default="", db_default="", help_text="Of a county, by which it may be split"
     )
     postcode = models.CharField(max_length=8, blank=True, db_index=True)
     website = models.URLField(blank=True, max_length=300)
@@ -405,6 +410,11 @@ class School(models.Model):
     def noun(self):
         """What its own people call it: "our school", "our college", "our organisation"."""
         return self.kind if self.kind in (self.Kind.SCHOOL, self.Kind.COLLEGE) else "organisation"
+
+    @cached_property
+    def is_certain_to_close(self):
+        """Whether `closes_on` is its last day, and not only proposed. One query if the register gives a day."""
+        return bool(self.closes_on) and School.objects.gone().filter(pk=self.pk).exists()
 
     @property
     def is_closed(self):

@@ -88,6 +88,10 @@ class BookingQuerySet(UsedQuerySet):
         ahead = self.live().filter(starts_at__gt=timezone.now())
         return ahead.filter(held_for__in=list(map(label_of, things))).for_guard()
 
+    def under_way_for(self, thing):
+        """Those held for `thing` that have begun, perhaps to set it up, and so can't move with it."""
+        return self.upcoming().filter(held_for=label_of(thing), starts_at__lte=timezone.now()).for_guard()
+
     def upcoming(self):
         """Live bookings that aren't over."""
         return self.live().filter(ends_at__gt=timezone.now())
@@ -191,6 +195,7 @@ class Booking(Used):
     held_for = models.CharField(
         max_length=80,
         blank=True,
+        default="",
         db_default="",
         editable=False,
         help_text="What it moves with, such as meetings.meeting:17",

@@ -73,11 +73,12 @@ def is_surely_named(room, place):
 @transaction.atomic
 def follow(thing, *, before, by):
     """Move what is held for `thing` if it has another time or school than `before`. A room that can't be had then, or
-    is at another school, is given back, and whoever booked it is told; return those. Further days need a room of their
-    own."""
+    is at another school, is given back, and whoever booked it is told; return those, and any that is being set up
+    already for another time. Further days need a room of their own."""
     if (thing.times, thing.host_school) == (before.times, before.host_school):
         return []
-    lost, held = [], list(Booking.objects.held_for(thing).order_by("starts_at"))
+    lost = [each.resource for each in Booking.objects.under_way_for(thing) if not _is_in_time(each, thing)]
+    held = list(Booking.objects.held_for(thing).order_by("starts_at"))
     times = [(start, end) for start, end in thing.times if start > timezone.now()]
     left = sorted(set(times) - {(booking.starts_at, booking.ends_at) for booking in held})
     new_times = _new_times([booking for booking in held if (booking.starts_at, booking.ends_at) not in times], left)
@@ -101,6 +102,11 @@ def follow(thing, *, before, by):
             reason = f"“{_purpose_of(thing)}” was moved. {' '.join(refusal.messages)}"
             lost.append(_give_back(booking, reason=reason[:300], by=by).resource)
     return lost
+
+
+def _is_in_time(booking, thing):
+    """Whether `thing` begins while `booking` lasts."""
+    return any(booking.starts_at <= start < booking.ends_at for start, _ in thing.times)
 
 
 def _new_times(bookings, times):

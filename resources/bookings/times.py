@@ -244,6 +244,10 @@ def refuse_unless_open(booking):
     refuse_unlikely(booking.starts_at)
     if resource.is_gone_on(ends.date()):
         raise ValidationError({"date": f"{resource} can only be booked until {dates.day(resource.owner.closes_on)}"})
+    is_too_late = booking.school.is_certain_to_close and booking.school.closes_on < ends.date()
+    if is_too_late and not booking.held_for:  # a group's meeting or course goes ahead without the school
+        closes = f"{booking.school} closes on {dates.day(booking.school.closes_on)}"
+        raise ValidationError({"date": f"{closes}, so it can’t book a later day"})
     if expired := resource.expired_on(ends.date()):
         raise ValidationError({"date": f"{expired[0]}. Choose a day up to then, or ask {resource.owner} to renew it"})
     is_within_hours = resource.opens_at <= starts.time() and ends.time() <= resource.closes_at

@@ -14,7 +14,7 @@ WEEK, MOST = timedelta(weeks=1), 52
 
 def weeks(booking, until):
     """[(a copy of `booking`, why it can't be had)] for each week after it to the day `until`. The reason is empty where
-    it can. Five queries at most."""
+    it can. Six queries at most."""
     starts, ends = dates.in_london(booking.starts_at), dates.in_london(booking.ends_at)
     days = [starts.date() + number * WEEK for number in range(1, MOST + 1)]
     days = [day for day in days if until and day <= until]

@@ -1,6 +1,7 @@
 """During an upgrade the running release meets the tables of the next one, and so it does after going back: a migration
 may add, and remove only what no release in use still asks for."""
 
+from django.apps import apps
 from django.core.management import call_command
 
 from devtools.install import CHECKOUT
@@ -38,3 +39,10 @@ def test_new_migrations_do_not_break_the_running_release(db, capsys):
 
 def test_a_column_that_must_be_filled_is_refused(db, capsys):
     assert "NOT NULL constraint on columns" in refused("mfa", "0002_authenticator_timestamps", capsys)
+
+
+def test_a_field_with_a_default_in_the_database_has_one_in_python_too():
+    """Otherwise an unsaved row has a DatabaseDefault there, which counts as true."""
+    fields = [field for model in apps.get_models() for field in model._meta.concrete_fields]
+
+    assert [field for field in fields if field.has_db_default() and not field.has_default()] == []

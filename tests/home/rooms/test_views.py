@@ -321,6 +321,21 @@ def test_a_meeting_that_ends_earlier_keeps_the_time_for_setting_up(cast, meeting
     assert (Booking.objects.get().starts_at, Booking.objects.get().ends_at) == (set_up_at, shorter.ends_at)
 
 
+@pytest.mark.parametrize(("later", "named"), [(timedelta(minutes=15), "Hall"), (timedelta(days=7), "")])
+def test_a_meeting_that_is_put_off_while_its_room_is_set_up_names_it_only_if_it_has_it(cast, meeting, later, named):
+    hall = room(cast)
+    Booking.objects.filter(pk=actions.hold(meeting, hall, by=cast.organiser).pk).update(
+        starts_at=meeting.starts_at - timedelta(minutes=30)
+    )
+    moved = Meeting.objects.get()
+    moved.starts_at, moved.ends_at = meeting.starts_at + later, meeting.ends_at + later
+
+    with time_machine.travel(meeting.starts_at - timedelta(minutes=10)):
+        _, lost = actions.change(moved, seen=moved.version, by=cast.organiser)
+
+    assert (Meeting.objects.get().place, lost) == (named, [] if named else [hall])
+
+
 def test_a_moved_meeting_does_not_name_a_room_that_must_be_approved_again(cast, sign_in):
     meeting = factories.meeting(cast.cluster, cast.member, cast.brook_lane, day="2027-01-14")
     booking = actions.hold(meeting, room(cast, "Library", needs_approval=True), by=cast.member)

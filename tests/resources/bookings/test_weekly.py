@@ -166,6 +166,22 @@ def test_nothing_is_booked_for_after_its_school_has_closed(cast, draft, minibus,
         actions.book(draft(day=22), by=cast.sbm)
 
 
+@pytest.mark.parametrize(("status", "booked"), [(School.Status.OPEN, 5), (School.Status.CLOSED, 2)])
+def test_a_school_books_nothing_for_after_its_own_last_day_once_that_is_certain(cast, draft, status, booked):
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2027-01-21", status=status)
+
+    actions.book(draft(school=School.objects.get(pk=cast.moss_bank.pk)), until=UNTIL, by=cast.sbm)
+
+    assert len(days()) == booked
+
+
+def test_a_school_that_closes_is_told_why_it_cant_book_a_later_day(cast, draft):
+    School.objects.filter(pk=cast.moss_bank.pk).update(closes_on="2027-01-21", status=School.Status.CLOSED)
+
+    with pytest.raises(ValidationError, match="Moss Bank Primary School closes on Thursday 21 January 2027"):
+        actions.book(draft(day=22, school=School.objects.get(pk=cast.moss_bank.pk)), by=cast.sbm)
+
+
 def test_things_of_a_school_that_may_close_take_no_more_queries_to_find(cast, minibus, share, sign_in):
     School.objects.filter(pk=cast.brook_lane.pk).update(closes_on="2027-01-12")
     client, address = sign_in(cast.sbm), "/resources/?day=2027-01-14&part=morning"
