@@ -24,6 +24,18 @@ class AnswerMachines:
         return self.get_response(request)
 
 
+class IgnoreCharset:
+    """Browsers send our forms as UTF-8. Django would read them with any codec that the sender names, and some of those
+    fail (idna) or take minutes (punycode)."""
+
+    def __init__(self, get_response):
+        self.get_response = get_response
+
+    def __call__(self, request):
+        request.encoding = None
+        return self.get_response(request)
+
+
 class KeepPrivate:
     """No browser or proxy keeps a copy of a page that was made for one person or may say what they typed (ASVS 5.0,
     14.3.2), and no page that is opened from it learns an address that ends in a secret."""

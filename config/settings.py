@@ -80,6 +80,7 @@ if DEBUG:
 
 MIDDLEWARE = [
     "config.middleware.AnswerMachines",
+    "config.middleware.IgnoreCharset",
     "django_guid.middleware.guid_middleware",
     "config.monitoring.CountRequests",
     "django.middleware.security.SecurityMiddleware",

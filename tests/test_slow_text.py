@@ -63,6 +63,15 @@ def test_little_is_read_of_a_strangers_form_with_thousands_of_parts(db):
     assert (refused.status_code, refused.wsgi_request.is_partly_read) == (403, True)
 
 
+@pytest.mark.parametrize("charset", ["idna", "punycode", "hex"])
+def test_a_form_is_read_as_utf8_whichever_charset_it_names(db, client, no_earlier_attempts, charset):
+    sent = '--b\r\nContent-Disposition: form-data; name="login"\r\n\r\nsiân@moss-bank.example\r\n--b--\r\n'
+
+    page = client.generic("POST", reverse("account_login"), sent, f"multipart/form-data; boundary=b; charset={charset}")
+
+    assert 'value="siân@moss-bank.example"' in page.text
+
+
 def test_whoever_was_signed_out_can_still_copy_what_they_typed_round_a_large_file(cast, client):
     sent = {"title": "Our attendance policy", "file": upload("policy.pdf", b"." * 3_000_000), "note": "Draft 2"}
 
