@@ -19,7 +19,8 @@ MOVED_MEANWHILE = (
 @transaction.atomic
 def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen=None, at=None):
     """Keep what `school` answers, in place of what it answered before, and tell whoever booked the meeting. Details
-    that aren't given stay as they were. What was answered earlier, `at` a moment, changes nothing given since.
+    that aren't given stay as they were, except who was to be sent before the meeting moved. What was answered earlier,
+    `at` a moment, changes nothing given since.
 
     Raises ValidationError once the meeting has begun, was cancelled or has moved since `meeting` was read, and for an
     answer that the group doesn't allow; common.editing.Overtaken if a colleague answered after version `seen`.
@@ -38,11 +39,13 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         return given
     former = (given.schedule_version, str(given))
     is_same_again = given.may_be_undone_by(by) and given.choice == choice  # a second press, or a name added
-    given.is_first = is_same_again or given.schedule_version != meeting.schedule_version
+    has_moved = given.schedule_version != meeting.schedule_version
+    given.is_first = is_same_again or has_moved
     given.schedule_version, given.choice = meeting.schedule_version, choice
     is_online = given.is_online if is_online is None else is_online
     given.is_online = is_online and choice == Answer.Choice.COMING
-    given.substitute = given.substitute if substitute is None else substitute
+    if substitute is not None or has_moved:
+        given.substitute = substitute or ""
     given.given_by, given.given_at, given.version = by, at or timezone.now(), given.version + 1
     given.full_clean()
     given.save()

@@ -41,6 +41,15 @@ def test_what_people_wrote_stays_whatever_they_press_later(cast, meeting):
     assert (given.substitute, given.is_online) == ("Deputy head", False)
 
 
+def test_whoever_was_to_be_sent_is_not_named_for_another_day(cast, meeting):
+    answer(meeting, cast.moss_bank, choice=SENDING, substitute="Deputy head", by=cast.member)
+    week = timedelta(days=7)
+    change(meeting, starts_at=meeting.starts_at + week, ends_at=meeting.ends_at + week, by=cast.organiser)
+    meeting.refresh_from_db()
+
+    assert str(answer(meeting, cast.moss_bank, choice=SENDING, by=cast.member)) == "Moss Bank is sending someone"
+
+
 def test_nobody_joins_online_once_the_link_is_gone(cast, draft):
     meeting = actions.schedule(draft(join_link="https://meet.example/1"), by=cast.organiser)
     for school, head in [(cast.moss_bank, cast.member), (cast.brook_lane, cast.organiser)]:
