@@ -207,6 +207,12 @@ def may_invite(person, place, job):
     return person.has_perm(Permission.SCHOOL_INVITE_PEOPLE if job in GOVERNORS else Permission.SCHOOL_EDIT, place)
 
 
+def seat_to_fill(person, group, school):
+    """A job that sits in `group` and to which `person` may invite someone at `school`; empty if there is none."""
+    seats = [seat for seat in group.seats if may_invite(person, school, seat)]
+    return Job.GOVERNOR if Job.GOVERNOR in seats else next(iter(seats), "")
+
+
 def _brings_in_first_leader(person, offer):
     """Whether `offer` is to lead a partner where nobody has joined, which `person` may bring into its only group."""
     partner = offer.school

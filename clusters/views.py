@@ -191,9 +191,10 @@ def school_invitation(request, invitation):
 
     def accept(_):
         actions.accept(invitation, by=request.user)
-        if len(group.seats) == 1 and not members.seated_posts(group, schools=[school])[school]:
+        seat = members.seat_to_fill(request.user, group, school)
+        if seat and len(group.seats) == 1 and not members.seated_posts(group, schools=[school])[school]:
             invite = reverse("clusters:invite_to_school", args=[school.pk])
-            return redirect(f"{invite}?{urlencode({'job': group.seats[0]})}")
+            return redirect(f"{invite}?{urlencode({'job': seat})}")
         return group
 
     return form_page(

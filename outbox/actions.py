@@ -148,9 +148,11 @@ def retitle(*, about):
     News.objects.filter(about=label_of(about)).update(title=str(about)[:250])
 
 
-def take_back(line, *, about):
-    """Remove `line` about the row `about` from the summaries that haven't gone out; return whether one had it."""
-    removed, _ = News.objects.filter(about=label_of(about), line=cut(line, 500)).delete()
+def take_back(line, *, about, reader=None):
+    """Remove `line` about the row `about` from the summaries that haven't gone out, or only from that of `reader`;
+    return whether one had it."""
+    news = News.objects.filter(about=label_of(about), line=cut(line, 500))
+    removed, _ = (news.filter(reader=reader) if reader else news).delete()
     return removed > 0
 
 

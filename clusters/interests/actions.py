@@ -36,10 +36,12 @@ def declare(interests, *, by):
         if last and last.is_of_this_year and last.interests == interests:
             continue
         Declaration.objects.create(user=by, school=school, interests=interests)
+        outbox.take_back(_question(), about=school, reader=by)
         history.record(f"declared their interests for {school_days.year_in_words()}", by=by, school=school)
         if interests != (last.interests if last else []):
             to = members.holders_of([Job.HEAD, Job.GOVERNORS_CLERK], [school])[school.pk]
-            outbox.tell(f"{by} changed what they declare in the register of interests", to=to, about=school, by=by)
+            what = "changed what they declare" if last else "made their first entry"
+            outbox.tell(f"{by} {what} in the register of interests", to=to, about=school, by=by)
 
 
 @transaction.atomic
@@ -50,5 +52,8 @@ def ask(authority):
     posts = posts.select_related("user", "school").only("user__is_active", *school_names("school"))
     posts = list(posts.select_for_update(of=["self"], no_key=True, skip_locked=True))
     Post.objects.filter(pk__in=[post.pk for post in posts]).update(interests_asked_on=timezone.localdate())
-    line = f"Do you have any interests to declare as a governor for {school_days.year_in_words()}? See your home page"
-    outbox.tell_each(line, {(post.user, post.school) for post in posts})
+    outbox.tell_each(_question(), {(post.user, post.school) for post in posts})
+
+
+def _question():
+    return f"Do you have any interests to declare as a governor for {school_days.year_in_words()}? See your home page"

@@ -7,7 +7,7 @@ from clusters import actions as groups
 from clusters import history, members
 from clusters.models import Group, Post
 from clusters.people import actions as posts
-from clusters.permissions.table import Job
+from clusters.permissions.table import LEADERS, Job
 from outbox import actions as outbox
 
 
@@ -32,5 +32,6 @@ def _ask_who_sits_in(group, schools, *, by):
     in their invitation."""
     missing = [school for school, posts in members.seated_posts(group, schools=schools).items() if not posts]
     heads = Post.objects.current().accepted().filter(school__in=missing, job=Job.HEAD).select_related("user")
-    line = f"Say who the {group.seats_in_text} at your school is"
+    what = "Tell your governance officer" if set(group.seats) <= LEADERS else "Say"  # heads can't invite those
+    line = f"{what} who the {group.seats_in_text} at your school is"
     outbox.tell(line, to=[post.user for post in heads], about=group, must_act=True, by=by)

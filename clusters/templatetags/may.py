@@ -2,6 +2,7 @@
 
 from django import template
 
+from clusters import members
 from clusters.models import Post
 from clusters.permissions.roles import may_anywhere, roles_of
 from clusters.permissions.table import Job, Role
@@ -22,6 +23,12 @@ def reader_may_anywhere(context, permission):
     """Whether the person who reads this page has `permission` on any place at all."""
     user = context["request"].user
     return user.is_authenticated and may_anywhere(user, permission)
+
+
+@register.simple_tag(takes_context=True)
+def seat_to_fill(context, group, school):
+    """The job to which the reader can invite someone, so that `school` is represented in `group`; else empty."""
+    return members.seat_to_fill(context["request"].user, group, school)
 
 
 @register.filter
@@ -53,6 +60,6 @@ def workplace(user):
 
 
 @register.filter
-def in_number(members):
+def in_number(of_group):
     """ "16 schools", or "17 members" where some are partners."""
-    return schools.in_number(members)
+    return schools.in_number(of_group)

@@ -20,7 +20,7 @@ def add(move, *, by):
     Tick.objects.bulk_create(Tick(move=move, text=text, position=number) for number, text in enumerate(STEPS))
     heads = members.holders_of([Job.HEAD], [move.school, move.next_school])
     told = [head for of_school in heads.values() for head in of_school]
-    outbox.tell(f"{by} started the list for pupils who move up", to=told, about=move, by=by)
+    outbox.tell(f"{by} started the list for pupils who move up", to=told, about=move, must_act=True, by=by)
     history.record(f"started the list: {move}", by=by, group=move.group, about=move)
     return move
 

@@ -52,7 +52,7 @@ def change(story, *, seen, by):
     outbox.retitle(about=story)
     _record("published" if is_published else "changed", story, by=by)
     if any(getattr(story, name) != getattr(before, name) for name in ("kind", "title", "text", "school_id", "reach")):
-        _tell_author(f"{by} changed your story", story, by=by)
+        _tell_author(f"{by} changed your story", story, must_act=True, by=by)
 
 
 @transaction.atomic
@@ -113,9 +113,9 @@ def _forget_picture(story):
     return pictures.delete()[0] > 0
 
 
-def _tell_author(line, story, *, by):
+def _tell_author(line, story, *, must_act=False, by):
     if story.shared_by.has_perm(Permission.PARTNERSHIP_VIEW, story):  # they may have left
-        outbox.tell(line, to=[story.shared_by], about=story, by=by)
+        outbox.tell(line, to=[story.shared_by], about=story, must_act=must_act, by=by)
 
 
 def _record(verb, story, *, by):

@@ -36,15 +36,15 @@ def offered(offer, *, by):
     outbox.take_back(_cannot_help(offer), about=request)
     if request.offers.to_accept().exclude(pk=offer.pk).exists():
         line, to = f"{offer.school} offers help: {offer.text}", heads_by_school([request.school])[request.school_id]
-        outbox.tell(line, to=to, about=offer, url=request.get_absolute_url(), title=str(request), must_act=True, by=by)
+        outbox.tell(line, to=to, about=offer, title=str(request), must_act=True, by=by)
     else:
         _send("offered", offer, request.school, by=by)
 
 
 def declined(offer, *, by):
-    """The school that asked."""
-    school = offer.request.school
-    outbox.tell(_cannot_help(offer), to=heads_by_school([school])[school.pk], about=offer.request, by=by)
+    """The school that asked. It can open the offer's page even after it has left the group."""
+    to = heads_by_school([offer.request.school])[offer.request.school_id]
+    outbox.tell(_cannot_help(offer), to=to, about=offer.request, url=offer.get_absolute_url(), by=by)
 
 
 def _cannot_help(offer):

@@ -40,7 +40,7 @@ def asked(cover, schools, *, is_again=False, by):
     """Ask `schools` for someone. `is_again`: the school that had accepted can't send anyone after all."""
     people, link = members.budget_holders(schools), partial(answer_link, cover)
     _send("asked", cover, to=people, by=by, is_again=is_again, each=lambda reader: {"answer_url": link(reader)})
-    _text(f"{_name(cover.school)} needs cover: {cover}. Can you send someone?", cover, to=people, link=link)
+    _text(f"{_name(cover.school)} needs cover: {cover}. Can you send someone?", cover, to=people, link=link, by=by)
 
 
 def accepted(cover, *, by):
@@ -50,9 +50,9 @@ def accepted(cover, *, by):
     _send("accepted", cover, to=told, by=by)
     _send("taken", cover, to=Email.objects.about(cover).readers().filter(pk__in=others), by=by)
     asker = [person for person in told if person == cover.asked_by]  # unless they have left the school
-    _text(f"{_name(cover.lender)} is sending someone: {cover}.", cover, to=asker, link=_page(cover))
+    _text(f"{_name(cover.lender)} is sending someone: {cover}.", cover, to=asker, link=_page(cover), by=by)
     thanks = f"{_name(cover.school)} has found someone, so nobody else is needed. Thank you. It was for {cover}."
-    _text(thanks, cover, to=Text.objects.about(cover).readers().filter(pk__in=others))
+    _text(thanks, cover, to=Text.objects.about(cover).readers().filter(pk__in=others), by=by)
 
 
 def withdrawn(cover, others, *, reason, by):
@@ -61,7 +61,7 @@ def withdrawn(cover, others, *, reason, by):
     _send("withdrawn", cover, to=told, by=by, each=lambda reader: {"is_freed": reader == cover.person}, **said)
     again = " The request is open again." if others else ""
     body = f"{_name(cover.lender)} can’t send anyone after all: {cover}.{again}"
-    _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover))
+    _text(body, cover, to=[person for person in told if person == cover.asked_by], link=_page(cover), by=by)
 
 
 def unqualified(cover):
@@ -91,7 +91,7 @@ def cancelled(cover, *, is_still_needed, by):
     told = who_is_told(cover)
     _send("cancelled", cover, to=told, by=by, without_link=not cover.lender, is_still_needed=is_still_needed)
     news = "can no longer ask this group for cover" if is_still_needed else "no longer needs cover"
-    _text(f"{_name(cover.school)} {news}: {cover}.", cover, to=[each for each in told if each != by])
+    _text(f"{_name(cover.school)} {news}: {cover}.", cover, to=told, by=by)
 
 
 def cancelled_with_group(cover, *, by):
@@ -118,10 +118,11 @@ def _send(template, cover, *, to, by, **context):
     )
 
 
-def _text(body, cover, *, to, link=None):
-    """Text it too if the cover begins within a day, or on the next school day."""
+def _text(body, cover, *, to, link=None, by):
+    """Text it too if the cover begins within a day, or on the next school day. Not to `by`, who did it."""
     is_soon = cover.starts_at < timezone.now() + timedelta(days=1)
     if is_soon or cover.first_day <= closures.next_school_day(cover.school):
+        to = [person for person in to if person != by]
         texts.send(body, to=to, about=cover, needed_at=cover.starts_at, expires_at=cover.ends_at, link=link)
 
 

@@ -54,7 +54,7 @@ def test_an_interest_says_since_when_and_is_there_to_confirm_next_year(cast, sig
 
     assert "Say since when" in refused
     assert declared() == [[FIRM]]
-    assert "changed what they declare" in news_to(cast.member)[0]
+    assert "made their first entry in the register" in news_to(cast.member)[0]
     in_september.move_to("2027-09-02T08:00Z")
     assert f"Last time: {FIRM}" in text(client.get("/"))
     press(client, client.get(PAGE))
@@ -112,7 +112,8 @@ def test_governors_are_asked_once_a_year_in_their_summary(cast, news_to, in_sept
     actions.declare([], by=cast.governor)
     in_september.move_to("2027-09-01T08:00Z")
     tasks.ask_for_interests()
-    assert len(news_to(cast.governor)) == 2
+    (line,) = news_to(cast.governor)
+    assert "for 2027/28?" in line
 
 
 def test_the_register_lists_who_governs_and_who_did_until_lately(cast, sign_in):
@@ -212,3 +213,21 @@ def test_two_workers_ask_a_governor_once(cast, news_to):
     at_once(*[lambda: actions.ask(cast.ashworth)] * 4)
 
     assert len(news_to(cast.governor)) == 1
+
+
+def test_the_head_teacher_hears_that_a_governor_declares_something_else(cast, news_to):
+    actions.declare([], by=cast.governor)
+    actions.declare([FIRM], by=cast.governor)
+
+    assert news_to(cast.member)[0].endswith("changed what they declare in the register of interests")
+
+
+def test_whoever_declares_before_the_summary_goes_is_not_asked_in_it(cast, news_to):
+    other = factories.person()
+    factories.post(other, cast.moss_bank, Job.GOVERNOR)
+    actions.ask(cast.ashworth)
+    assert news_to(cast.governor)
+
+    actions.declare([], by=cast.governor)
+
+    assert (len(news_to(cast.governor)), len(news_to(other))) == (0, 1)

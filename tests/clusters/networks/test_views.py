@@ -49,6 +49,15 @@ def test_an_officer_brings_the_schools_along(cast, sign_in):
     assert f"/schools/{cast.moss_bank.pk}/people/new/?job=safeguarding" in said
 
 
+def test_a_head_teacher_is_not_sent_to_invite_a_chair_of_governors(cast, sign_in):
+    started(cast, sign_in(cast.officer), job="chair_of_governors", name="Chairs")
+
+    news = News.objects.get(reader=cast.member)
+    assert news.line == "Tell your governance officer who the chair of governors at your school is"
+    assert "Say who it is" not in text(sign_in(cast.member).get(news.url))
+    assert "Say who it is" in text(sign_in(cast.officer).get(news.url))
+
+
 def test_a_name_that_is_taken_is_refused(cast, sign_in):
     page = started(cast, sign_in(cast.organiser), job="teacher", name=cast.cluster.name.upper())
 

@@ -107,7 +107,8 @@ def test_two_who_ask_at_once_from_one_address_make_one_request(ask):
 def test_whoever_asked_hears_what_happens_next(cast, ask, group):
     groups.establish(group, with_schools=True, asked=ask(), by=cast.officer)
 
-    assert "set up South governors. They’ll invite" in last_email_to("parent@home.example").text
+    said = "has made South governors the governor group for South cluster. They’ll invite"
+    assert said in last_email_to("parent@home.example").text
 
 
 def test_the_history_of_the_cluster_does_not_say_why_a_request_was_declined(cast, ask, south):

@@ -4,6 +4,7 @@ import pytest
 from django.urls import reverse
 
 from clusters.permissions.table import Job
+from outbox import actions as outbox
 from partnerships.models import Move
 from tests import factories
 from tests.pages import pages_in, press, send, text
@@ -92,3 +93,11 @@ def test_a_list_that_is_removed_at_once_is_not_announced(cast, move, sign_in, ne
     send(sign_in(cast.member), reverse("partnerships:remove_move", args=[move.pk]))
 
     assert not news_to(cast.organiser)
+
+
+def test_the_other_school_is_told_even_if_its_head_teacher_gets_no_summary(cast, sign_in, news_to):
+    outbox.choose_summary(cast.organiser.pk, is_wanted=False)
+
+    send(sign_in(cast.member), at("add_move", cast.cluster), school=cast.moss_bank.pk, next_school=cast.brook_lane.pk)
+
+    assert "started the list for pupils who move up" in news_to(cast.organiser)[0]

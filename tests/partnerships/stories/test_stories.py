@@ -4,6 +4,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from outbox import actions as outbox
 from partnerships.models import Story
 from partnerships.stories import actions
 from tests.leaving import school_leaves
@@ -152,3 +153,13 @@ def test_a_school_that_left_withdraws_a_public_story_about_it(cast, sign_in):
     assert str(cast.member) not in shown
     assert page("stories", cast.partnership) not in text(client.get(page("withdraw_story", story)))
     assert "“Ours” is withdrawn" in text(send(client, page("withdraw_story", story)))
+
+
+def test_whoever_gets_no_summary_still_hears_that_their_story_was_changed(cast, news_to):
+    outbox.choose_summary(cast.member.pk, is_wanted=False)
+    story = actions.share(Story(group=cast.cluster, title="Reading", text="We read."), by=cast.member)
+    story.text = "We read aloud."
+
+    actions.change(story, seen=story.version, by=cast.organiser)
+
+    assert news_to(cast.member) == [f"Reading: {cast.organiser} changed your story"]

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters.permissions.table import Job
-from outbox.models import Email
+from outbox.models import Email, News
 from partnerships.home import waiting_for
 from partnerships.models import HelpOffer, HelpRequest, Story
 from partnerships.stories import actions as stories
@@ -292,6 +292,20 @@ def test_nothing_waits_once_one_of_the_schools_has_left(cast, offer):
     school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
 
     assert waiting_for(User.objects.get(pk=cast.organiser.pk)) == []
+
+
+def test_a_school_that_has_left_can_open_the_answers_that_it_is_told_of(cast, offer, ferndale, sign_in, emails_to):
+    second = HelpOffer.objects.create(request=offer.request, school=cast.ferndale)
+    school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+    asker = sign_in(cast.member)
+
+    actions.offer(offer, text="Come and see.", by=cast.organiser)
+    assert offer.get_absolute_url() in emails_to(cast.member)[-1].text
+
+    actions.offer(second, text="Watch our lunchtime.", by=ferndale)
+    actions.decline(offer, by=cast.organiser)
+    told_of = News.objects.filter(reader=cast.member, title=str(offer.request))
+    assert [asker.get(news.url).status_code for news in told_of] == [200, 200]
 
 
 def test_the_page_names_the_head_teacher_of_today(cast, offer, sign_in):

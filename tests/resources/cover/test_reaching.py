@@ -174,6 +174,17 @@ def test_nobody_gets_more_than_a_few_texts_a_day(cast, texted, third, tomorrow):
     assert texted()[cast.organiser].startswith("Moss Bank no longer needs cover")
 
 
+def test_who_leads_two_schools_gets_no_text_about_what_they_did_themselves(cast, texted, need):
+    factories.post(cast.member, cast.ferndale)
+    with_mobiles(cast.member)
+    morning = timezone.now().replace(hour=8) + timedelta(days=1)
+
+    cover = actions.ask(need(qualification="", starts_at=morning, ends_at=morning + timedelta(hours=3)), by=cast.member)
+    assert texted() == {}
+    actions.accept(cover, school=cast.ferndale, name="Caretaker", by=cast.member)
+    assert texted() == {}
+
+
 def test_whoever_asked_and_has_left_since_gets_no_text(cast, texted, third, tomorrow):
     with_mobiles(cast.sbm)
     cast.sbm.posts.update(ends_on="2026-11-23")
