@@ -33,7 +33,7 @@ AMOUNTS = ("net_pence", "vat_pence", "subsidy_net_pence", "subsidy_vat_pence")
 CHECKED = ["group", "into_fund", "from_fund", "decision", "drafted_by", "cancels", "corrects"]
 NUMBERED_MEANWHILE = (
     "Another shared invoice has just been added to this group, and it may be the same one. Look in the group’s list. "
-    "If it isn’t there, check each share once more, because the odd pennies may fall differently."
+    "If it isn’t there, check each share and press the button again: the odd pennies may fall differently."
 )
 
 

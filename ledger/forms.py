@@ -153,7 +153,7 @@ class InvoiceForm(SharesForm, forms.ModelForm):
     def clean(self):
         cleaned, invoice = super().clean(), self.instance
         invoice.net_pence, invoice.vat_pence = cleaned.get("net"), cleaned.get("vat")
-        invoice.number, fund = cleaned.get("number") or invoice.number, cleaned.get("from_fund")
+        fund = cleaned.get("from_fund")
         invoice.subsidy_net_pence = (cleaned.get("subsidy") or 0) if fund else 0
         if cleaned.get("subsidy") and not fund:
             self.add_error("from_fund", "Choose the fund that pays part of it")

@@ -4,6 +4,7 @@ import copy
 from dataclasses import replace
 from functools import partial
 
+from django.core.exceptions import ValidationError
 from django.shortcuts import render
 
 from clusters import members
@@ -160,10 +161,16 @@ def draft(request, group):
     groups = Group.objects.where(request.user, may=Permission.INVOICE_DRAFT).active()
     is_draft = "draft" in request.GET
     done = "The draft is saved. Nobody has been told yet." if is_draft else partial(_after_asking, by=request.user)
+
+    def add(form):
+        if form.cleaned_data["number"] not in (None, invoice.number):  # the page that says so has the new number
+            raise ValidationError(actions.NUMBERED_MEANWHILE)
+        return _save(actions.draft if is_draft else actions.add, form, by=request.user)
+
     return _invoice_page(
         request,
         form,
-        lambda form: _save(actions.draft if is_draft else actions.add, form, by=request.user),
+        add,
         title="Add a shared invoice",
         lead=f"For {group}",
         groups=[each for each in groups if each != group],

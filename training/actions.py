@@ -193,7 +193,7 @@ def cancel(course, *, reason, seen=None, by):
     course = Course.objects.locked(course)
     if seen not in (None, course.version):
         what = "confirmed" if course.confirmed_at else "changed"
-        raise ValidationError(f"Someone {what} this course while you had this page open. Open it again to cancel it.")
+        raise ValidationError(f"Someone {what} this course while you had this page open. Check it first.")
     if refusal := why_not_cancelled(course):
         raise ValidationError(refusal)
     course.cancelled_at, course.cancel_reason, course.version = timezone.now(), reason, course.version + 1

@@ -203,9 +203,3 @@ class CancelForm(forms.Form):
         help_text="Everyone we tell will see this, and so will anyone who opens its page",
         missing="Enter a reason for cancelling",
     )
-
-
-class CancelCourseForm(CancelForm):
-    """`seen` is the version of the course when the page was opened."""
-
-    seen = forms.IntegerField(widget=forms.HiddenInput)

@@ -15,7 +15,7 @@ from common import dates
 from common.facts import facts
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import HAS_CHANGED, form_page
+from common.pages import HAS_CHANGED, checksum, form_page
 from common.pagination import page_of
 from common.wording import count, listed
 from meetings.models import Decision
@@ -27,7 +27,6 @@ from training.costs.actions import invoice_of
 from training.costs.views import warnings_of_cancelling
 from training.emails import told_of_opening
 from training.forms import (
-    CancelCourseForm,
     CancelForm,
     ChangeCourseForm,
     ChangeSessionForm,
@@ -268,12 +267,15 @@ def confirm(request, course):
 def cancel(request, course):
     """Cancel a course, with the reason that everyone reads."""
     told = "Schools with places or on the waiting list get an email with your reason"
+    warnings = list(warnings_of_cancelling(course))
+    changed = f"This course has changed since you opened the page{', and is confirmed' if course.confirmed_at else ''}."
     return form_page(
         request,
-        CancelCourseForm(request.POST or None, initial={"seen": course.version}),
-        lambda form: actions.cancel(course, **form.cleaned_data, by=request.user),
+        CancelForm(request.POST or None),
+        lambda form: actions.cancel(course, **form.cleaned_data, seen=course.version, by=request.user),
         title=f"Cancel {course}?",
-        warnings=warnings_of_cancelling(course),
+        warnings=warnings,
+        shows=(checksum(course.version, *warnings), f"{changed} Check that you still want to cancel it."),
         happens=[
             "A cancelled course can’t be reinstated",
             told if course.opened_at else "Nobody is told, because the course isn’t open for places yet",

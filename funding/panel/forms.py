@@ -107,7 +107,7 @@ class DecideForm(forms.Form):
 
     def __init__(self, *args, request, seen="", **kwargs):
         super().__init__(*args, **kwargs)
-        self.initial["seen"] = seen or request.fingerprint
+        self.request, self.initial["seen"] = request, seen or request.fingerprint
         outcomes = FundingRequest.Outcome
         self.fields["reason"].label = f"Why? {request.by_schools} will read this"
         back = (BACK, "Come back with more detail")
@@ -118,6 +118,16 @@ class DecideForm(forms.Form):
             everything = Choice(outcomes.ALL.label, pounds(request.asked_pence))
             choices = [(outcomes.ALL.value, everything), (outcomes.PART.value, outcomes.PART.label), back]
             self.fields["outcome"].choices = [*choices, (outcomes.NO.value, outcomes.NO.label)]
+
+    def clean_seen(self):
+        """Warn once if the school has changed its request: the page that says so carries the new fingerprint."""
+        seen = self.cleaned_data["seen"]
+        if seen and seen != (now := self.request.fingerprint()):
+            self.data = self.data.copy()
+            self.data["seen"] = now
+            changed = f"The request has changed: {self.request.asks} now"
+            self.add_error(None, f"{changed}. Read it in another tab, then press the button again")
+        return seen
 
     def clean(self):
         outcome, pence = self.cleaned_data.get("outcome"), self.cleaned_data.get("pence")

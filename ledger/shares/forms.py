@@ -4,6 +4,7 @@ from django import forms
 
 from common.editing import SharedForm
 from common.forms import Choice, PoundsField, ReasonField
+from common.pagination import id_in
 from ledger.shares.actions import CHANGED
 
 HIGHEST_LIMIT = 10_000_000  # in pence: more than £100,000 is a slip of the finger
@@ -59,6 +60,14 @@ class ReplyForm(forms.Form):
     def __init__(self, *args, invoice, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["share"].queryset = invoice.shares.select_related("invoice")
+
+    @property
+    def question(self):
+        """What the school asks now; empty if it has no question."""
+        shares = self.fields["share"].queryset.select_related("school", "agreement")
+        share = shares.filter(pk=id_in(self["share"].value() or "")).first()
+        is_asked = share and share.answer and share.answer.is_question
+        return f"{share.school} asks: “{share.answer.reason}”" if is_asked else ""
 
 
 class SilenceLimitForm(SharedForm, forms.Form):

@@ -68,11 +68,13 @@ def reply(request, invoice):
         said = form.cleaned_data
         return actions.reply(said["share"], text=said["reply"], seen=request.POST.get("seen"), by=request.user).invoice
 
+    form = ReplyForm(request.POST or None, invoice=invoice, initial={"share": request.GET.get("share")})
     return form_page(
         request,
-        ReplyForm(request.POST or None, invoice=invoice, initial={"share": request.GET.get("share")}),
+        form,
         act,
         title="Answer a question",
+        lead=form.question,
         button="Send the answer",
         refusal=invoice.why_closed,
         done="We’ve sent your answer and asked the school to agree again.",

@@ -236,7 +236,13 @@ class ReadNoteForm(forms.Form):
     def __init__(self, *args, items, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["item"].queryset = items
-        chosen = str(self["item"].value())
+        chosen = self.data.get(self.add_prefix("item")) if self.is_bound else str(self.initial.get("item"))
+        if self.is_bound and chosen not in [str(item.pk) for item in items]:
+            gone = "This item has left the agenda. Choose another for these notes"
+            messages = {"invalid_choice": gone, "required": gone}
+            self.fields["item"] = forms.ModelChoiceField(
+                items, label="Under which item?", empty_label="Choose an item", error_messages=messages
+            )
         self.fields["text"].label = next((item.text for item in items if str(item.pk) == chosen), "Notes")
 
 

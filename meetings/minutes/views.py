@@ -327,7 +327,9 @@ def notes_from_word(request, meeting):
         found = FoundFormSet(request.POST, prefix="found", form_kwargs={"items": items, "people": people})
         notes = ReadNoteFormSet(request.POST, prefix="notes", form_kwargs={"items": items})
         if found.is_valid() and notes.is_valid():
-            texts = {form.cleaned_data["item"]: form.cleaned_data["text"] for form in notes if form.cleaned_data}
+            texts = {}
+            for note in filter(None, notes.cleaned_data):  # two may be for one item, if the other has gone
+                texts[note["item"]] = f"{texts.get(note['item'], '')}\n{note['text']}".strip()
             wanted = [form.wanted for form in found if form.wanted]
             if press(request, lambda: actions.take_over(meeting, texts, wanted, by=request.user)):
                 return redirect("meetings:write_minutes", meeting.pk)

@@ -57,7 +57,10 @@ class BookingForm(SlotForm):
     start = TimeField(label="From", required=False, called="the start time")
     end = TimeField(label="Until", required=False, called="the end time")
     until = DateField(
-        label="Every week until", required=False, help_text="Leave this empty to book it once", called="the last day"
+        label="Every week until",
+        required=False,
+        help_text="You’ll see the weeks before they’re booked. Leave this empty to book it once",
+        called="the last day",
     )
     decision = DecisionField(help_text="If it’s for something that a meeting decided")
 
@@ -138,7 +141,6 @@ class DecideForm(forms.Form):
     reason = ReasonField(
         label="Reason, if you reject it", required=False, help_text="The school that asked will see this"
     )
-    seen = forms.CharField(widget=forms.HiddenInput, required=False)
 
     def clean(self):
         cleaned = super().clean()

@@ -15,6 +15,7 @@ from common.guards import signed_in
 from common.money import pounds
 from common.pages import HAS_CHANGED, checksum, form_page, typed
 from common.pagination import page_of
+from common.wording import count
 from meetings.models import Decision
 from meetings.terms import closures
 from outbox.models import Email
@@ -73,7 +74,7 @@ def booking_page(request, resource):
         check=check,
         shows=(f"{resource.price} {resource.vat_percent}", "The price has just changed. Please check it."),
         refusal="" if schools else "You can’t book this.",
-        done=_state_of,
+        done=_state_of_new,
         back="resources:list",
         back_name="Sharing",
         template="resources/detail.html",
@@ -203,14 +204,14 @@ def decide(request, booking):
 
     def answer(form):
         if form.cleaned_data["decision"] == "approve":
-            approved = actions.approve(booking, seen=form.cleaned_data["seen"], by=request.user)
+            approved = actions.approve(booking, seen=str(asked), by=request.user)
             rooms.announce(approved)
             return approved
         return actions.reject(booking, reason=form.cleaned_data["reason"], by=request.user)
 
     return form_page(
         request,
-        DecideForm(request.POST or None, initial={"seen": str(asked)}),
+        DecideForm(request.POST or None),
         answer,
         title=f"{booking.school} asks for {booking.resource}",
         rows=_rows(booking, asked[1:]),
@@ -275,3 +276,9 @@ def _state_of(booking):
     if booking.is_asked:
         return f"{booking.resource} is kept for you until {booking.resource.owner} has approved it."
     return f"{booking} is booked."
+
+
+def _state_of_new(booking):
+    later = Booking.objects.later_weeks(booking).count()
+    weeks = f" The same goes for {count(later, 'more week')}." if later else ""
+    return _state_of(booking) + weeks

@@ -15,6 +15,7 @@ from ledger import actions
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.shares.actions import agree, query
+from ledger.vat import cost_of
 from outbox.models import Email
 from tests import factories
 from tests.documents.files import PDF
@@ -127,8 +128,10 @@ def test_an_invoice_added_meanwhile_makes_people_check_the_odd_pennies_again(sev
 
     assert "Another shared invoice has just been added to this group" in words(refused)
     assert SharedInvoice.objects.count() == 1
-    client.post(draft, hidden(client.get(draft)) | typed | {"step": "save"})
-    assert SharedInvoice.objects.count() == 2
+    press(client, refused, "save")
+    added = SharedInvoice.objects.get(number=2)
+    saved = {share.school: cost_of(share) for share in added.shares.all()}
+    assert {school: cost for school, _, cost in refused.context["preview"].lines} == saved
 
 
 def test_whatever_is_refused_keeps_all_that_was_typed(seven, sign_in, typed):

@@ -309,10 +309,12 @@ def test_a_course_that_a_colleague_confirmed_meanwhile_is_not_cancelled_unseen(c
     opened = hidden(client.get(page("cancel", course)))
     send(sign_in(cast.organiser), page("confirm", course))
 
-    shown = text(client.post(page("cancel", course), {**opened, "reason": "Too few"}))
+    shown = client.post(page("cancel", course), {**opened, "reason": "Too few"})
 
-    assert "Someone confirmed this course while you had this page open" in shown
+    assert "This course has changed since you opened the page, and is confirmed" in text(shown)
     assert Course.objects.get().cancelled_at is None
+    press(client, shown)
+    assert Course.objects.get().cancel_reason == "Too few"
 
 
 # --- sessions --------------------------------------------------------------------------------------

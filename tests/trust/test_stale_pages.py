@@ -40,6 +40,8 @@ def test_nothing_is_awarded_to_a_request_that_was_rewritten_at_the_same_sum(cast
 
     assert "The request has changed" in words(response)
     assert not FundingRequest.objects.get().decided_at
+    press(organiser, response)
+    assert FundingRequest.objects.get().reason == "A good plan"
 
 
 def test_fetching_the_votes_again_doesnt_count_as_reading_the_request(cast, sign_in):
@@ -110,6 +112,13 @@ def test_an_answer_doesnt_go_to_another_question(seven, sign_in, now):
     )
 
     assert "now asks: “May we pay nothing?”" in words(response)
+
+    shares.query(asked, reason="Will you pay ours?", by=seven.heads[1])
+    response = press(organiser, response)
+    assert "asks: “Will you pay ours?”" in words(response)
+    assert not invoice.shares.get(pk=asked.pk).answer.reply
+    press(organiser, response, reply="No")
+    assert invoice.shares.get(pk=asked.pk).answer.reply == "No"
 
 
 def test_a_version_that_was_uploaded_meanwhile_isnt_made_public(cast, sign_in):

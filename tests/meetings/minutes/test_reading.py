@@ -10,7 +10,7 @@ from meetings.minutes.reading import Suggestion
 from meetings.models import AgendaItem
 from meetings.schools import rows_of
 from tests.documents import files
-from tests.pages import press, text
+from tests.pages import press, send, text
 
 NOTES = """1. Transition
 Tom spoke.
@@ -256,3 +256,17 @@ def test_an_action_can_be_due_on_29_february_of_next_year():
     (found,) = reading.read(lines, [AgendaItem(pk=1, text="Transport")], [], day=date(2027, 11, 23)).suggestions
 
     assert (found.text, found.due_on) == ("get quotes", date(2028, 2, 29))
+
+
+def test_notes_about_an_item_that_was_held_over_meanwhile_can_go_under_another(cast, begun, sign_in):
+    client, (first, second) = sign_in(cast.organiser), begun.agenda.all()
+    actions.write(begun, {first.pk: ("", "Opened.")}, by=cast.organiser)
+    notes = "1. Transition\nTom spoke.\n2. Moderation\nAnn spoke."
+    found = send(client, reverse("meetings:notes_from_word", args=[begun.pk]), text=notes)
+    actions.send(begun, held_over=[second], by=cast.organiser)
+
+    refused = press(client, found)
+    assert "This item has left the agenda" in text(refused)
+    press(client, refused, **{"notes-1-item": first.pk})
+
+    assert begun.agenda.get(pk=first.pk).note.text.endswith("Tom spoke.\nAnn spoke.")

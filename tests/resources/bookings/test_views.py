@@ -14,7 +14,7 @@ from resources import actions as resources
 from resources.bookings import actions
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import confirm, day_in, hidden, queries, send, text, words
+from tests.pages import confirm, day_in, hidden, press, queries, send, text, words
 from tests.resources.helpers import at, boxes, page
 
 TIME = boxes("date", "14 1 2027") | {"start": "10am", "end": "midday"}
@@ -287,3 +287,17 @@ def test_a_later_week_that_was_moved_can_be_answered_on_its_own(cast, sign_in, d
         actions.move(week, seen=week.version, by=cast.sbm)
 
     assert sign_in(cast.lender).get(reverse("resources:decide", args=[week.pk])).status_code == 200
+
+
+def test_a_booking_that_was_moved_meanwhile_can_be_approved_from_the_page_that_says_so(cast, booking, sign_in):
+    client = sign_in(cast.lender)
+    opened = client.get(page("decide", booking))
+    booking.starts_at = at(14, 9)
+    actions.move(booking, seen=booking.version, by=cast.sbm)
+
+    warned = press(client, opened, decision="approve")
+    assert "9am to midday" in text(warned)
+    assert Booking.objects.get().is_asked
+
+    press(client, warned)
+    assert Booking.objects.get().state == "booked"

@@ -48,8 +48,9 @@ def test_exceptions_are_shown_before_anything_is_booked(cast, minibus, draft, si
     assert "Not on Thursday 21 January 2027: INSET" in text(checked)
     assert "Not on Thursday 28 January 2027: someone else has it" in text(checked)
     assert "Thursday 4 February 2027, 10am to midday" in text(checked)
-    confirm(client, checked)
+    assert "The same goes for 2 more weeks" in text(confirm(client, checked))
     assert Booking.objects.filter(purpose="Trip").count() == 3
+    assert Email.objects.to(cast.sbm).get().subject.endswith("and 2 more weeks")
 
 
 @pytest.mark.parametrize(("until", "must_be"), [("13 1 2027", "after"), ("12 2 2028", "within a year of")])
