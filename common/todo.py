@@ -61,12 +61,12 @@ class ToDo:
 
 
 def soonest(things):
-    """The first of `things` by when they are due; those without a day come last. What is to do now, or in the next 24
-    hours, comes before what is late already."""
-    now = timezone.now()
+    """The first of `things` by when they are due; those without a day come last. What is to do now, today or
+    tomorrow comes before what is late already."""
+    now, after_tomorrow = timezone.now(), dates.midnight(timezone.localdate() + timedelta(days=2))
 
     def order(thing):
-        return not thing.is_now, not (thing.due and now <= thing.due_at <= now + timedelta(days=1)), thing.due_at
+        return not thing.is_now, not (thing.due and now <= thing.due_at < after_tomorrow), thing.due_at
 
     dated = sorted((thing for thing in things if thing.due_at), key=order)
     return [*dated, *(thing for thing in things if not thing.due_at)][:AT_MOST]

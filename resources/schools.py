@@ -5,6 +5,7 @@ from math import hypot
 from clusters.models import Group, Membership, School
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
+from common.wording import listed
 
 A_MILE = 1609.344
 """In metres."""
@@ -21,10 +22,12 @@ def neighbours_of(user):
 
 
 def groups_of_other_schools(user, schools):
-    """The groups in which `user` can ask for cover for a school that isn't among `schools`, by name."""
-    here = {school.pk for school in schools}
-    others = [group for group, led in roles_of(user).budgets.items() if led - here]
-    return list(Group.objects.where(user, may=Permission.COVER_ASK).active().filter(pk__in=others).order_by("name"))
+    """Where `user` can ask for cover for schools that aren't among `schools`: (their names, the group), in order."""
+    roles, here = roles_of(user), {school.pk for school in schools}
+    others = {group: led - here for group, led in roles.budgets.items() if led - here}
+    groups = Group.objects.where(user, may=Permission.COVER_ASK).active().filter(pk__in=others).order_by("name")
+    found = [(listed(sorted(roles.schools[pk] for pk in others[group.pk])), group) for group in groups]
+    return sorted(found, key=lambda each: each[0])
 
 
 def schools_that_could_join(contract, user):

@@ -74,6 +74,7 @@ def test_asking_for_cover_names_the_school_and_leads_to_the_other(cast, sign_in)
 
     assert "Ask for cover at Moss Bank" in words(page)
     assert reverse("resources:ask_cover", args=[south.slug]) in text(page)
+    assert "Willow: ask South cluster" in words(page)
 
 
 def test_the_host_pays_for_the_room_of_a_meeting(cast, share):

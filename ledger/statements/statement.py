@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from django.db.models import Case, F, When
+from django.utils import timezone
 from django.utils.functional import cached_property
 
 from clusters.models import LocalAuthority, School
@@ -33,6 +34,11 @@ class Year:
     def ends_on(self):
         """The first day that is no longer part of it."""
         return self.starts_on.replace(year=self.starts_on.year + 1)
+
+    @property
+    def is_being_closed(self):
+        """Whether its last month has begun, or it's over."""
+        return self.ends_on - timedelta(days=31) <= timezone.localdate()
 
     @property
     def key(self):

@@ -17,10 +17,13 @@ SCHOOLS_ARE_TOLD = (
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def terms(request, authority):
-    """Paste or upload the term dates of a school year, then check what was understood."""
+    """Paste or upload the term dates of a school year, or correct those that are saved (?correct), then check what was
+    understood."""
+    saved, is_correction = authority.terms.from_this_school_year(), "correct" in request.GET
+    initial = {"text": "\n".join(map(str, saved))} if is_correction else {}
     return form_page(
         request,
-        TermsForm(request.POST or None, request.FILES or None, nation=authority.nation),
+        TermsForm(request.POST or None, request.FILES or None, initial=initial, nation=authority.nation),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
         title=f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
@@ -28,7 +31,7 @@ def terms(request, authority):
         done="The term dates are saved.",
         back=authority,
         about="meetings/terms/_saved.html",
-        saved=authority.terms.not_over(),
+        saved=[] if is_correction else saved,
     )
 
 

@@ -1,9 +1,10 @@
 """What is due first comes first."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 import time_machine
+from django.utils import timezone
 
 from common.todo import ToDo, soonest
 
@@ -47,3 +48,10 @@ def test_what_is_late_does_not_push_out_what_is_due_in_a_few_hours():
     late = [thing("Late", date(2026, 12, 1))] * 11
 
     assert soonest([*late, thing("Cover", datetime(2027, 1, 4, 12, tzinfo=UTC))])[0].text == "Cover"
+
+
+def test_what_is_due_by_the_end_of_tomorrow_comes_before_what_is_late():
+    today = timezone.localdate()
+    late, tomorrow, later = (thing(str(days), today + timedelta(days=days)) for days in (-30, 1, 2))
+
+    assert soonest([later, late, tomorrow]) == [tomorrow, late, later]

@@ -155,3 +155,26 @@ def test_a_refund_to_an_academy_is_called_a_credit_note(seven, read):
 
     assert "How it is paid Credit note with VAT" in read(refund.get_absolute_url())
     assert "How it is paid Invoice with VAT" in read(invoice.recharges.get().get_absolute_url())
+
+
+def test_a_statement_says_to_pay_only_to_the_school_that_pays(seven, sign_in):
+    seven.issued(**COST, parts={seven.schools[1]: 1})
+
+    gets, pays = (
+        words(sign_in(seven.heads[n]).get(reverse("ledger:statement", args=[seven.schools[n].pk]))) for n in (0, 1)
+    )
+
+    assert ("Owed to you" in gets, "To pay" in gets) == (True, False)
+    assert ("Owed to you" in pays, "To pay" in pays) == (False, True)
+
+
+@pytest.mark.parametrize(("today", "is_open"), [("2027-02-28", False), ("2027-03-01", True), ("2027-04-12", True)])
+def test_accruals_are_folded_away_until_the_last_month_of_the_year(seven, sign_in, today, is_open):
+    seven.asked(**COST, invoiced_on=date(2026, 11, 20))
+    statement = reverse("ledger:statement", args=[seven.schools[1].pk], query={"year": "2026-04"})
+
+    with time_machine.travel(f"{today}T09:00Z"):
+        page = sign_in(seven.heads[1]).get(statement)
+
+    assert "Accruals" in words(page)
+    assert ('<details class="govuk-details" open>' in page.text) == is_open

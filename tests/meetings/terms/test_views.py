@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from meetings.models import ClosedDay, Term
-from tests.pages import confirm, hidden, send, text
+from tests.pages import confirm, hidden, press, send, text
 
 EVENT = "BEGIN:VEVENT\nDTSTART;VALUE=DATE:20280110\nDTEND;VALUE=DATE:20280212\nSUMMARY:Spring term\nEND:VEVENT"
 CALENDAR = f"BEGIN:VCALENDAR\n{EVENT}\nEND:VCALENDAR"
@@ -24,6 +24,19 @@ def closed_days_page(cast):
 
 
 # --- term dates ------------------------------------------------------------------------------------
+
+
+def test_one_date_can_be_corrected_without_typing_the_year_again(cast, sign_in, terms_page):
+    days = [("2026-09-01", "2026-10-23"), ("2026-11-02", "2026-12-18"), ("2027-01-05", "2027-02-12")]
+    Term.objects.bulk_create(Term(authority=cast.ashworth, first_day=first, last_day=last) for first, last in days)
+    client = sign_in(cast.officer)
+    assert 'href="?correct"' in text(client.get(terms_page))
+    page = client.get(f"{terms_page}?correct")
+
+    typed = page.context["form"]["text"].value().replace("Friday 12 February", "Thursday 11 February")
+    confirm(client, press(client, page, text=typed))
+
+    assert [str(term.last_day) for term in Term.objects.all()] == ["2026-10-23", "2026-12-18", "2027-02-11"]
 
 
 def test_term_dates_are_checked_before_they_are_saved(cast, sign_in, terms_page):
