@@ -22,12 +22,12 @@ def neighbours_of(user):
 
 
 def groups_of_other_schools(user, schools):
-    """Where `user` can ask for cover for schools that aren't among `schools`: (their names, the group), in order."""
+    """Where `user` can ask for cover for schools that aren't among `schools`: (their names, a group), clusters first."""
     roles, here = roles_of(user), {school.pk for school in schools}
     others = {group: led - here for group, led in roles.budgets.items() if led - here}
-    groups = Group.objects.where(user, may=Permission.COVER_ASK).active().filter(pk__in=others).order_by("name")
+    groups = Group.objects.where(user, may=Permission.COVER_ASK).active().filter(pk__in=others)
     found = [(listed(sorted(roles.schools[pk] for pk in others[group.pk])), group) for group in groups]
-    return sorted(found, key=lambda each: each[0])
+    return sorted(found, key=lambda each: (each[0], each[1].kind, each[1].name))
 
 
 def schools_that_could_join(contract, user):

@@ -83,9 +83,11 @@ def test_officers_have_their_own_tabs_unless_they_also_have_a_school(cast, sign_
     assert menus() == ["Home Meetings Training Costs Sharing Schools", "Partnerships"]
 
 
-@pytest.mark.parametrize("name", ["ledger:list", "resources:list"])
-def test_costs_and_sharing_are_under_groups_for_an_officer(cast, sign_in, name):
-    page = sign_in(cast.officer).get(reverse(name)).content.decode()
+@pytest.mark.parametrize("name", ["ledger:list", "resources:list", "meetings:terms"])
+def test_costs_sharing_and_term_dates_are_under_groups_for_an_officer(cast, sign_in, name):
+    address = reverse(name, args=[cast.ashworth.code] if name == "meetings:terms" else [])
+
+    page = sign_in(cast.officer).get(address).content.decode()
 
     assert re.findall(r'aria-current="true"><svg.*?</svg>(\w+)</a></li>', page) == ["Groups"]
 
