@@ -300,6 +300,7 @@ def add_session(request, course):
         SessionForm(request.POST or None, instance=session, initial=initial),
         lambda form: actions.add_session(form.instance, by=request.user),
         title="Add a session",
+        adds="a session",
         lead="We’ll tell schools that haven’t chosen a session yet." if course.opened_at else "Nobody is told yet.",
         check=_closed_schools,
         button="Add the session",

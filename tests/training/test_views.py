@@ -1,6 +1,6 @@
 """The pages about courses and their sessions."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 
 import icalendar
 import pytest
@@ -12,7 +12,7 @@ from clusters.models import Qualification
 from common.facts import simple_fields
 from meetings.terms.models import ClosedDay
 from tests import factories
-from tests.pages import confirm, hidden, pages_in, press, send, submit, text, words
+from tests.pages import confirm, day_in, hidden, pages_in, press, send, submit, text, words
 from tests.training.changing import change, fresh, name
 from training import actions
 from training.attendance.actions import record_attendance
@@ -445,3 +445,14 @@ def test_the_list_says_how_many_places_are_left_until_the_course_begins(cast, co
     now.move_to("2027-01-14T10:00Z")
 
     assert "Not confirmed yet" in words(sign_in(cast.sbm).get("/training/"))
+
+
+def test_whoever_goes_back_to_correct_a_new_session_is_stopped(cast, course, sign_in):
+    client = sign_in(cast.organiser)
+    opened = client.get(page("add_session", course))
+    day = day_in("date", date(2027, 1, 21))
+
+    answers = [press(client, opened, **day, capacity=capacity) for capacity in (10, 12)]
+
+    assert "You’ve already saved a session with this form" in text(answers[1])
+    assert course.sessions.count() == 2

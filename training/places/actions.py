@@ -6,6 +6,7 @@ cancelled too late.
 """
 
 import copy
+from collections import Counter
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -136,8 +137,10 @@ def save(*places, by):
             raise ValidationError(WAITS)
         _refuse_strangers(place)
     Place.objects.filter(pk__in=[place.pk for place in places]).update(person=None, session=None)
+    wanted = Counter(place.session for place in places if place.session)
+    sessions = {session: _with_room(session, number) for session, number in wanted.items()}
     for place in places:
-        place.session = place.session and _with_room(place.session, 1)
+        place.session = sessions.get(place.session)
         if place.person and place.session:
             refuse_clashes(place.session, [place.person])
         with constraints.checked(Place):

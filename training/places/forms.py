@@ -102,7 +102,7 @@ class NamesForm(SharedForm, forms.Form):
             if (self.sessions and self.has_several_dates) or self.data.get(f"session_{key}"):
                 self.fields[f"session_{key}"] = forms.ChoiceField(
                     label=f"Session for place {number}",
-                    choices=[(pk, _in_short(session)) for pk, session in self.sessions.items()],
+                    choices=[(pk, self._in_short(session)) for pk, session in self.sessions.items()],
                     required=False,
                     initial=place.session_id,
                     widget=forms.RadioSelect,
@@ -131,6 +131,12 @@ class NamesForm(SharedForm, forms.Form):
         """The places that are filled in otherwise than before, as they are to be. A date alone, which can't be
         unticked, reserves no new place."""
         filled = [(place, self._filled(key, place)) for key, place in self.places.items()]
+        if len(self.sessions) == 1:  # nobody needs to choose it, as far as it has room
+            (session,) = self.sessions.values()
+            chosen = sum(place.session == session != before.session for before, place in filled)
+            without = [place for _, place in filled if place.is_named and not place.session]
+            for place in without[: max(session.room_left - chosen, 0)]:
+                place.session = session
         changed = [place for before, place in filled if _content(place) != _content(before)]
         return [place for place in changed if place.pk or place.is_named]
 
@@ -140,15 +146,14 @@ class NamesForm(SharedForm, forms.Form):
         place.person, place.typed_name, place.job = self.people.get(chosen), " ".join(name.split()), job.strip()
         if session := self.sessions.get(self.cleaned_data.get(f"session_{key}", "")):
             place.session = session
-        elif place.is_named and not place.session and len(self.sessions) == 1:
-            (place.session,) = self.sessions.values()
         return place
+
+    def _in_short(self, session):
+        """Its day and time, and where it is if another begins then too."""
+        has_twin = sum(each.starts_at == session.starts_at for each in self.sessions.values()) > 1
+        said = [dates.clock(session.starts_at), session.where if has_twin else "", "" if session.room_left else "full"]
+        return Choice(session.first_day, ", ".join(filter(None, said)))
 
 
 def _content(place):
     return place.person, place.typed_name, place.job, place.session
-
-
-def _in_short(session):
-    time = dates.clock(session.starts_at)
-    return Choice(session.first_day, time if session.room_left else f"{time}, full")

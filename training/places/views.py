@@ -107,7 +107,7 @@ def names(request, course):
         lead=str(course),
         happens=[course.terms_of_cancelling] if row.held < len(form.places) else [],
         refusal=course.why_closed or (refusal if course.opened_at else BEING_PREPARED),
-        done=lambda places: _who_goes(places, sessions),
+        done=lambda places: _who_goes(places, course),
         back=f"{course.get_absolute_url()}?school={row.school.pk}",
         back_name=course,
         shows=(course.price_and_terms, NEW_TERMS),
@@ -116,13 +116,17 @@ def names(request, course):
     )
 
 
-def _who_goes(places, sessions):
+def _who_goes(places, course):
     """ "Saved. Going: Ann Lee; Sam Fox, caretaker."."""
     named = [place for place in places if place.is_named]
     if not named:
         return "Saved." if places else "Nothing changed."
-    day = " Now choose a date too." if sessions and any(place.is_held and not place.session for place in named) else ""
-    return f"Saved. Going: {'; '.join(place.who for place in named)}.{day}"
+    said = f"Saved. Going: {'; '.join(place.who for place in named)}."
+    without = [place.who for place in named if place.is_held and not place.session]
+    sessions = list(course.sessions.open().with_taken()) if without else []
+    if any(session.room_left for session in sessions):
+        return f"{said} Now choose a date too."
+    return f"{said} No session has room yet for {'; '.join(without)}. Ask the organiser for one." if sessions else said
 
 
 @requires(Permission.PLACE_TAKE, on=Course)

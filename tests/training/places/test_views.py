@@ -117,6 +117,35 @@ def test_of_several_sessions_each_person_gets_their_own_and_two_can_change_place
     assert [(fresh(place).session, fresh(place).person) for place in (one, other)] == [(second, person), (first, None)]
 
 
+def test_more_people_can_be_named_than_the_only_session_has_room_for(cast, opened, on, sign_in):
+    course = opened(on(capacity=1))
+    names = {"person_new0": cast.member.pk, "person_new1": "else", "typed_new1": "Sam Fox"}
+
+    done = send(sign_in(cast.sbm), page("names", course), **names)
+
+    assert "No session has room yet for Sam Fox. Ask the organiser for one." in text(done)
+    assert [place.session for place in course.places.order_by("pk")] == [course.sessions.get(), None]
+
+
+def test_a_session_that_is_chosen_for_too_many_says_how_many_it_takes(cast, opened, on, sign_in):
+    course = opened(on(14, capacity=1), on(21))
+    small = course.sessions.earliest("starts_at")
+    names = {"person_new0": cast.member.pk, "person_new1": cast.sbm.pk}
+
+    refused = send(sign_in(cast.sbm), page("names", course), session_new0=small.pk, session_new1=small.pk, **names)
+
+    assert "has 1 place left. Choose another" in text(refused)
+
+
+def test_sessions_at_the_same_time_are_told_apart_by_where_they_are(cast, opened, on, sign_in):
+    course = opened(on(14), on(14, host_school=cast.moss_bank), on(21))
+
+    shown = words(sign_in(cast.sbm).get(page("names", course)))
+
+    assert "14 January 9am, Hall, Moss Bank Primary School" in shown
+    assert "21 January 9am, Hall" not in shown
+
+
 def test_what_colleagues_name_at_once_is_kept(cast, course, reserve, sign_in):
     first, second = reserve(cast.moss_bank, 2)
     client = sign_in(cast.sbm)
