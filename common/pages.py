@@ -14,7 +14,7 @@ from django.shortcuts import redirect, render, resolve_url
 MINUTE, DAY = 60, 24 * 60 * 60
 HAS_CHANGED = "This has changed since you opened the page, so nothing was done. Please read it again."
 ALREADY_ADDED = (
-    "You’ve already saved {} with this form. To change it, go to its own page. To add another, press the button again."
+    "You’ve already saved {} with this form, and that stays as it was. To add another, press the button again."
 )
 
 

@@ -42,7 +42,7 @@ def requires(permission, *, on, may_see=None):
                     raise PermissionDenied
                 return gone_or_hidden(request)
             if not request.user.has_perm(permission, row):
-                raise PermissionDenied
+                return _refuse(request, row)
             try:
                 return view(request, row)
             except (ObjectDoesNotExist, IntegrityError) as error:
@@ -55,6 +55,12 @@ def requires(permission, *, on, may_see=None):
         return guarded
 
     return decorate
+
+
+def _refuse(request, row):
+    """For someone who may only see `row`. What they have just done may have ended their part in it."""
+    page = {"typed": what_was_typed(request), "row": row}
+    return answered_before(request) or render(request, "403.html", page, status=403)
 
 
 def gone_or_hidden(request):

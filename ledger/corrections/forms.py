@@ -9,7 +9,17 @@ from ledger.corrections.actions import ShareNow, last_correction, shares_now, to
 from ledger.shares.table import SharesForm, Split, key_of, members_and
 
 
-class CorrectionForm(SharesForm, forms.Form):
+class ReasonForm(forms.Form):
+    """All that is read of a correction that comes too late, to show it back."""
+
+    reason = ReasonField(
+        label="Why are you correcting it?",
+        help_text="For example, Park Road joined the course late. Every school whose share changes will see this",
+        missing="Enter a reason for the correction",
+    )
+
+
+class CorrectionForm(SharesForm, ReasonForm):
     """What the issued `invoice` costs and who shares it from now on, with the figures as they are. Once valid, `totals`
     is (net, VAT) in pence and `parts` {school: weight}."""
 
@@ -18,11 +28,6 @@ class CorrectionForm(SharesForm, forms.Form):
 
     net = PoundsField(label="Cost without VAT", called="the cost without VAT", at_least=1)
     vat = VatField()
-    reason = ReasonField(
-        label="Why are you correcting it?",
-        help_text="For example, Park Road joined the course late. Every school whose share changes will see this",
-        missing="Enter a reason for the correction",
-    )
     seen = forms.IntegerField(required=False, widget=forms.HiddenInput)
     """The `last_correction` of the invoice when the page was opened."""
 

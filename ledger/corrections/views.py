@@ -6,7 +6,7 @@ from clusters.permissions.table import Permission
 from common.money import pounds
 from common.pages import form_page
 from ledger.corrections import actions
-from ledger.corrections.forms import CorrectionForm
+from ledger.corrections.forms import CorrectionForm, ReasonForm
 from ledger.models import SharedInvoice
 from ledger.parties import speaks_for
 from ledger.vat import cost_of
@@ -18,7 +18,7 @@ def correct(request, invoice):
     refusal = actions.why_not_corrected(invoice)
     return form_page(
         request,
-        None if refusal else CorrectionForm(request.POST or None, invoice=invoice),
+        ReasonForm(request.POST or None) if refusal else CorrectionForm(request.POST or None, invoice=invoice),
         lambda form: actions.add(
             invoice,
             totals=form.totals,

@@ -1,6 +1,6 @@
 """Record what was paid, confirm it, undo it."""
 
-from django.core.exceptions import PermissionDenied
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.shortcuts import redirect, render
 from django.urls import reverse
 
@@ -12,6 +12,7 @@ from clusters.permissions.two_step import as_strict_as
 from common.guards import signed_in
 from common.money import pounds
 from common.pages import form_page, press
+from common.wording import count
 from ledger.models import Payment, Recharge
 from ledger.parties import is_deserted
 from ledger.payments import actions, matching
@@ -82,16 +83,24 @@ def to_confirm(request):
     ?only=3,5 lists just these. If none of them still waits, the others are listed unticked."""
     payments = actions.asked_to_confirm(request.user)
     if request.method == "POST":
-        chosen = [payment for payment in payments if str(payment.pk) in request.POST.getlist("payment")]
-        total = pounds(sum(abs(payment.amount_pence) for payment in chosen))
-        done = f"Confirmed: {total}." if chosen else "Tick the payments that are in your accounts."
-        press(request, lambda: actions.confirm_several(chosen, by=request.user), done)
+        ticked = set(request.POST.getlist("payment"))
+        chosen = [payment for payment in payments if str(payment.pk) in ticked]
+        press(request, lambda: _confirm(chosen, gone=len(ticked) - len(chosen), by=request.user), lambda said: said)
         # What was left unticked stays so, or one more press would confirm it.
         return redirect(reverse("ledger:to_confirm", query={"left": "yes"} if len(chosen) < len(payments) else None))
     named = [payment for payment in payments if str(payment.pk) in request.GET.get("only", "").split(",")]
     is_the_rest = "left" in request.GET or ("only" in request.GET and not named)
     context = {"payments": named or payments, "are_ticked": not is_the_rest}
     return render(request, "ledger/payments/to_confirm.html", context)
+
+
+def _confirm(chosen, *, gone, by):
+    """Confirm the payments `chosen`, and return what to say of them and of the number that are `gone` from the list."""
+    meanwhile = f"Someone has confirmed or undone {count(gone, 'payment')} that you ticked." if gone else ""
+    if not chosen:
+        raise ValidationError(meanwhile or "Tick the payments that are in your accounts.")
+    actions.confirm_several(chosen, by=by)
+    return f"Confirmed: {pounds(sum(abs(payment.amount_pence) for payment in chosen))}. {meanwhile}".strip()
 
 
 @requires(Permission.RECHARGE_RECORD, on=Payment)

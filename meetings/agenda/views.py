@@ -34,6 +34,7 @@ def add_item(request, meeting):
         ItemForm(request.POST or None, request.FILES or None, instance=AgendaItem(meeting=meeting)),
         act,
         title="Add an item to the agenda" if may_decide else "Suggest an item for the agenda",
+        adds="an item",
         lead="" if may_decide else "Whoever runs the meeting puts it on the agenda, or moves it to the next one.",
         refusal=meeting.why_closed,
         button="Add it" if may_decide else "Suggest it",

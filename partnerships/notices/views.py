@@ -55,6 +55,7 @@ def post_notice(request, authority):
         form,
         lambda form: actions.post(form.instance, form.cleaned_data["groups"], by=request.user),
         title="Post a notice",
+        adds="a notice",
         lead="Nobody is told until you have checked it on the next page.",
         check=check,
         refusal="" if form.fields["groups"].queryset.exists() else "A notice goes to groups. Set one up first.",

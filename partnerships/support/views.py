@@ -64,6 +64,7 @@ def ask_for_help(request, group):
         form,
         lambda form: actions.ask(form.instance, list(form.cleaned_data["schools"]), by=request.user),
         title="Ask for help",
+        adds="a request for help",
         lead=f"For {school}. Only the schools that you choose see it.",
         check=lambda form: {
             "title": "Check before you ask",
@@ -173,6 +174,7 @@ def record_visit(request, offer):
         VisitForm(request.POST or None, instance=HelpDay(offer=offer, on=timezone.localdate())),
         lambda form: actions.record_visit(form.instance, by=request.user),
         title="Record a visit",
+        adds="a visit",
         back=offer,
     )
 

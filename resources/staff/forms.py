@@ -31,8 +31,11 @@ class PeriodForm(forms.ModelForm):
 
     def clean(self):
         cleaned = super().clean()
-        if cleaned.get("last_day"):
-            self.instance.ends_on = cleaned["last_day"] + DAY
+        first, last = cleaned.get("starts_on"), cleaned.get("last_day")
+        if first and last and last < first:  # the check for overlaps would fail too, and blame something else
+            self.add_error("last_day", "The last day must be on or after the first day")
+        elif last:
+            self.instance.ends_on = last + DAY
         return cleaned
 
 

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from ledger.corrections.actions import correct
@@ -190,3 +191,14 @@ def test_the_check_says_that_the_school_which_refunds_the_others_is_asked(seven,
 
     assert [share.school for share in invoice.corrections.get().shares.needing_agreement()] == [seven.schools[0]]
     assert "or refund others, are asked to agree" in words(checked)
+
+
+def test_a_reason_is_shown_back_if_a_colleagues_correction_came_first(seven, late, sign_in):
+    invoice, client = seven.issued(), sign_in(seven.organiser)
+    opened = client.get(reverse("ledger:correct", args=[invoice.pk]))
+    correct(invoice, parts={**seven.parts, late: 2}, reason="Joined", by=seven.organiser)
+
+    refused = words(press(client, opened, reason="The supplier gave a discount"))
+
+    assert "Another correction isn’t finished yet" in refused
+    assert "The supplier gave a discount" in refused

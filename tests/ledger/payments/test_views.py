@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from ledger import actions
-from ledger.payments.actions import record, why_not_confirmed_by
+from ledger.payments.actions import record, undo, why_not_confirmed_by
 from tests import factories
 from tests.closing import LATER, converts
 from tests.ledger.pages import page
@@ -34,11 +34,11 @@ def test_a_payment_is_recorded_confirmed_by_the_other_side_and_undone(seven, sig
     assert "Confirmed: £178.58." in words(payee.post(to_confirm, {"payment": payment.pk}, follow=True))
     assert "JNL 12" in words(payer.get(recharge.get_absolute_url()))
 
-    undo = page("undo_payment", payment)
-    assert "Ask the business manager of School 102 to undo it." in words(payee.get(undo))
-    assert "School 102 owes School 101 £178.58 again" in words(payer.get(undo))
-    assert "Enter why the payment is undone" in words(payer.post(undo, {"reason": ""}))
-    assert "Record a payment" in words(payer.post(undo, {"reason": "Returned"}, follow=True))
+    undoing = page("undo_payment", payment)
+    assert "Ask the business manager of School 102 to undo it." in words(payee.get(undoing))
+    assert "School 102 owes School 101 £178.58 again" in words(payer.get(undoing))
+    assert "Enter why the payment is undone" in words(payer.post(undoing, {"reason": ""}))
+    assert "Record a payment" in words(payer.post(undoing, {"reason": "Returned"}, follow=True))
 
 
 def test_what_was_cancelled_has_nothing_to_pay(seven, sign_in):
@@ -225,3 +225,24 @@ def test_a_closed_school_is_not_said_to_hear_that_its_payment_is_undone(seven, s
 
     assert "School 102 has closed, so nobody there gets an email" in words(opened)
     assert "both" not in words(opened).lower() + words(press(client, opened, reason="Returned"))
+
+
+def test_a_payment_that_waits_to_be_confirmed_is_not_left_to_pay(seven, sign_in):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    record(recharge, pence=10_000, reference="J1", by=seven.heads[1])
+
+    shown = words(sign_in(seven.heads[1]).get(recharge.get_absolute_url()))
+
+    assert "Paid, to be confirmed £100.00 Left to pay £78.58" in shown
+
+
+@pytest.mark.parametrize(("ticked", "said"), [(1, ""), (2, "Confirmed: £20.00. ")])
+def test_whoever_confirms_a_payment_that_was_undone_meanwhile_is_told(seven, sign_in, ticked, said):
+    recharge = seven.issued().recharges.get(debtor_school=seven.schools[1])
+    payments = [record(recharge, pence=pence, reference=f"J{pence}", by=seven.heads[1]) for pence in (1000, 2000)]
+    undo(payments[0], reason="Returned", by=seven.heads[1])
+    sent = {"payment": [each.pk for each in payments[:ticked]]}
+
+    answer = sign_in(seven.heads[0]).post(reverse("ledger:to_confirm"), sent, follow=True)
+
+    assert f"{said}Someone has confirmed or undone 1 payment that you ticked." in words(answer)

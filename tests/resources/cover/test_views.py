@@ -283,3 +283,15 @@ def test_whoever_said_the_hours_is_offered_to_change_them(cast, accepted, sign_i
 
     assert "Say how many hours it was" not in shown
     assert "Change the hours" in shown
+
+
+def test_withdrawing_twice_does_it_once_and_going_back_leads_to_the_request(cast, accepted, sign_in):
+    client = sign_in(cast.lender)
+    opened = client.get(page("withdraw_cover", accepted))
+
+    answers = [press(client, opened, reason="Ill") for _ in range(2)]
+    back = client.get(page("withdraw_cover", accepted))
+
+    assert all("We’re telling Moss Bank" in text(answer) for answer in answers)
+    assert back.status_code == 403
+    assert f'<a href="{accepted.get_absolute_url()}">see what has changed' in text(back)

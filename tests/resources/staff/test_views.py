@@ -468,3 +468,19 @@ def test_being_a_governor_does_not_let_someone_be_shared_beyond_their_job(cast):
 
     with pytest.raises(ValidationError, match="will have left"):
         actions.share(shared, by=cast.lender)
+
+
+def test_a_last_day_before_the_first_is_the_only_thing_said_to_be_wrong(cast, sign_in):
+    typed = TYPED | boxes("last_day", "24 3 2026")
+
+    refused = send(sign_in(cast.lender), page("share_person", cast.cluster), **typed)
+
+    assert refused.context["form"].errors == {"last_day": ["The last day must be on or after the first day"]}
+
+
+def test_the_timetable_says_which_school_of_a_lesson_declined(cast, add, therapist, sign_in, third):
+    add(cast.moss_bank, cast.ferndale)
+    actions.ask(therapist, by=cast.lender)
+    actions.decline(SharingSchool.objects.get(school=cast.ferndale), by=third)
+
+    assert "Ferndale (declined)" in words(sign_in(cast.lender).get(page("shared_person", therapist)))
