@@ -89,9 +89,10 @@ addEventListener("DOMContentLoaded", () => {
   const cameBy = performance.getEntriesByType("navigation")[0]?.type;
   const isBack = ["back_forward", "reload"].includes(cameBy);
   if (isBack && noted.visit && visitKey()) visitKey().value = noted.visit;
+  const fillsIn = cameBy === "back_forward" || document.querySelector("[data-survives-reload]");
   if (isBack && noted.typed && redrawn()) redraw(noted.typed);
   else if (isPosted) note();
-  else remember({ visit: visitKey()?.value, entered: cameBy === "back_forward" && noted.entered });
+  else remember({ visit: visitKey()?.value, entered: fillsIn && noted.entered });
   if (history.state.entered) addEventListener("pageshow", () => fillIn(history.state.entered), { once: true });
   addEventListener("hashchange", note);
   addEventListener("input", ({ target }) => (redrawn() || target.form?.elements.form_key) && note());

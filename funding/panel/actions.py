@@ -101,7 +101,7 @@ def vote(request, *, person, is_for=None, score=None, seen=None, by):
     what others say in the room. Raises ValidationError if it has changed since its fingerprint was `seen`."""
     request = _locked_undecided(request)
     if seen and seen != request.fingerprint():
-        raise ValidationError(f"The request has changed: {request.asks} now. Read it again before you vote.")
+        raise ValidationError(f"The request has changed. {request.asks}. Read it again before you vote.")
     _seat_of(person, request, by=by, refuses_interest=True)
     said = {"score": score, "interest": ""} | ({} if is_for is None else {"is_for": is_for})
     _keep_vote(request, person, said, by=by)
@@ -209,7 +209,7 @@ def check_award(request, seats, *, outcome, pence, seen):
     there is enough money is only known under the locks of `decide`."""
     outcomes = FundingRequest.Outcome
     if seen and seen != request.fingerprint():
-        raise ValidationError(f"The request has changed: {request.asks} now. Open it again before you decide.")
+        raise ValidationError(f"The request has changed. {request.asks}. Read it again before you decide.")
     pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
         raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})

@@ -125,7 +125,7 @@ class DecideForm(forms.Form):
         if seen and seen != (now := self.request.fingerprint()):
             self.data = self.data.copy()
             self.data["seen"] = now
-            changed = f"The request has changed: {self.request.asks} now"
+            changed = f"The request has changed. {self.request.asks}"
             self.add_error(None, f"{changed}. Read it in another tab, then press the button again")
         return seen
 

@@ -1,5 +1,6 @@
 """What a panel reads, and how it decides."""
 
+from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import prefetch_related_objects
 from django.shortcuts import redirect, render
@@ -37,8 +38,10 @@ IF_MISTAKEN = "If that was a mistake, ask the school to disagree within 10 schoo
 @requires(Permission.FUNDING_VIEW, on=FundingRequest)
 def request(request, asks):
     """What a school asks for. The panel votes here, and whoever runs it records what is decided."""
-    if not asks.sent_at:  # the panel may have sent it back since the link was made
-        return redirect(asks) if request.user.has_perm(Permission.FUNDING_WRITE, asks) else gone_or_hidden(request)
+    if request.htmx and (asks.decided_at or (asks.panel_asks and not asks.sent_at)):
+        return HttpResponseClientRefresh()  # the page that fetches the votes is out of date
+    if not asks.sent_at:
+        return _not_sent(request, asks)
     user, is_open = request.user, not asks.decided_at
     runs, seats = user.has_perm(Permission.FUNDING_RUN, asks), seats_of(asks)
     is_on_panel = runs or any(seat.member.person_id == user.pk for seat in seats)
@@ -77,6 +80,16 @@ def request(request, asks):
         context["can_answer"] = disagreement and not (disagreement.answered_at or why_not_answered_by(user, asks))
         context["can_disagree"] = user.has_perm(Permission.FUNDING_WRITE, asks) and not why_no_disagreement(asks)
     return render(request, "funding/panel/request.html", context)
+
+
+def _not_sent(request, asks):
+    """Only its school reads a draft. The panel may have sent it back since the link was made."""
+    if request.user.has_perm(Permission.FUNDING_WRITE, asks):
+        return redirect(asks)
+    if not (asks.panel_asks and request.user.has_perm(Permission.FUNDING_VIEW, asks.budget)):
+        return gone_or_hidden(request)
+    messages.warning(request, f"This request has been sent back to {asks.school.short_name} for more detail.")
+    return redirect(asks.budget)
 
 
 def _beside(asks):

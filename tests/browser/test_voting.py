@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from funding.models import Vote
+from funding.models import FundingRequest, Vote
 from tests.browser.axe import look
 from tests.browser.clicks import go_by, hold_back, stay_and_click
 from tests.funding.conftest import give_money
@@ -30,6 +30,11 @@ def test_quick_presses_all_count_and_the_decision_stays(cast, open_page, sign_in
     expect(page.get_by_label("Why?")).to_have_value("Half a thought")
     assert dict(Vote.objects.values_list("person", "is_for")) == {cast.organiser.pk: True, cast.lender.pk: False}
     look(page)
+
+    FundingRequest.objects.update(plan="Buy tablets")
+    go_by(page.locator(f"#for-{second.pk}"))
+    expect(page.get_by_text("Read it again before you vote")).to_be_visible()
+    expect(page.get_by_label("Why?")).to_have_value("Half a thought")
 
     money.award(request, by=cast.organiser)
     go_by(page.locator(f"#for-{second.pk}"))

@@ -133,7 +133,7 @@ def test_a_sum_that_a_school_changes_meanwhile_is_not_awarded(money, cast, sign_
     said = hidden(page) | {"outcome": "all", "reason": "It can’t wait"}
     decided = organiser.post(f"/funding/requests/{urgent.pk}/decide/", said)
 
-    assert "Moss Bank asks for £900.00 now. Read it in another tab" in text(decided)
+    assert "Moss Bank asks for £900.00. Read it in another tab" in text(decided)
     assert not FundingRequest.objects.decided().exists()
 
 

@@ -336,7 +336,6 @@ def test_the_page_of_a_request_that_was_sent_back_leads_its_school_to_the_questi
     page = at("request", send_back(money.request(), question="How many hours?", by=cast.organiser))
 
     assert "How many hours?" in text(sign_in(cast.member).get(page, follow=True))
-    assert sign_in(cast.organiser).get(page).status_code == 404
     money.draft(school=cast.ferndale)
     shown = words(sign_in(cast.organiser).get(at("budget", money.budget)))
     assert "A request of Moss Bank Sent back" in shown
@@ -358,3 +357,30 @@ def test_a_question_asks_about_every_word_that_may_be_a_childs_name(money, cast,
     both = words(send(head, page, text="Would more of Little Wandle help Callum?"))
     assert "Is “Little Wandle” or “Callum” a child?" in both
     assert "None of them is a child" in both
+
+
+@pytest.mark.parametrize("outcome", ["", "awarded", "sent back"])
+def test_a_page_that_fetches_the_votes_is_loaded_again_once_they_are_over(money, cast, sign_in, outcome):
+    asks = money.request()
+    money.sits(cast.organiser, cast.brook_lane)
+    address = asks.get_absolute_url()
+    if outcome == "awarded":
+        vote(asks, person=cast.organiser, is_for=True, by=cast.organiser)
+        money.award(asks, by=cast.organiser)
+    elif outcome:
+        send_back(asks, question="How often?", by=cast.organiser)
+
+    fetched = sign_in(cast.organiser).get(address, headers={"HX-Request": "true"})
+
+    assert ("HX-Refresh" in fetched) == bool(outcome)
+
+
+def test_the_panel_is_told_that_a_request_was_sent_back_but_reads_no_draft(money, cast, sign_in):
+    asks, client = money.request(plan="Buy tablets"), sign_in(cast.organiser)
+    send_back(asks, question="How often?", by=cast.organiser)
+
+    shown = text(client.get(at("request", asks), follow=True))
+
+    assert "This request has been sent back to Moss Bank for more detail." in shown
+    assert "Buy tablets" not in shown
+    assert client.get(at("request", money.draft())).status_code == 404
