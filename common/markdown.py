@@ -46,11 +46,20 @@ def html_of(text, level=3):
             markup,
             tags=TAGS,
             attributes=ATTRIBUTES,
+            attribute_filter=_whole_address,
             allowed_classes=CLASSES,
             url_schemes={"http", "https", "mailto"},
             link_rel="nofollow noopener",
         )
     )
+
+
+def _whole_address(tag, attribute, value):
+    """People write "www.school.example" or "office@school.example", which a browser would look for in the portal."""
+    start = value.partition("/")[0]
+    if attribute != "href" or "." not in start.strip(".") or set(start) & set(":?#"):
+        return value
+    return f"mailto:{value}" if "@" in start else f"https://{value}"
 
 
 def refuse_if_long(text):

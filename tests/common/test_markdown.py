@@ -99,3 +99,15 @@ def test_the_filter_puts_it_on_a_page_unescaped_and_at_a_level():
     page = engines["django"].from_string("{{ text|markdown:2 }}{{ nothing|markdown }}")
 
     assert page.render({"text": "# Aims", "nothing": ""}) == "<h2>Aims</h2>\n"
+
+
+@pytest.mark.parametrize(
+    ("typed", "address"),
+    [
+        ("www.school.example/news", "https://www.school.example/news"),
+        ("office@school.example", "mailto:office@school.example"),
+        ("/documents/plan.pdf", "/documents/plan.pdf"),
+    ],
+)
+def test_an_address_without_its_beginning_still_leads_there(typed, address):
+    assert f'href="{address}"' in html_of(f"[here]({typed})")
