@@ -1,5 +1,7 @@
 """Text that people write in Markdown (CommonMark and tables) as HTML."""
 
+import re
+
 import nh3
 from django.core.exceptions import ValidationError
 from django.utils.html import escape
@@ -56,8 +58,8 @@ def html_of(text, level=3):
 
 def _whole_address(tag, attribute, value):
     """People write "www.school.example" or "office@school.example", which a browser would look for in the portal."""
-    start = value.partition("/")[0]
-    if attribute != "href" or "." not in start.strip(".") or set(start) & set(":?#"):
+    start = re.split("[/?#]", value)[0]
+    if attribute != "href" or "." not in start.strip(".") or ":" in start:
         return value
     return f"mailto:{value}" if "@" in start else f"https://{value}"
 

@@ -163,7 +163,9 @@ def draft(request, group):
     done = "The draft is saved. Nobody has been told yet." if is_draft else partial(_after_asking, by=request.user)
 
     def add(form):
-        if form.cleaned_data["number"] not in (None, invoice.number):  # the page that says so has the new number
+        if form.cleaned_data["number"] not in (None, invoice.number):
+            form.data = form.data.copy()
+            form.data["number"] = invoice.number  # warn once
             raise ValidationError(actions.NUMBERED_MEANWHILE)
         return _save(actions.draft if is_draft else actions.add, form, by=request.user)
 

@@ -210,7 +210,7 @@ class Resource(Priced):
 
     @cached_property
     def is_owner_closing(self):
-        """Whether its owner is certain to close. `open_on` has asked already."""
+        """Whether its owner is certain to close. `open_on` sets this for its rows, to save a query each."""
         return self.owner.is_certain_to_close
 
     def expired_on(self, day):

@@ -126,7 +126,7 @@ def offer(request, school):
             form.instance, groups=form.cleaned_data["shared_with"], gates=form.gates, by=request.user
         ),
         title="Share equipment" if kind == Resource.Kind.EQUIPMENT else f"Share a {Resource.Kind(kind).label.lower()}",
-        adds="something to share",
+        adds="equipment" if kind == Resource.Kind.EQUIPMENT else f"a {Resource.Kind(kind).label.lower()}",
         lead="Head teachers and business managers of the groups you choose can find and book it.",
         button="Share it",
         refusal="" if form.fields["shared_with"].queryset else f"{school} isn’t in a group yet.",

@@ -58,7 +58,7 @@ def requires(permission, *, on, may_see=None):
 
 
 def _refuse(request, row):
-    """For someone who may only see `row`. What they have just done may have ended their part in it."""
+    """403 for someone who may only see `row`. If their first press ended their role, a second gets the same answer."""
     page = {"typed": what_was_typed(request), "row": row}
     return answered_before(request) or render(request, "403.html", page, status=403)
 

@@ -150,7 +150,7 @@ def _change(form, *, by):
 def _what_changed(lost):
     said = "Change saved. We’re telling everyone who’s invited."
     return (
-        f"{said} {listed([str(room) for room in lost])} can’t be booked for that time. Book another room."
+        f"{said} {listed([str(room) for room in lost])} isn’t booked for the new time. Book a room again."
         if lost
         else said
     )

@@ -10,7 +10,7 @@ from ledger.shares.table import SharesForm, Split, key_of, members_and
 
 
 class ReasonForm(forms.Form):
-    """All that is read of a correction that comes too late, to show it back."""
+    """Why an invoice is corrected. If it no longer can be, the page uses this alone to show what was typed."""
 
     reason = ReasonField(
         label="Why are you correcting it?",

@@ -36,8 +36,7 @@ class Year:
         return self.starts_on.replace(year=self.starts_on.year + 1)
 
     @property
-    def is_being_closed(self):
-        """Whether its last month has begun, or it's over."""
+    def has_reached_last_month(self):
         return self.ends_on - timedelta(days=31) <= timezone.localdate()
 
     @property

@@ -1,7 +1,5 @@
 """The terms of authorities, and the days on which single schools are closed."""
 
-from datetime import date
-
 from django.contrib.postgres.constraints import ExclusionConstraint
 from django.contrib.postgres.fields import RangeBoundary
 from django.db import models
@@ -11,7 +9,6 @@ from django.utils import timezone
 from clusters.periods import EQUAL, OVERLAPS, DateRange
 from common import dates
 
-AUGUST = 8
 SEASONS = ["Spring"] * 3 + ["Summer"] * 4 + ["Autumn"] * 5
 """What a term is called, by the month in which it begins."""
 
@@ -19,10 +16,6 @@ SEASONS = ["Spring"] * 3 + ["Summer"] * 4 + ["Autumn"] * 5
 class TermQuerySet(models.QuerySet):
     def not_over(self):
         return self.filter(last_day__gte=timezone.localdate())
-
-    def from_this_school_year(self):
-        today = timezone.localdate()
-        return self.filter(first_day__gte=date(today.year - (today.month < AUGUST), AUGUST, 1))
 
 
 class Term(models.Model):
@@ -58,7 +51,7 @@ class Term(models.Model):
     @property
     def school_year(self):
         """The calendar year in which its school year begins: Scotland's in August."""
-        return self.first_day.year - (self.first_day.month < AUGUST)
+        return self.first_day.year - (self.first_day.month < 8)
 
     @property
     def days(self):

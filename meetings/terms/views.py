@@ -5,6 +5,7 @@ from django.utils.text import capfirst
 from clusters.models import LocalAuthority
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
+from common import dates
 from common.pages import form_page
 from meetings.terms import actions
 from meetings.terms.closures import holidays_between
@@ -17,13 +18,19 @@ SCHOOLS_ARE_TOLD = (
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)
 def terms(request, authority):
-    """Paste or upload the term dates of a school year, or correct those that are saved (?correct), then check what was
-    understood."""
-    saved, is_correction = authority.terms.from_this_school_year(), "correct" in request.GET
-    initial = {"text": "\n".join(map(str, saved))} if is_correction else {}
+    """Paste or upload the term dates of a school year, or correct those of one (?correct=2026), then check what
+    was understood."""
+    saved, year = list(authority.terms.not_over()), request.GET.get("correct")
+    to_correct = [term for term in authority.terms.all() if str(term.school_year) == year] if year else []
+    # Without weekdays, which would have to be corrected too.
+    lines = [
+        f"{term.name}: {dates.short_day(term.first_day)} to {dates.short_day(term.last_day)}" for term in to_correct
+    ]
     return form_page(
         request,
-        TermsForm(request.POST or None, request.FILES or None, initial=initial, nation=authority.nation),
+        TermsForm(
+            request.POST or None, request.FILES or None, initial={"text": "\n".join(lines)}, nation=authority.nation
+        ),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
         title=f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
@@ -31,7 +38,7 @@ def terms(request, authority):
         done="The term dates are saved.",
         back=authority,
         about="meetings/terms/_saved.html",
-        saved=[] if is_correction else saved,
+        saved=[] if to_correct else saved,
     )
 
 

@@ -1,5 +1,7 @@
 """The emails about help between schools. Only head teachers get them."""
 
+from django.urls import reverse
+
 from clusters import members
 from clusters.permissions.table import Job
 from outbox import actions as outbox
@@ -36,7 +38,8 @@ def offered(offer, *, by):
     outbox.take_back(_cannot_help(offer), about=request)
     if request.offers.to_accept().exclude(pk=offer.pk).exists():
         line, to = f"{offer.school} offers help: {offer.text}", heads_by_school([request.school])[request.school_id]
-        outbox.tell(line, to=to, about=offer, title=str(request), must_act=True, by=by)
+        url = reverse("partnerships:accept_help", args=[offer.pk])
+        outbox.tell(line, to=to, about=offer, url=url, title=str(request), must_act=True, by=by)
     else:
         _send("offered", offer, request.school, by=by)
 

@@ -151,6 +151,8 @@ def help_offer(request, offer):
 @requires(Permission.HELP_ASK, on=HelpOffer)
 def accept_help(request, offer):
     """Accept what a school offers."""
+    if offer.accepted_at and request.method == "GET":  # the email links here
+        return redirect(offer)
     return form_page(
         request,
         None,

@@ -90,7 +90,8 @@ class BookingQuerySet(UsedQuerySet):
 
     def under_way_for(self, thing):
         """Those held for `thing` that have begun, perhaps to set it up, and so can't move with it."""
-        return self.upcoming().filter(held_for=label_of(thing), starts_at__lte=timezone.now()).for_guard()
+        now = timezone.now()
+        return self.live().filter(held_for=label_of(thing), starts_at__lte=now, ends_at__gt=now).for_guard()
 
     def upcoming(self):
         """Live bookings that aren't over."""

@@ -104,7 +104,7 @@ def test_the_filter_puts_it_on_a_page_unescaped_and_at_a_level():
 @pytest.mark.parametrize(
     ("typed", "address"),
     [
-        ("www.school.example/news", "https://www.school.example/news"),
+        ("www.school.example?page=2", "https://www.school.example?page=2"),
         ("office@school.example", "mailto:office@school.example"),
         ("/documents/plan.pdf", "/documents/plan.pdf"),
     ],

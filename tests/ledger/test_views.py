@@ -119,12 +119,13 @@ def test_a_draft_tells_nobody_and_keeps_the_suppliers_invoice(seven, sign_in, ty
     assert client.get(file).status_code == 200
 
 
-def test_an_invoice_added_meanwhile_makes_people_check_the_odd_pennies_again(seven, sign_in, typed):
+@pytest.mark.parametrize("step", ["edit", "look"])  # after Back, and without JavaScript
+def test_an_invoice_added_meanwhile_makes_people_check_the_odd_pennies_again(seven, sign_in, typed, step):
     client, draft = sign_in(seven.organiser), page("draft", seven.cluster)
-    shown = hidden(client.get(draft)) | typed | {"step": "save"}
+    shown = hidden(client.get(draft)) | typed
     seven.drafted()
 
-    refused = client.post(draft, shown)
+    refused = press(client, client.post(draft, shown | {"step": step}), "save")
 
     assert "Another shared invoice has just been added to this group" in words(refused)
     assert SharedInvoice.objects.count() == 1

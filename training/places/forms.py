@@ -133,9 +133,9 @@ class NamesForm(SharedForm, forms.Form):
         filled = [(place, self._filled(key, place)) for key, place in self.places.items()]
         if len(self.sessions) == 1:  # nobody needs to choose it, as far as it has room
             (session,) = self.sessions.values()
-            chosen = sum(place.session == session != before.session for before, place in filled)
+            newly_chosen = sum(place.session == session and before.session != session for before, place in filled)
             without = [place for _, place in filled if place.is_named and not place.session]
-            for place in without[: max(session.room_left - chosen, 0)]:
+            for place in without[: max(session.room_left - newly_chosen, 0)]:
                 place.session = session
         changed = [place for before, place in filled if _content(place) != _content(before)]
         return [place for place in changed if place.pk or place.is_named]

@@ -28,15 +28,22 @@ def closed_days_page(cast):
 
 def test_one_date_can_be_corrected_without_typing_the_year_again(cast, sign_in, terms_page):
     days = [("2026-09-01", "2026-10-23"), ("2026-11-02", "2026-12-18"), ("2027-01-05", "2027-02-12")]
+    days += [("2027-09-01", "2027-10-22")]
     Term.objects.bulk_create(Term(authority=cast.ashworth, first_day=first, last_day=last) for first, last in days)
     client = sign_in(cast.officer)
-    assert 'href="?correct"' in text(client.get(terms_page))
-    page = client.get(f"{terms_page}?correct")
+    assert '<a href="?correct=2026">Correct 2026/27' in text(client.get(terms_page))
+    page = client.get(f"{terms_page}?correct=2026")
+    assert "October 2027" not in text(page)
 
-    typed = page.context["form"]["text"].value().replace("Friday 12 February", "Thursday 11 February")
+    typed = page.context["form"]["text"].value().replace("12 February", "11 February")
     confirm(client, press(client, page, text=typed))
 
-    assert [str(term.last_day) for term in Term.objects.all()] == ["2026-10-23", "2026-12-18", "2027-02-11"]
+    assert [str(term.last_day) for term in Term.objects.all()] == [
+        "2026-10-23",
+        "2026-12-18",
+        "2027-02-11",
+        "2027-10-22",
+    ]
 
 
 def test_term_dates_are_checked_before_they_are_saved(cast, sign_in, terms_page):

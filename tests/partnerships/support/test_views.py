@@ -59,6 +59,7 @@ def test_two_schools_work_together_and_write_what_changed(cast, offer, sign_in):
     assert not list(waiting_for(cast.sbm))
     assert "Come and see our playground." in text(asker.get(at("support", cast.cluster)))
     press(asker, asker.get(at("accept_help", offer)))
+    assert asker.get(at("accept_help", offer)).url == offer.get_absolute_url()
 
     send(asker, at("record_visit", offer), **today_in("on"), days="0.5", what="Two lunchtimes")
     wrote = {"title": "Calm lunchtimes", "changed": "Zones on the playground.", "figure": "12 to 3 quarrels a week"}
@@ -300,7 +301,7 @@ def test_a_school_that_has_left_can_open_the_answers_that_it_is_told_of(cast, of
     asker = sign_in(cast.member)
 
     actions.offer(offer, text="Come and see.", by=cast.organiser)
-    assert offer.get_absolute_url() in emails_to(cast.member)[-1].text
+    assert at("accept_help", offer) in emails_to(cast.member)[-1].text
 
     actions.offer(second, text="Watch our lunchtime.", by=ferndale)
     actions.decline(offer, by=cast.organiser)

@@ -294,4 +294,4 @@ def test_withdrawing_twice_does_it_once_and_going_back_leads_to_the_request(cast
 
     assert all("We’re telling Moss Bank" in text(answer) for answer in answers)
     assert back.status_code == 403
-    assert f'<a href="{accepted.get_absolute_url()}">see what has changed' in text(back)
+    assert f'<a href="{accepted.get_absolute_url()}">Go to ' in text(back)
