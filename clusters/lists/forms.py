@@ -1,6 +1,7 @@
 """A list of people at schools, pasted or uploaded, and what must be asked about it."""
 
 import zlib
+from collections import Counter
 
 from crispy_forms.layout import Row
 from django import forms
@@ -68,11 +69,13 @@ class ListForm(forms.Form):
         kinds = [self.data[name] for name in columns]
         self.name_heading = dict(zip(kinds, self.headings, strict=False)).get("name", "").strip()
         self.people = people.people_of(rows[has_headings:][: self.MOST + 1], kinds, self.authority, self.usual_job)
+        self._move_answers()
         for person in self.people:
             asked_before = len(self.fields)
             self.ask_about(person)
-            if questions := list(self.fields)[asked_before:]:
-                self._keep_answers_with(person, questions)
+            if len(self.fields) > asked_before:
+                self.data[f"row-{person.number}"] = _mark_of(person)
+                self.fields[f"row-{person.number}"] = forms.CharField(widget=forms.HiddenInput)
 
     def _keep_columns_with(self, kinds):
         """Forget what was chosen for each column if the list now seems to have other `kinds` of them. Returns whether
@@ -86,14 +89,22 @@ class ListForm(forms.Form):
         self.fields["recognised"] = forms.CharField(required=False, widget=forms.HiddenInput)
         return are_shown
 
-    def _keep_answers_with(self, person, questions):
-        """Answers go by the row's number. Forget them if that row is now someone else."""
-        name, row = f"row-{person.number}", str(zlib.crc32(person.called.encode()))
-        if self.data.get(name, row) != row:
-            for question in questions:
-                self.data.pop(question, None)
-        self.data[name] = row
-        self.fields[name] = forms.CharField(widget=forms.HiddenInput)
+    def _move_answers(self):
+        """Answers go by the row's number. If that row is now someone else, they follow their person, or are forgotten
+        where it isn't clear who that is."""
+        sent, rows_of, moved = dict(self.data.items()), {}, {}
+        times_sent = Counter(sent.values())
+        for person in self.people:
+            rows_of.setdefault(_mark_of(person), []).append(str(person.number))
+        for name, answer in sent.items():
+            question, _, number = name.rpartition("-")
+            mark = sent.get(f"row-{number}")
+            rows = rows_of.get(mark, [])
+            if mark and question != "column" and number not in rows:
+                del self.data[name]
+                if len(rows) == 1 and times_sent[mark] == 1:
+                    moved[f"{question}-{rows[0]}"] = answer
+        self.data.update(moved)
 
     @property
     def usual_job(self):
@@ -162,3 +173,7 @@ def _rows(data, files):
 def list_says(text):
     """How the hint of a question quotes a cell of the list."""
     return f"Your list says “{text[:100]}”" if text else "Your list doesn’t say"
+
+
+def _mark_of(person):
+    return str(zlib.crc32(person.called.encode()))

@@ -243,6 +243,15 @@ def test_an_answer_does_not_pass_to_the_next_person_when_a_line_is_deleted(cast,
     assert "ann@abbeyroad.example" not in text(again)
 
 
+def test_an_answer_follows_its_person_when_a_line_above_is_deleted(cast, schools, page, sign_in):
+    client, rows = sign_in(cast.officer), ["Abbey Road\tAnn Lee\tann@", "Beck Side\tBob Ray\tbob@"]
+    asked = press(client, client.get(page), text="\n".join(rows))
+
+    press(client, press(client, asked, text=rows[1], **{"email-1": "ann@a.example", "email-2": "bob@b.example"}))
+
+    assert heads() == {("Beck Side CofE Primary School", "bob@b.example", "Bob Ray")}
+
+
 def test_postal_addresses_and_phone_numbers_are_left_out(cast, schools, page, sign_in):
     client = sign_in(cast.officer)
     pasted = "School,Address,Post code,Phone number,Head,Email\n"
