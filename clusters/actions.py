@@ -220,7 +220,8 @@ def take_out(membership, *, ends_on, by):
     except Membership.DoesNotExist:
         raise ValidationError(f"{membership.school} has already been removed from the group.") from None
     if membership.ends_on and (membership.is_over or membership.ends_on <= ends_on):
-        raise ValidationError(f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}.")
+        leaves = f"{membership.school} is already leaving the group on {dates.day(membership.ends_on)}"
+        raise ValidationError(f"{leaves}. To stay longer, it must be added to the group again from that day.")
     if ends_on < membership.starts_on:
         raise ValidationError("The end date must be the same as or after the start date.")
     for each in leaving.taking_its_place(membership):

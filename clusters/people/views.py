@@ -59,7 +59,7 @@ def officers(request, authority):
     here = reverse("clusters:officers", args=[authority.code])
     posts = Post.objects.of_council(authority)
     page = {"title": f"Who looks after {authority}", "about": "clusters/people/_officers.html", "posts": posts}
-    return _invite(request, authority, AUTHORITY_JOBS, back=here, **page)
+    return _invite(request, authority, AUTHORITY_JOBS, then=here, **page)
 
 
 @requires(Permission.AREA_RUN, on=LocalAuthority)
@@ -83,14 +83,20 @@ def _jobs_to_give(request, place, jobs):
     return [job for job in jobs if members.may_invite(request.user, place, job)]
 
 
-def _invite(request, place, jobs, **page):
+def _invite(request, place, jobs, *, then="", **page):
+    """`then` is the address that opens afterwards, instead of the page of `place`."""
+
+    def invite(form):
+        actions.offer(place, **form.cleaned_data, by=request.user)
+        return redirect(then or place)
+
     starts_on = max(dates.day_in(request.GET.get("starts_on")) or timezone.localdate(), timezone.localdate())
     return form_page(
         request,
         InvitationForm(
             request.POST or None, initial=request.GET.dict() | {"starts_on": starts_on}, place=place, jobs=jobs
         ),
-        lambda form: actions.offer(place, **form.cleaned_data, by=request.user),
+        invite,
         lead="You’ll see who gets an email before anything is sent.",
         check=lambda form: _check(place, form.cleaned_data),
         refusal=f"{place} is closed, so nobody can be given a role there." if place.is_closed else "",

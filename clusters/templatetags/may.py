@@ -33,9 +33,9 @@ def seat_to_fill(context, group, school):
 
 @register.filter
 def own_posts(user):
-    """What the person does today at schools, in groups and at councils."""
+    """What the person does at schools, in groups and at councils, or has agreed to do from a later day."""
     return (
-        Post.objects.current()
+        Post.objects.not_ended()
         .accepted()
         .filter(user=user)
         .select_related("school", "group", "authority")

@@ -24,7 +24,7 @@ def feed(request, token):
     address = with_is_shared(CalendarAddress.objects).with_token(token)
     if address is None or address.about:
         return HttpResponseNotFound()
-    meetings = Meeting.objects.concerning(address.user).for_calendars()
+    meetings = Meeting.objects.concerning(address.user, to_read=False).for_calendars()
     work = list(events_of(address.user)) if address.is_shared else []
     etag = f'"{meetings.fingerprint()}{_fingerprint(work)}"'
     response = get_conditional_response(request, etag=etag)

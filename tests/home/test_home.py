@@ -1,7 +1,7 @@
 """The home page: what waits for a person, and the area for everyone else."""
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 from html import unescape
 
 import pytest
@@ -19,7 +19,7 @@ from meetings.models import Minutes
 from outbox import actions as outbox
 from outbox.models import Email
 from tests import factories
-from tests.pages import text
+from tests.pages import text, words
 
 
 def an_email_that_failed(*, by, to):
@@ -190,6 +190,15 @@ def test_a_person_without_a_post_learns_how_to_get_into_a_group(db, sign_in):
 
     assert "You’re up to date" in page
     assert "You’re not in a group yet" in page
+
+
+def test_whoever_starts_later_is_told_where_and_when(cast, sign_in):
+    person = factories.person()
+    factories.post(person, cast.ferndale, starts_on=date(2027, 2, 1))
+    client = sign_in(person)
+
+    assert "You become head teacher at Ferndale Primary School on Monday 1 February 2027" in words(client.get("/"))
+    assert "at Ferndale Primary School, from 1 February 2027" in words(client.get("/account/settings/"))
 
 
 def test_people_who_are_not_signed_in_see_the_front_page(cast, client):

@@ -301,7 +301,8 @@ def test_officers_appoint_and_remove_fellow_officers_but_never_the_last(cast, si
     own = at("end_post", cast.officer.posts.get())
     assert "is the last governance officer. Invite another one first" in text(send(officer, own))
 
-    confirm(officer, send(officer, page, **filled(job=Job.OFFICER)))
+    assert officer.get(page).context["back_url"] == cast.ashworth.get_absolute_url()
+    assert confirm(officer, send(officer, page, **filled(job=Job.OFFICER))).request["PATH_INFO"] == page
     post = Post.objects.offered().get(authority=cast.ashworth)
     assert "Jo Smith, governance officer (hasn’t accepted yet)" in text(officer.get(page))
     actions.accept(post, by=post.user)
