@@ -152,10 +152,10 @@ def _options(event):
     return [item for _, items in event.programme() if len(items) > 1 for item in items]
 
 
-def _set_programme(event, items):
-    """Keep `items` as the programme. One that moved, or has another title with the same speaker and room, is still the
-    one that people chose. Return {ticket: what it had chosen and is no more}."""
-    old = list(event.items.order_by("at", "pk"))
+def match_programme(event, items):
+    """Give each of `items` the id that it has in the saved programme, and return the saved ones that are left out. One
+    that moved, or has another title with the same speaker and room, is still the one that people chose."""
+    old = list(event.items.with_taken().order_by("at", "pk"))
     for item in items:
         item.event, item.pk = event, None
     for is_same in (_is_unmoved, _has_same_title, _is_renamed):
@@ -164,7 +164,12 @@ def _set_programme(event, items):
             if known := min(same, key=lambda each: _time_between(each, item), default=None):
                 old.remove(known)
                 item.pk = known.pk
-    lost = {}
+    return old
+
+
+def _set_programme(event, items):
+    """Keep `items` as the programme. Return {ticket: what it had chosen and is no more}."""
+    old, lost = match_programme(event, items), {}
     for choice in Choice.objects.filter(item__in=old).for_listing().select_related("ticket__user"):
         lost.setdefault(choice.ticket, []).append(choice.item)
     event.items.filter(pk__in=[item.pk for item in old]).delete()

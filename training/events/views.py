@@ -195,13 +195,29 @@ def change_event(request, event):
         ChangeEventForm(request.POST or None, event=event),
         lambda form: actions.change(form.event, form.cleaned_data["programme"], seen=form.seen, by=request.user),
         title="Change the event",
-        check=_closed_schools,
+        check=_check_change,
         button="Save",
         lead=told,
         refusal=event.why_closed,
         done=lambda told: "Saved. We’re telling everyone whose ticket it affects." if told else "Saved.",
         back=event,
     )
+
+
+def _check_change(form):
+    """A second page if schools are closed on a new day, or people lose what they chose in the programme."""
+    page = _closed_schools(form)
+    dropped = [item for item in actions.match_programme(form.event, form.cleaned_data["programme"]) if item.taken]
+    if not dropped:
+        return page
+    lost = [
+        f"“{item.title}” leaves the programme. {count(item.taken, 'person', 'people')} chose it." for item in dropped
+    ]
+    return {
+        "title": "Check the changes",
+        "lead": "If you only meant to rename a workshop and move it, save one change at a time to keep its people.",
+        "warnings": [*lost, *(page["warnings"] if page else [])],
+    }
 
 
 def _closed_schools(form):

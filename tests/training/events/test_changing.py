@@ -3,7 +3,7 @@
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import press, submit, words
+from tests.pages import confirm, press, submit, words
 from tests.training.events.typed import PROGRAMME, publish
 from training.costs import actions as costs
 from training.models import Event, Ticket
@@ -49,6 +49,19 @@ def test_booking_a_workshop_that_has_just_gone_says_so(cast, sign_in):
     page = press(client, opened, at_1100=chosen.pk)
     assert "The programme has just changed" in words(page)
     assert not Ticket.objects.exists()
+
+
+def test_the_organiser_is_warned_before_people_lose_their_workshop(cast, sign_in):
+    event, client = publish(cast.cluster, by=cast.organiser, is_public="on"), sign_in(cast.organiser)
+    ticket = tickets.book(event, [event.items.get(title="Twenty words a week")], by=cast.member)
+    programme = "11:15am Ten words a week\n11:15am When a child says nothing"
+
+    warned = submit(client, "training:change_event", event.pk, programme=programme)
+    assert "“Twenty words a week” leaves the programme. 1 person chose it." in words(warned)
+    assert ticket.choices.exists()
+
+    confirm(client, warned)
+    assert not ticket.choices.exists()
 
 
 def test_a_workshop_never_has_more_people_than_places(cast, sign_in):
