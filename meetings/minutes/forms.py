@@ -11,6 +11,7 @@ from common.forms import DayInput, ReasonField
 from common.validators import refuse_unlikely
 from documents.forms import UploadField
 from documents.text import text_of
+from meetings.minutes.merging import merge
 from meetings.minutes.models import ConfidentialPart, Correction
 from meetings.minutes.reading import MOST_SUGGESTIONS
 from meetings.models import AgendaItem, Decision, Followup, Paper
@@ -152,8 +153,18 @@ class ConfidentialForm(SharedForm, forms.ModelForm):
         self.fields["readers"].required = self.fields["readers"].marks_optional = False
 
     def as_stored(self):
-        """Without the text, which the action merges line by line."""
+        """Without the text, which is merged word by word."""
         return {name: boxes for name, boxes in super().as_stored().items() if name != "text"}
+
+    def clean_text(self):
+        """If a colleague has changed it too, show both changes together first: they may contradict each other."""
+        typed, stored = self.cleaned_data["text"], self.initial.get("text", "")
+        merged = merge(self.data.get("before", ""), stored, typed)
+        if merged.split() != typed.split():
+            self.data = self.data.copy()
+            self.data["before"], self.data["text"] = stored, merged
+            raise ValidationError("Someone else changed this too. It now has both changes: check it, then save again")
+        return typed
 
 
 class PasteForm(forms.Form):

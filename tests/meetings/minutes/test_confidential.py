@@ -139,3 +139,16 @@ def test_a_reader_who_is_removed_at_the_same_moment_stays_removed(cast, sign_in,
     assert cast.member not in part.readers.all()
     assert "Saved." in text(press(client, refused))
     assert cast.member not in part.readers.all()
+
+
+def test_two_changes_to_the_text_are_shown_together_before_they_are_saved(cast, sign_in, part):
+    client = sign_in(cast.of_cluster.chair)
+    opened = client.get(reverse("meetings:confidential_part", args=[part.pk]))
+    press(client, opened, text=f"{SECRET}: to be upheld.")
+
+    both = press(client, opened, text=f"{SECRET}: to be dismissed.")
+    assert "It now has both changes" in text(both)
+    assert "to be upheld. dismissed." in text(both)
+
+    press(client, both, text=f"{SECRET}: to be dismissed.")
+    assert ConfidentialPart.objects.get().text == f"{SECRET}: to be dismissed."
