@@ -121,7 +121,7 @@ class Overview:
 
     def _standing(self, share, recharge, may_answer):
         if refund := next((each for each in self.refunds if each.debtor_school_id == share.school_id), None):
-            return "Still to receive" if refund.is_credit else "To pay back", "none"
+            return f"{'Still to receive' if refund.is_credit else 'To pay back'}: {refund.left}", "none"
         if recharge and recharge.is_credit and recharge.unrecorded_pence:
             return "Still to receive", "none"
         owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]

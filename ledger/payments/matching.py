@@ -90,7 +90,7 @@ def match(lines, recharges, *, own=(), payments=(), neighbours=()):
             doubt = doubt or open_.why_another(line)
             back = went.get(-line.pence)
             if back and back >= line.day:
-                doubt = f"The same amount went back on {dates.short_day(back)}"
+                doubt = f"The same amount went the other way on {dates.short_day(back)}"
             for recharge, part in open_.take(paid, pence):
                 again = _why_again(line, recharge, others[part], is_named=is_named, own=open_.own)
                 why = open_.why_unlikely(line, recharge) or again or doubt

@@ -30,6 +30,13 @@ class Row:
     """What it shares already: a ledger.corrections.actions.ShareNow."""
 
 
+class PercentField(forms.DecimalField):
+    """Takes "12.5%" as well as "12.5"."""
+
+    def to_python(self, value):
+        return super().to_python(value and str(value).replace("%", ""))
+
+
 class SharesForm:
     """Mixed into a form with a table of who shares the invoice `instance`, and by which figures.
 
@@ -58,7 +65,8 @@ class SharesForm:
         if split in (Split.PLACES, Split.ATTENDED, Split.PUPILS):
             return forms.IntegerField(**common)
         errors = {"max_decimal_places": f"{label} must have no more than 2 decimal places"}
-        return forms.DecimalField(decimal_places=2, error_messages=errors, **common)
+        field = PercentField if split == Split.PERCENT else forms.DecimalField
+        return field(decimal_places=2, error_messages=errors, **common)
 
     @property
     def rule(self):

@@ -111,7 +111,7 @@ def test_figures_that_do_not_add_up_are_refused_with_what_to_do(typed, split, fi
 
 
 def test_percentages_and_exact_amounts_that_add_up_are_taken(seven, typed):
-    percent = typed(["33.33", "66.67"], without=range(103, 108), split="percent")
+    percent = typed(["33.33", "66.67%"], without=range(103, 108), split="percent")
     exact = typed(["1,000", "£250.00"], without=range(103, 108), split="exact")
 
     assert percent.is_valid(), said(percent)

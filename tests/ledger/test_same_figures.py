@@ -59,10 +59,10 @@ def test_a_corrected_share_says_all_that_is_left_and_that_it_was_corrected(seven
 
 def test_a_cancelled_invoice_shows_the_refund_that_is_due(seven, read):
     invoice = seven.issued(**COST)
-    seven.pay(owed_for(invoice, seven))
+    pay_part(invoice, seven, 4_000)
     actions.cancel(invoice, reason="Wrong", by=seven.organiser)
 
-    assert "Still to receive" in read(invoice.get_absolute_url())
+    assert "Still to receive: £40.00" in read(invoice.get_absolute_url())
 
 
 def test_a_share_says_when_it_includes_vat(seven, read):

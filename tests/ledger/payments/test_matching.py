@@ -61,7 +61,7 @@ def test_only_an_amount_is_doubtful_and_so_is_what_went_back(recharges):
     returned = BankLine(date(2026, 1, 16), -178_58, "Returned", "Returned")
     paid = BankLine(date(2026, 1, 14), 178_58, "St Aidans", "St Aidans")
     assert [each.doubt for each in match([paid, returned], recharges)] == [
-        "The same amount went back on 16 January 2026"
+        "The same amount went the other way on 16 January 2026"
     ]
 
 
