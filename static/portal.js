@@ -30,6 +30,10 @@ for (const failure of ["htmx:responseError", "htmx:sendError"]) {
 document.addEventListener("htmx:beforeRequest", ({ target }) => {
   if (!target.matches("[hx-trigger=load]")) target.closest("[data-redraw]")?.classList.remove("booking--stale");
 });
+// Where the server asks for a reload, the top of the page says why.
+document.addEventListener("htmx:beforeOnLoad", ({ detail }) => {
+  if (detail.xhr.getResponseHeader("HX-Refresh")) history.scrollRestoration = "manual";
+});
 if (noted.hasFailed) {
   remember();
   history.scrollRestoration = "manual";

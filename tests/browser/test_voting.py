@@ -33,7 +33,7 @@ def test_quick_presses_all_count_and_the_decision_stays(cast, open_page, sign_in
 
     FundingRequest.objects.update(plan="Buy tablets")
     go_by(page.locator(f"#for-{second.pk}"))
-    expect(page.get_by_text("Read it again before you vote")).to_be_visible()
+    expect(page.get_by_text("Read it again before you vote")).to_be_in_viewport()
     expect(page.get_by_label("Why?")).to_have_value("Half a thought")
 
     money.award(request, by=cast.organiser)
