@@ -74,7 +74,7 @@ class ListForm(forms.Form):
             asked_before = len(self.fields)
             self.ask_about(person)
             if len(self.fields) > asked_before:
-                self.data[f"row-{person.number}"] = _mark_of(person)
+                self.data[f"row-{person.number}"] = _fingerprint(person)
                 self.fields[f"row-{person.number}"] = forms.CharField(widget=forms.HiddenInput)
 
     def _keep_columns_with(self, kinds):
@@ -92,17 +92,17 @@ class ListForm(forms.Form):
     def _move_answers(self):
         """Answers go by the row's number. If that row is now someone else, they follow their person, or are forgotten
         where it isn't clear who that is."""
-        sent, rows_of, moved = dict(self.data.items()), {}, {}
+        sent, numbers, moved = dict(self.data.items()), {}, {}
         times_sent = Counter(sent.values())
         for person in self.people:
-            rows_of.setdefault(_mark_of(person), []).append(str(person.number))
+            numbers.setdefault(_fingerprint(person), []).append(str(person.number))
         for name, answer in sent.items():
             question, _, number = name.rpartition("-")
-            mark = sent.get(f"row-{number}")
-            rows = rows_of.get(mark, [])
-            if mark and question != "column" and number not in rows:
+            fingerprint = sent.get(f"row-{number}")
+            rows = numbers.get(fingerprint, [])
+            if fingerprint and question != "column" and number not in rows:
                 del self.data[name]
-                if len(rows) == 1 and times_sent[mark] == 1:
+                if len(rows) == 1 and times_sent[fingerprint] == 1:
                     moved[f"{question}-{rows[0]}"] = answer
         self.data.update(moved)
 
@@ -150,7 +150,7 @@ class ListForm(forms.Form):
 
 
 def _as_pasted(cell):
-    """On one line. A quotation mark at its start would open a cell that swallows the next rows."""
+    """On one line. A quotation fingerprint at its start would open a cell that swallows the next rows."""
     text = " ".join(str(cell or "").split())
     return text.replace('"', "”") if text.startswith('"') else text
 
@@ -175,5 +175,6 @@ def list_says(text):
     return f"Your list says “{text[:100]}”" if text else "Your list doesn’t say"
 
 
-def _mark_of(person):
-    return str(zlib.crc32(person.called.encode()))
+def _fingerprint(person):
+    """What tells a row from the others, wherever it is in the list."""
+    return str(zlib.crc32("\t".join([person.name, person.email, person.line.text]).encode()))

@@ -243,13 +243,16 @@ def test_an_answer_does_not_pass_to_the_next_person_when_a_line_is_deleted(cast,
     assert "ann@abbeyroad.example" not in text(again)
 
 
-def test_an_answer_follows_its_person_when_a_line_above_is_deleted(cast, schools, page, sign_in):
-    client, rows = sign_in(cast.officer), ["Abbey Road\tAnn Lee\tann@", "Beck Side\tBob Ray\tbob@"]
-    asked = press(client, client.get(page), text="\n".join(rows))
+@pytest.mark.parametrize("names", [("Ann Lee", "Bob Ray"), ("Head Teacher", "Head Teacher"), ("", "")])
+def test_an_answer_follows_its_row_when_a_line_above_is_deleted(cast, schools, page, sign_in, names):
+    client, headings = sign_in(cast.officer), "School\tName\tEmail\n"
+    first, second = f"Abbey Road\t{names[0]}\t\n", f"Beck Side\t{names[1]}\t\n"
+    asked = press(client, client.get(page), text=headings + first + second)
+    answers = {"email-1": "head@abbey.example", "email-2": "head@beck.example"}
 
-    press(client, press(client, asked, text=rows[1], **{"email-1": "ann@a.example", "email-2": "bob@b.example"}))
+    press(client, press(client, asked, text=headings + second, **answers))
 
-    assert heads() == {("Beck Side CofE Primary School", "bob@b.example", "Bob Ray")}
+    assert heads() == {("Beck Side CofE Primary School", "head@beck.example", names[1])}
 
 
 def test_postal_addresses_and_phone_numbers_are_left_out(cast, schools, page, sign_in):
