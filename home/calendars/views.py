@@ -24,13 +24,15 @@ def feed(request, token):
     address = with_is_shared(CalendarAddress.objects).with_token(token)
     if address is None or address.about:
         return HttpResponseNotFound()
-    meetings = Meeting.objects.concerning(address.user, to_read=False).for_calendars()
+    meetings = Meeting.objects.concerning(address.user).for_calendars()
     work = list(events_of(address.user)) if address.is_shared else []
     etag = f'"{meetings.fingerprint()}{_fingerprint(work)}"'
     response = get_conditional_response(request, etag=etag)
     if response is None:
-        events, remind = [*map(event_of, meetings), *work], RemindForm(request.GET).minutes
-        file = calendars.published(events, name=settings.PORTAL_NAME, remind=remind)
+        # Meetings that they may only read don't make them busy.
+        own = set(Meeting.objects.concerning(address.user, to_read=False).for_calendars().values_list("pk", flat=True))
+        events = [*(event_of(meeting, is_busy=meeting.pk in own) for meeting in meetings), *work]
+        file = calendars.published(events, name=settings.PORTAL_NAME, remind=RemindForm(request.GET).minutes)
         response = HttpResponse(file, content_type=TEXT_CALENDAR)
     response["ETag"], response["Cache-Control"] = etag, "private"
     return response

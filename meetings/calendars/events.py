@@ -5,7 +5,7 @@ from common.facts import facts
 from common.links import absolute
 
 
-def event_of(meeting, agenda=None):
+def event_of(meeting, agenda=None, *, is_busy=True):
     """The event of `meeting`. Needs its group and host school, and its `agenda` unless that is given."""
     title, group, host = meeting.title, str(meeting.group), meeting.host_school
     said = [f"Cancelled: {meeting.cancel_reason or 'no reason given'}"] if meeting.cancelled_at else []
@@ -21,4 +21,5 @@ def event_of(meeting, agenda=None):
         location=", ".join(filter(None, [meeting.place, host and host.name_and_address])) or meeting.join_link,
         description="\n".join(said),
         url=absolute(meeting.get_absolute_url()),
+        is_busy=is_busy,
     )

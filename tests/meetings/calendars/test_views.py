@@ -7,7 +7,6 @@ import icalendar
 import pytest
 from django.urls import reverse
 
-from clusters.permissions.table import Permission
 from meetings import actions
 from meetings.agenda import actions as agenda
 from meetings.models import AgendaItem, CalendarAddress
@@ -34,10 +33,9 @@ def test_a_feed_opens_without_a_session_and_shows_ones_own_meetings(cast, client
 
 
 def test_a_feed_makes_nobody_busy_for_meetings_that_they_may_only_read(cast, client, meeting):
-    reader = cast.of_cluster.reader
+    feeds = [events(client.get(feed_of(person))) for person in (cast.member, cast.of_cluster.reader)]
 
-    assert reader.has_perm(Permission.MEETING_VIEW, meeting)
-    assert events(client.get(feed_of(reader))) == []
+    assert [event["TRANSP"] for (event,) in feeds] == ["OPAQUE", "TRANSPARENT"]
 
 
 def test_a_feed_keeps_cancelled_meetings_and_those_of_the_last_three_months(cast, client, meeting, now):
@@ -55,7 +53,7 @@ def test_a_feed_that_has_not_changed_is_not_sent_again(cast, client, meeting, no
     address = feed_of(cast.member)
     etag = client.get(address)["ETag"]
 
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(4):
         same = client.get(address, headers={"If-None-Match": etag})
     assert (same.status_code, same.content, same["ETag"]) == (304, b"", etag)
 
