@@ -123,7 +123,7 @@ class Overview:
         if refund := next((each for each in self.refunds if each.debtor_school_id == share.school_id), None):
             return f"{'Still to receive' if refund.is_credit else 'To pay back'}: {refund.left}", "none"
         if recharge and recharge.is_credit and recharge.unrecorded_pence:
-            return "Still to receive", "none"
+            return f"Still to receive: {recharge.left}", "none"
         owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]
         if recharge and len(owing) > 1 and not recharge.days_late:
             return f"{pounds(sum(owing))} left", "none"

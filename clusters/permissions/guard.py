@@ -58,7 +58,8 @@ def requires(permission, *, on, may_see=None):
 
 
 def _refuse(request, row):
-    """403 for someone who may only see `row`. If their first press ended their role, a second gets the same answer."""
+    """403 for someone who may only see `row`. Withdrawing cover, say, ends one's part in it, so a form that is sent
+    twice gets the answer to its first press instead."""
     page = {"typed": what_was_typed(request), "row": row}
     return answered_before(request) or render(request, "403.html", page, status=403)
 

@@ -36,11 +36,17 @@ def own_posts(user):
     """What the person does at schools, in groups and at councils, or has agreed to do from a later day."""
     return (
         Post.objects.not_ended()
+        .not_called_off()
         .accepted()
         .filter(user=user)
         .select_related("school", "group", "authority")
         .order_by("pk")
     )
+
+
+@register.filter
+def posts_to_come(user):
+    return [post for post in own_posts(user) if post.is_to_come]
 
 
 @register.filter

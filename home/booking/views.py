@@ -150,7 +150,7 @@ def _change(form, *, by):
 def _what_changed(lost):
     said = "Change saved. We’re telling everyone who’s invited."
     return (
-        f"{said} {listed([str(room) for room in lost])} isn’t booked for the new time. Book a room again."
+        f"{said} We couldn’t move the booking of {listed([str(room) for room in lost])}. Book a room again."
         if lost
         else said
     )

@@ -158,9 +158,9 @@ class ConfidentialForm(SharedForm, forms.ModelForm):
 
     def clean_text(self):
         """If a colleague has changed it too, show both changes together first: they may contradict each other."""
-        typed, stored = self.cleaned_data["text"], self.initial.get("text", "")
-        merged = merge(self.data.get("before", ""), stored, typed)
-        if merged.split() != typed.split():
+        before, stored, typed = self.data.get("before", ""), self.initial.get("text", ""), self.cleaned_data["text"]
+        merged = merge(before, stored, typed)
+        if typed.split() not in (before.split(), merged.split()):
             self.data = self.data.copy()
             self.data["before"], self.data["text"] = stored, merged
             raise ValidationError("Someone else changed this too. It now has both changes: check it, then save again")

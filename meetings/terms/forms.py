@@ -44,6 +44,8 @@ class TermsForm(forms.Form):
     def __init__(self, *args, nation, **kwargs):
         super().__init__(*args, **kwargs)
         self.nation = nation
+        if self.initial.get("text"):
+            self.fields["text"].help_text = "Change the dates that are wrong, and leave the other lines as they are"
 
     def clean_file(self):
         """The TermDates of the file, if there is one."""

@@ -7,6 +7,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
 from common.pages import form_page
+from common.school_days import year_in_words
 from meetings.terms import actions
 from meetings.terms.closures import holidays_between
 from meetings.terms.forms import TermsForm
@@ -32,7 +33,7 @@ def terms(request, authority):
             request.POST or None, request.FILES or None, initial={"text": "\n".join(lines)}, nation=authority.nation
         ),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
-        title=f"Term dates for {authority}",
+        title=f"Correct the term dates of {year_in_words(int(year))}" if to_correct else f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
         check=lambda form: _understood(form, authority),
         done="The term dates are saved.",

@@ -198,7 +198,10 @@ def test_whoever_starts_later_is_told_where_and_when(cast, sign_in):
     client = sign_in(person)
 
     assert "You become head teacher at Ferndale Primary School on Monday 1 February 2027" in words(client.get("/"))
-    assert "at Ferndale Primary School, from 1 February 2027" in words(client.get("/account/settings/"))
+    assert "not in a group yet" not in words(client.get("/"))
+    account = words(client.get("/account/settings/"))
+    assert "at Ferndale Primary School, from 1 February 2027" in account
+    assert "Leave a note" not in account
 
 
 def test_people_who_are_not_signed_in_see_the_front_page(cast, client):

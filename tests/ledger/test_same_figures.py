@@ -9,6 +9,7 @@ from django.urls import reverse
 from clusters.models import School
 from ledger import actions
 from ledger.corrections.actions import correct
+from ledger.models import SharedInvoice
 from ledger.payments import actions as payments
 from tests.pages import words
 
@@ -62,7 +63,8 @@ def test_a_cancelled_invoice_shows_the_refund_that_is_due(seven, read):
     pay_part(invoice, seven, 4_000)
     actions.cancel(invoice, reason="Wrong", by=seven.organiser)
 
-    assert "Still to receive: £40.00" in read(invoice.get_absolute_url())
+    for each in (invoice, SharedInvoice.objects.get(cancels=invoice)):
+        assert "Still to receive: £40.00" in read(each.get_absolute_url())
 
 
 def test_a_share_says_when_it_includes_vat(seven, read):

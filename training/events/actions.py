@@ -152,9 +152,9 @@ def _options(event):
     return [item for _, items in event.programme() if len(items) > 1 for item in items]
 
 
-def match_programme(event, items):
-    """Give each of `items` the id that it has in the saved programme, and return the saved ones that are left out. One
-    that moved, or has another title with the same speaker and room, is still the one that people chose."""
+def left_out_of(items, event):
+    """The saved items of `event` that aren't among the new `items`; those that are get their ids. One that moved, or
+    has another title with the same speaker and room, is still the one that people chose."""
     old = list(event.items.with_taken().order_by("at", "pk"))
     for item in items:
         item.event, item.pk = event, None
@@ -169,7 +169,7 @@ def match_programme(event, items):
 
 def _set_programme(event, items):
     """Keep `items` as the programme. Return {ticket: what it had chosen and is no more}."""
-    old, lost = match_programme(event, items), {}
+    old, lost = left_out_of(items, event), {}
     for choice in Choice.objects.filter(item__in=old).for_listing().select_related("ticket__user"):
         lost.setdefault(choice.ticket, []).append(choice.item)
     event.items.filter(pk__in=[item.pk for item in old]).delete()

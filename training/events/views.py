@@ -207,16 +207,14 @@ def change_event(request, event):
 def _check_change(form):
     """A second page if schools are closed on a new day, or people lose what they chose in the programme."""
     page = _closed_schools(form)
-    dropped = [item for item in actions.match_programme(form.event, form.cleaned_data["programme"]) if item.taken]
+    dropped = [item for item in actions.left_out_of(form.cleaned_data["programme"], form.event) if item.taken]
     if not dropped:
         return page
-    lost = [
-        f"“{item.title}” leaves the programme. {count(item.taken, 'person', 'people')} chose it." for item in dropped
-    ]
+    chosen = [f"{count(item.taken, 'person', 'people')} will lose their place in “{item.title}”." for item in dropped]
     return {
         "title": "Check the changes",
-        "lead": "If you only meant to rename a workshop and move it, save one change at a time to keep its people.",
-        "warnings": [*lost, *(page["warnings"] if page else [])],
+        "lead": "People keep their place in a renamed workshop only if it has the same time, speaker and room.",
+        "warnings": [*chosen, *(page["warnings"] if page else [])],
     }
 
 

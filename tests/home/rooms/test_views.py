@@ -72,7 +72,7 @@ def test_a_room_that_someone_has_then_is_given_back_and_the_mover_told(cast, sig
 
     moved = press(client, client.get(reverse("move_meeting", args=[meeting.pk])), "save", day="2027-01-21")
 
-    assert "Hall isn’t booked for the new time. Book a room again." in text(moved)
+    assert "We couldn’t move the booking of Hall. Book a room again." in text(moved)
     assert Booking.objects.live().get() == taken
 
 

@@ -152,3 +152,13 @@ def test_two_changes_to_the_text_are_shown_together_before_they_are_saved(cast, 
 
     press(client, both, text=f"{SECRET}: to be dismissed.")
     assert ConfidentialPart.objects.get().text == f"{SECRET}: to be dismissed."
+
+
+def test_whoever_leaves_the_text_alone_keeps_a_colleagues_change_without_being_asked(cast, sign_in, part):
+    client = sign_in(cast.of_cluster.chair)
+    opened = client.get(reverse("meetings:confidential_part", args=[part.pk]))
+    press(client, opened, text="Upheld.")
+
+    press(client, opened, title="Complaint")
+
+    assert ConfidentialPart.objects.values_list("title", "text").get() == ("Complaint", "Upheld.")

@@ -8,7 +8,7 @@ from meetings.terms.models import ClosedDay
 from resources.cover import actions
 from resources.models import CoverRequest, SupplyPerson
 from tests import factories
-from tests.pages import confirm, press, queries, send, submit, text
+from tests.pages import confirm, press, queries, send, submit, text, words
 from tests.resources.helpers import at, boxes, certify, page
 
 TYPED = boxes("date", "14 1 2027") | {
@@ -294,4 +294,5 @@ def test_withdrawing_twice_does_it_once_and_going_back_leads_to_the_request(cast
 
     assert all("We’re telling Moss Bank" in text(answer) for answer in answers)
     assert back.status_code == 403
-    assert f'<a href="{accepted.get_absolute_url()}">Go to ' in text(back)
+    assert f'<a href="{accepted.get_absolute_url()}">See how things are now' in text(back)
+    assert str(accepted) not in words(back)

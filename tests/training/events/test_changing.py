@@ -57,7 +57,7 @@ def test_the_organiser_is_warned_before_people_lose_their_workshop(cast, sign_in
     programme = "11:15am Ten words a week\n11:15am When a child says nothing"
 
     warned = submit(client, "training:change_event", event.pk, programme=programme)
-    assert "“Twenty words a week” leaves the programme. 1 person chose it." in words(warned)
+    assert "1 person will lose their place in “Twenty words a week”." in words(warned)
     assert ticket.choices.exists()
 
     confirm(client, warned)

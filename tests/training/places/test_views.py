@@ -144,6 +144,7 @@ def test_sessions_at_the_same_time_are_told_apart_by_where_they_are(cast, opened
 
     assert "14 January 9am, Hall, Moss Bank Primary School" in shown
     assert "21 January 9am, Hall" not in shown
+    assert sign_in(cast.sbm).get(course.get_absolute_url()).text.count("?date=2027-01-14") == 1  # to ask for cover
 
 
 def test_what_colleagues_name_at_once_is_kept(cast, course, reserve, sign_in):
