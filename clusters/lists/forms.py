@@ -150,7 +150,7 @@ class ListForm(forms.Form):
 
 
 def _as_pasted(cell):
-    """On one line. A quotation fingerprint at its start would open a cell that swallows the next rows."""
+    """On one line. A quotation mark at its start would open a cell that swallows the next rows."""
     text = " ".join(str(cell or "").split())
     return text.replace('"', "”") if text.startswith('"') else text
 

@@ -66,6 +66,6 @@ def workplace(user):
 
 
 @register.filter
-def in_number(of_group):
+def in_number(schools_and_partners):
     """ "16 schools", or "17 members" where some are partners."""
-    return schools.in_number(of_group)
+    return schools.in_number(schools_and_partners)
