@@ -44,6 +44,13 @@ def claim_or_add(row, *, stored, seen):
         raise Overtaken(stored)
 
 
+def show_instead(form, **values):
+    """Let the page that comes back hold `values` in place of what was sent, so that it warns of a change only once."""
+    form.data = form.data.copy()
+    for name, value in values.items():
+        form.data[name] = value
+
+
 class SharedForm:
     """Mixed into a form that changes what is saved, before its base class. If the row has a `version`, that is `seen`.
 

@@ -14,6 +14,7 @@ from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from clusters.schools.models import NAME_COLUMNS
 from common import dates, exports
+from common.editing import show_instead
 from common.guards import signed_in
 from common.money import pounds
 from common.pages import checksum, form_page, lost_files
@@ -164,8 +165,7 @@ def draft(request, group):
 
     def add(form):
         if form.cleaned_data["number"] not in (None, invoice.number):
-            form.data = form.data.copy()
-            form.data["number"] = invoice.number  # warn once
+            show_instead(form, number=invoice.number)
             raise ValidationError(actions.NUMBERED_MEANWHILE)
         return _save(actions.draft if is_draft else actions.add, form, by=request.user)
 

@@ -22,7 +22,7 @@ def neighbours_of(user):
 
 
 def groups_of_other_schools(user, schools):
-    """Where `user` can ask for cover for other schools than `schools`: (their names, a group), clusters first."""
+    """Where `user` can ask for cover for their schools that aren't among `schools`: (names of schools, group)."""
     roles, here = roles_of(user), {school.pk for school in schools}
     others = {group: led - here for group, led in roles.budgets.items() if led - here}
     groups = Group.objects.where(user, may=Permission.COVER_ASK).active().filter(pk__in=others)

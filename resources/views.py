@@ -119,14 +119,15 @@ def offer(request, school):
             back=school,
         )
     form = ResourceForm(request.POST or None, instance=Resource(owner=school, kind=kind, offered_by=request.user))
+    what = "equipment" if kind == Resource.Kind.EQUIPMENT else f"a {Resource.Kind(kind).label.lower()}"
     return form_page(
         request,
         form,
         lambda form: actions.offer(
             form.instance, groups=form.cleaned_data["shared_with"], gates=form.gates, by=request.user
         ),
-        title="Share equipment" if kind == Resource.Kind.EQUIPMENT else f"Share a {Resource.Kind(kind).label.lower()}",
-        adds="equipment" if kind == Resource.Kind.EQUIPMENT else f"a {Resource.Kind(kind).label.lower()}",
+        title=f"Share {what}",
+        adds=what,
         lead="Head teachers and business managers of the groups you choose can find and book it.",
         button="Share it",
         refusal="" if form.fields["shared_with"].queryset else f"{school} isn’t in a group yet.",

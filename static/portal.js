@@ -93,6 +93,7 @@ addEventListener("DOMContentLoaded", () => {
   const cameBy = performance.getEntriesByType("navigation")[0]?.type;
   const isBack = ["back_forward", "reload"].includes(cameBy);
   if (isBack && noted.visit && visitKey()) visitKey().value = noted.visit;
+  // A reload starts afresh, except where the server may ask for one while a form is being filled in.
   const fillsIn = cameBy === "back_forward" || document.querySelector("[data-survives-reload]");
   if (isBack && noted.typed && redrawn()) redraw(noted.typed);
   else if (isPosted) note();

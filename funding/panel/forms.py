@@ -5,7 +5,7 @@ from django import forms
 from accounts.models import User
 from clusters import members
 from clusters.models import Post
-from common.editing import SharedForm
+from common.editing import SharedForm, show_instead
 from common.forms import Choice, PoundsField, ReasonField
 from common.money import pounds
 from funding.models import FundingRequest
@@ -120,11 +120,10 @@ class DecideForm(forms.Form):
             self.fields["outcome"].choices = [*choices, (outcomes.NO.value, outcomes.NO.label)]
 
     def clean_seen(self):
-        """Warn once if the school has changed its request: the page that says so carries the new fingerprint."""
+        """Warn once if the school has changed its request."""
         seen = self.cleaned_data["seen"]
         if seen and seen != (now := self.request.fingerprint()):
-            self.data = self.data.copy()
-            self.data["seen"] = now
+            show_instead(self, seen=now)
             changed = f"The request has changed. {self.request.asks}"
             self.add_error(None, f"{changed}. Read it in another tab, then press the button again")
         return seen

@@ -2,6 +2,7 @@
 
 from django import forms
 
+from common.editing import show_instead
 from common.forms import PoundsField, ReasonField, VatField
 from common.money import pounds
 from ledger import totals
@@ -80,5 +81,4 @@ class CorrectionForm(SharesForm, ReasonForm):
             f"This has been corrected since you opened the page. It now costs {pounds(self.initial['net'])} plus "
             f"{pounds(self.initial['vat'])} VAT. Check every figure and school below, so that you don’t undo that",
         )
-        self.data = self.data.copy()
-        self.data["seen"] = self.initial["seen"]
+        show_instead(self, seen=self.initial["seen"])

@@ -6,7 +6,7 @@ from django.utils.functional import cached_property
 
 from accounts.models import User
 from common import dates
-from common.editing import SharedForm
+from common.editing import SharedForm, show_instead
 from common.forms import DayInput, ReasonField
 from common.validators import refuse_unlikely
 from documents.forms import UploadField
@@ -161,8 +161,7 @@ class ConfidentialForm(SharedForm, forms.ModelForm):
         before, stored, typed = self.data.get("before", ""), self.initial.get("text", ""), self.cleaned_data["text"]
         merged = merge(before, stored, typed)
         if typed.split() not in (before.split(), merged.split()):
-            self.data = self.data.copy()
-            self.data["before"], self.data["text"] = stored, merged
+            show_instead(self, before=stored, text=merged)
             raise ValidationError("Someone else changed this too. It now has both changes: check it, then save again")
         return typed
 

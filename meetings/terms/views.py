@@ -21,17 +21,13 @@ SCHOOLS_ARE_TOLD = (
 def terms(request, authority):
     """Paste or upload the term dates of a school year, or correct those of one (?correct=2026), then check what
     was understood."""
-    saved, year = list(authority.terms.not_over()), request.GET.get("correct")
+    year = request.GET.get("correct")
     to_correct = [term for term in authority.terms.all() if str(term.school_year) == year] if year else []
-    # Without weekdays, which would have to be corrected too.
-    lines = [
-        f"{term.name}: {dates.short_day(term.first_day)} to {dates.short_day(term.last_day)}" for term in to_correct
-    ]
+    saved = [] if to_correct else list(authority.terms.not_over())
+    initial = {"text": "\n".join(map(_as_line, to_correct))}
     return form_page(
         request,
-        TermsForm(
-            request.POST or None, request.FILES or None, initial={"text": "\n".join(lines)}, nation=authority.nation
-        ),
+        TermsForm(request.POST or None, request.FILES or None, initial=initial, nation=authority.nation),
         lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
         title=f"Correct the term dates of {year_in_words(int(year))}" if to_correct else f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
@@ -39,8 +35,14 @@ def terms(request, authority):
         done="The term dates are saved.",
         back=authority,
         about="meetings/terms/_saved.html",
-        saved=[] if to_correct else saved,
+        saved=saved,
+        years={term.school_year: year_in_words(term.school_year) for term in saved},
     )
+
+
+def _as_line(term):
+    """Without weekdays, which would have to be corrected too."""
+    return f"{term.name}: {dates.short_day(term.first_day)} to {dates.short_day(term.last_day)}"
 
 
 def _understood(form, authority):

@@ -131,7 +131,7 @@ class NamesForm(SharedForm, forms.Form):
         """The places that are filled in otherwise than before, as they are to be. A date alone, which can't be
         unticked, reserves no new place."""
         filled = [(place, self._filled(key, place)) for key, place in self.places.items()]
-        if len(self.sessions) == 1:  # nobody needs to choose it, as far as it has room
+        if len(self.sessions) == 1:  # people go into the only session until it is full
             (session,) = self.sessions.values()
             newly_chosen = sum(place.session == session and before.session != session for before, place in filled)
             without = [place for _, place in filled if place.is_named and not place.session]
@@ -150,8 +150,9 @@ class NamesForm(SharedForm, forms.Form):
 
     def _in_short(self, session):
         """Its day and time, and where it is if another begins then too."""
-        has_twin = sum(each.starts_at == session.starts_at for each in self.sessions.values()) > 1
-        said = [dates.clock(session.starts_at), session.where if has_twin else "", "" if session.room_left else "full"]
+        is_ambiguous = sum(each.starts_at == session.starts_at for each in self.sessions.values()) > 1
+        where = session.where if is_ambiguous else ""
+        said = [dates.clock(session.starts_at), where, "" if session.room_left else "full"]
         return Choice(session.first_day, ", ".join(filter(None, said)))
 
 
