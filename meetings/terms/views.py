@@ -6,7 +6,7 @@ from clusters.models import LocalAuthority
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
-from common.pages import form_page
+from common.pages import checksum, form_page
 from common.school_days import year_in_words
 from meetings.terms import actions
 from meetings.terms.closures import holidays_between
@@ -32,12 +32,20 @@ def terms(request, authority):
         title=f"Correct the term dates of {year_in_words(int(year))}" if to_correct else f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
         check=lambda form: _understood(form, authority),
+        shows=_while_correcting(to_correct),
         done="The term dates are saved.",
         back=authority,
         about="meetings/terms/_saved.html",
         saved=saved,
         years={term.school_year: year_in_words(term.school_year) for term in saved},
     )
+
+
+def _while_correcting(terms):
+    """A correction saves the whole year, so it would undo a colleague's."""
+    now = "; ".join(map(_as_line, terms))
+    warning = f"Someone else has just corrected this year. Put their change into your lines too. It now has: {now}."
+    return (checksum(now), warning) if terms else None
 
 
 def _as_line(term):

@@ -113,6 +113,21 @@ def test_back_keeps_each_schools_figure_and_does_not_add_the_invoice_twice(seven
     assert SharedInvoice.objects.count() == 1
 
 
+def test_choosing_several_payers_opens_their_boxes(seven, phone):
+    page = phone(seven.organiser)
+    page.goto(reverse("ledger:draft", args=[seven.cluster.slug]))
+    page.locator("#id_net").fill("700")
+    box = page.locator("#several input").first
+    expect(box).to_be_hidden()
+
+    page.get_by_label("Who paid the supplier?").select_option("Several of them")
+
+    box.fill("700")
+    page.locator("#id_vat").fill("140")
+    expect(box).to_have_value("700")
+    expect(page.locator("#id_net")).to_have_value("700")
+
+
 PREVIEW_ARRIVES_ON_SENDING = """
 const box = document.querySelector("#id_net");
 addEventListener("click", () => box.dispatchEvent(new Event("change", { bubbles: true })));

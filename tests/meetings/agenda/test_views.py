@@ -312,3 +312,13 @@ def test_nobody_puts_their_own_suggestion_on_the_next_agenda(cast, sign_in, meet
     assert "Move it" not in words(page)
     assert list(meeting.agenda.filter(text="Uniforms")) == [item]
     assert not following.agenda.filter(text="Uniforms")
+
+
+def test_whoever_goes_back_to_correct_an_item_is_stopped(cast, sign_in, meeting):
+    client = sign_in(cast.member)
+    opened = client.get(page("add_item", meeting))
+
+    for typed in ("Bsues", "Buses"):
+        shown = press(client, opened, text=typed)
+
+    assert "You’ve already saved an item" in text(shown)

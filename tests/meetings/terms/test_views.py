@@ -7,7 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from meetings.models import ClosedDay, Term
-from tests.pages import confirm, hidden, press, send, text
+from tests.pages import confirm, hidden, press, send, text, words
 
 EVENT = "BEGIN:VEVENT\nDTSTART;VALUE=DATE:20280110\nDTEND;VALUE=DATE:20280212\nSUMMARY:Spring term\nEND:VEVENT"
 CALENDAR = f"BEGIN:VCALENDAR\n{EVENT}\nEND:VCALENDAR"
@@ -44,6 +44,24 @@ def test_one_date_can_be_corrected_without_typing_the_year_again(cast, sign_in, 
         "2027-02-11",
         "2027-10-22",
     ]
+
+
+@pytest.mark.parametrize("is_checked", [False, True])
+def test_a_correction_left_open_warns_once_of_a_colleagues(cast, sign_in, terms_page, is_checked):
+    days = [("2026-11-02", "2026-12-18"), ("2027-01-05", "2027-02-12")]
+    Term.objects.bulk_create(Term(authority=cast.ashworth, first_day=first, last_day=last) for first, last in days)
+    client = sign_in(cast.officer)
+    page = client.get(f"{terms_page}?correct=2026")
+    typed = page.context["form"]["text"].value().replace("12 February", "11 February")
+    checked = press(client, page, text=typed)
+    Term.objects.filter(last_day="2026-12-18").update(last_day="2026-12-17")
+
+    warned = confirm(client, checked) if is_checked else press(client, page, text=typed)
+
+    assert "It now has: Autumn term: 2 November 2026 to 17 December 2026" in words(warned)
+    assert warned.context["form"]["text"].value() == typed
+    confirm(client, press(client, warned, text=typed.replace("18 December", "17 December")))
+    assert [str(term.last_day) for term in Term.objects.all()] == ["2026-12-17", "2027-02-11"]
 
 
 def test_term_dates_are_checked_before_they_are_saved(cast, sign_in, terms_page):

@@ -405,3 +405,25 @@ def test_whoever_offers_help_learns_first_that_a_colleague_has_declined(cast, si
     press(head, asked)
 
     assert HelpOffer.objects.to_accept().get().text == "Come and see."
+
+
+def test_whoever_goes_back_to_correct_a_request_is_stopped(cast, ferndale, sign_in):
+    head = sign_in(cast.member)
+    opened = head.get(at("ask_for_help", cast.cluster))
+
+    for typed in ("Lunchtimes are lod.", "Lunchtimes are loud."):
+        shown = confirm(head, press(head, opened, theme="Behaviour", text=typed, schools=cast.brook_lane.pk))
+
+    assert "You’ve already saved a request for help" in text(shown)
+    assert HelpOffer.objects.count() == 1
+
+
+@pytest.mark.usefixtures("writing")
+def test_whoever_goes_back_to_correct_a_visit_is_stopped(cast, offer, sign_in):
+    head = sign_in(cast.member)
+    opened = head.get(at("record_visit", offer))
+
+    for days in ("1", "0.5"):
+        shown = press(head, opened, **today_in("on"), days=days)
+
+    assert "You’ve already saved a visit" in text(shown)
