@@ -11,7 +11,7 @@ from meetings.terms.models import ClosedDay, Term
 from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
 from tests import factories
-from tests.pages import hidden, queries, send, submit, text, words
+from tests.pages import hidden, press, queries, send, submit, text, words
 from tests.resources.helpers import at, boxes, page
 
 
@@ -258,3 +258,14 @@ def test_emptying_the_price_makes_it_free(cast, share, sign_in):
 def test_the_page_of_a_school_shows_what_it_lends_only_to_those_it_lends_to(cast, minibus, sign_in):
     for person, sees in [(cast.member, True), (cast.outsider, False)]:
         assert ("Minibus" in text(sign_in(person).get(cast.brook_lane.get_absolute_url()))) == sees
+
+
+def test_whoever_goes_back_to_correct_a_name_is_stopped(cast, sign_in, typed):
+    client = sign_in(cast.lender)
+    opened = client.get(f"{page('offer', cast.brook_lane)}?kind=vehicle")
+
+    for name in ("Minibsu", "Minibus"):
+        shown = press(client, opened, **typed | {"name": name})
+
+    assert "You’ve already saved a vehicle" in text(shown)
+    assert Resource.objects.count() == 1

@@ -10,7 +10,7 @@ from clusters.models import HistoryLine
 from partnerships.models import Notice
 from partnerships.notices import actions
 from tests import factories
-from tests.pages import confirm, day_in, queries, send, text
+from tests.pages import confirm, day_in, press, queries, send, text
 from tests.present import NOW
 
 POST = "/area/801/notices/new/"
@@ -122,3 +122,13 @@ def test_the_pages_take_few_queries(cast, sign_in, officer, post, django_assert_
     assert [queries(officer, page) for page in (POST, f"{notice.get_absolute_url()}withdraw/")] == [5, 4]
     with django_assert_num_queries(6):
         officer.post(POST, {"title": "Grants", "text": "Apply", "groups": [group.pk for group in groups]})
+
+
+def test_whoever_goes_back_to_correct_a_notice_is_stopped(cast, officer):
+    opened = officer.get(POST)
+
+    for title in ("Grnats", "Grants"):
+        shown = confirm(officer, press(officer, opened, title=title, text="Apply", groups=cast.cluster.pk))
+
+    assert "You’ve already saved a notice" in text(shown)
+    assert Notice.objects.count() == 1
