@@ -224,7 +224,7 @@ def answer_post(request, post):
     is_handover = post.replaces and (post.is_held or not post.problem)
     offered_by = f"{post.offered_by} invites you" if post.offered_by else "You are invited"
     happens = [f"You can accept until {dates.day(post.last_day_to_accept)}"]
-    if post.replaces and not post.replaces.ends_on:
+    if post.replaces and not post.replaces.is_given_up_by(post.starts_on):
         happens.append(f"{post.replaces.user} stops being {post.job_in_text} when you accept")
     if post.school:
         officers = ", and the governance officers," if post.has_term else ""
@@ -235,7 +235,7 @@ def answer_post(request, post):
         None,
         lambda _: posts.accept(post, by=request.user),
         title=post.question,
-        lead=f"{offered_by} as {post.title}, from {dates.day(post.starts_on)}.",
+        lead="" if post.is_over else f"{offered_by} as {post.title}, from {dates.day(post.starts_on)}.",
         warnings=[why_lapsed] if why_lapsed else [],
         happens=happens,
         refusal=post.problem,

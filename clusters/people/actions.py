@@ -131,7 +131,7 @@ def accept(post, *, by):
         raise ValidationError(problem)
     if is_overtaken(post):
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
-    if former and former.ends_on and post.starts_on >= former.ends_on:  # who did it before has left, or will
+    if former and former.is_given_up_by(post.starts_on):
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
         _refuse_unless_passes(former, post.user)
@@ -271,9 +271,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         day = min(gone, office.ends_on or gone)
         if office.ends_on == day and office not in successors:
             continue
-        only_the_day_changes = bool(office.ends_on) and office not in successors
         day = max(day, office.starts_on)
-        _stop(office, day, keeps_successor=only_the_day_changes, by=by)
+        _stop(office, day, keeps_successor=office not in successors, by=by)
         if to := successors.get(office):
             _refuse_outsider(office.group, to)
             if taken := office.successors.accepted().first():

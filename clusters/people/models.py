@@ -434,6 +434,10 @@ class Post(Dated, models.Model):
         """Whether its holder can write a note for the next person."""
         return bool(self.school_id) and self.job in BUDGET_HOLDERS
 
+    def is_given_up_by(self, day):
+        """Whether its holder has left already, or will have on `day`."""
+        return bool(self.ends_on) and (self.ends_on <= day or bool(self.is_over and self.notice_at))
+
     def may_be_changed_by(self, user):
         """Whether `user`, who has POST_CHANGE, may change or end this very post. Leaders, those who oversee them, and
         organisers are changed by those who invite leaders, by themselves, and before they accept by who invited them.

@@ -78,26 +78,33 @@ class LeavingForm(NoteForm):
         self.offices = {f"office-{each.pk}": each for each in leaving.offices_that_end_with(post)}
         to_pass_on = [each for each in followups_left_by(post) if by.has_perm(Permission.FOLLOWUP_ANSWER, each)]
         self.followups = {f"action-{each.pk}": each for each in to_pass_on}
-        people, in_office = {}, {}
+        people, in_office, following = {}, {}, {}
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
-        for group, job, user in offices.values_list("group", "job", "user"):
-            in_office.setdefault((group, job), set()).add(user)
+        for each in offices.select_related("user", "group"):
+            in_office.setdefault((each.group_id, each.job), set()).add(each.user_id)
+            if each.accepted_at or not each.problem:
+                following[each.replaces_id] = each
         colleagues = set(Post.objects.current().filter(school=post.school_id).values_list("user", flat=True))
         for name, office in self.offices.items():
             if not by.has_perm(Permission.JOB_HAND_OVER, office):
                 continue  # whoever leads the school doesn't choose who runs the group
             label = f"Who takes over as {office.title}?"
-            have_it = in_office[office.group_id, office.job]
+            have_it, successor = in_office[office.group_id, office.job], following.get(office.pk)
             self.fields[name] = self._person(
                 people,
                 office.group,
                 post.user,
                 label,
-                "Nobody yet",
+                f"{successor.user} (already asked)" if successor else "Nobody yet",
                 but=have_it,
                 colleagues=colleagues if office.job in CHOSEN_FROM_MEMBERS else None,
                 required=False,
             )
+            if successor and successor.accepted_at:
+                self.fields[name].choices = [("", f"{successor.user} (has agreed)")]
+            elif successor:
+                or_day = "" if successor.offered_by_id == by.pk else ", or a new last day,"
+                self.fields[name].help_text = f"Choosing someone else{or_day} withdraws that invitation"
         for name, followup in self.followups.items():
             label = f"Who does “{followup.text}” instead?"
             self.fields[name] = self._person(people, followup.meeting.group, post.user, label, "Choose a person")

@@ -126,6 +126,8 @@ def _passes_on(post):
 
 def _ending(post, *, by):
     first = _who_follows(post) if post.job == Job.HEAD else []
+    if post.ends_on and not post.school_id:
+        first.append(f"The role ends today, instead of on {dates.day(post.last_day)}")
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.school_id and post.user != by:
         last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")

@@ -120,9 +120,15 @@ def take_over(meeting, notes, found, *, by):
     were `found`. Raises ValidationError once the minutes are agreed or, if any were found, have gone out."""
     stored = dict(Note.objects.filter(item__in=notes).values_list("item", "text"))
     before = {item: stored.get(item.pk, "") for item in notes}
-    write(meeting, {item.pk: (before[item], f"{before[item]}\n{text}".strip()) for item, text in notes.items()}, by=by)
+    new = {item: text for item, text in notes.items() if not _has_lines(before[item], text)}
+    write(meeting, {item.pk: (before[item], f"{before[item]}\n{text}".strip()) for item, text in new.items()}, by=by)
     for each in found:
         (followups if "owner" in each else decisions).record(meeting, **each, by=by)
+
+
+def _has_lines(note, text):
+    """Whether `note` has every line of `text`, as when the same file is added twice."""
+    return set(text.splitlines()) <= set(note.splitlines())
 
 
 @transaction.atomic

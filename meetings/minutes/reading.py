@@ -30,6 +30,7 @@ BULLETS = ("•", "*", "–", "-")
 AROUND_A_HEADING = re.compile(r"^(?:item \d+:?|[a-z]\)) |(?::| \([A-Z]{2,3}\))$", re.IGNORECASE)
 QUANTITY = re.compile(r"(?:[\s\d.)•*–-]*\s)?(?:\d+ \w|[\d.]*\d[ -]?[a-z]|\d+[,:/%])")
 """The number in "2 TAs", "1.5 days", "2nd quote" or "1,000 leaflets" belongs to the words; "3." and "4.2" don't."""
+ATTENDANCE = re.compile(r"\s*(?:present|apologies|absent|attendees|in attendance)\s*(?::|$)", re.IGNORECASE)
 LONGEST_ACTION = Followup._meta.get_field("text").max_length
 
 

@@ -348,6 +348,7 @@ def notes_from_word(request, meeting):
             form_kwargs={"items": items},
         )
         page["may_be_confidential"] = any("confidential" in line.lower() for line in form.lines)
+        page["lists_attendance"] = any(reading.ATTENDANCE.match(line) for line in form.lines)
         return render(request, "meetings/minutes/found.html", page | {"forms": [found, notes]})
     return form_page(
         request,

@@ -8,6 +8,7 @@ from clusters.models import School
 from common.editing import SharedForm
 from common.forms import Choice, DateField, LinesField
 from common.validators import refuse_links, refuse_unlikely
+from partnerships.support.emails import heads_by_school
 from partnerships.support.models import HelpDay, HelpOffer, HelpRequest
 
 OTHER = "other"
@@ -47,11 +48,12 @@ class AskForm(forms.ModelForm):
         self.fields["theme"].choices = [*((theme, theme) for theme in themes), (OTHER, "Something else")]
         field = self.fields["schools"]
         field.queryset = School.objects.filter(pk__in=[school.pk for school in others])
+        hints = {pk: f"Can help with {', '.join(themes).lower()}" for pk, themes in strengths.items() if themes}
+        heads = heads_by_school(others)
+        hints |= {each.pk: "Can’t be asked: no head teacher on the portal yet" for each in others if not heads[each.pk]}
         field.choices = [
-            (school.pk, Choice(school.short_name, f"Can help with {', '.join(strengths[school.pk]).lower()}"))
-            if strengths.get(school.pk)
-            else (school.pk, school.short_name)
-            for school in others
+            (each.pk, Choice(each.short_name, hints[each.pk]) if each.pk in hints else each.short_name)
+            for each in others
         ]
 
     def clean(self):

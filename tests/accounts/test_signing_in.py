@@ -242,6 +242,7 @@ def test_the_address_changes_once_the_new_one_is_confirmed(client, head, typed):
     head.refresh_from_db()
     assert (before, head.email) == ("head@mossbank.example", "new@mossbank.example")
     assert EmailAddress.objects.get().email == "new@mossbank.example"
+    assert (mail.outbox[-1].to, "change your password" in mail.outbox[-1].body) == ([before], False)
     assert sign_in_by_password(Client(), "new@mossbank.example").url == "/"
 
 
@@ -276,7 +277,7 @@ def test_nobody_takes_an_address_that_someone_has_or_was_invited_by(client, head
 
     head.refresh_from_db()
     assert head.email == "head@mossbank.example"
-    assert "Someone else uses this email address. Enter another one" in page.content.decode()
+    assert "This address has another account, or was sent an invitation" in page.content.decode()
 
 
 @pytest.mark.parametrize("address", ["/account/signup/", "/account/3rdparty/signup/"])

@@ -190,6 +190,8 @@ def cancel(request, place):
             follows += f". {pays} if everyone on the list turns it down{only_if}"
     elif place.is_free_to_cancel:
         follows = f"It costs nothing until {dates.day(place.free_until)}"
+    elif place.school and not request.user.has_perm(Permission.PLACE_RESERVE, place):
+        follows = f"{still_pays} Your head teacher or business manager can send someone else instead"
     else:
         follows = f"{still_pays} Someone else can go instead"
     done = "You’re no longer on the waiting list." if place.is_waiting else "The place is cancelled."

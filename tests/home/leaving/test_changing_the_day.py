@@ -4,6 +4,7 @@ from datetime import timedelta
 from functools import partial
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters import actions as groups
@@ -14,7 +15,7 @@ from clusters.permissions.table import Job
 from home.leaving import actions
 from outbox.models import Email
 from tests import factories
-from tests.pages import day_in, submit
+from tests.pages import day_in, submit, words
 from tests.present import in_days
 from tests.together import overlapping
 
@@ -31,6 +32,48 @@ def test_an_earlier_last_day_keeps_the_offer_to_the_successor(cast, sign_in):
     submit(client, "end_post", head.pk, **day_in("last_on", in_days(50)))
     assert Post.objects.get(pk=head.pk).last_day == in_days(50)
     assert office.successors.offered().filter(user=cast.member).exists()
+
+
+def test_the_page_says_who_was_asked_and_who_has_agreed(cast, sign_in):
+    client, head, _, offered = leaving(cast, sign_in)
+    page = reverse("end_post", args=[head.pk])
+
+    asked = words(client.get(page))
+    people.accept(offered, by=cast.member)
+    agreed = words(client.get(page))
+
+    assert f"Choosing someone else withdraws that invitation {cast.member} (already asked)" in asked
+    assert f"{cast.member} (has agreed)" in agreed
+    assert "Nobody yet" not in asked + agreed
+
+
+@pytest.mark.parametrize("days", [0, 1, 60])
+def test_leaving_keeps_a_handover_that_waits_for_its_answer(cast, sign_in, time_machine, days):
+    head, office = (cast.organiser.posts.get(job=job) for job in (Job.HEAD, Job.ORGANISER))
+    people.hand_over(office, to=cast.member, by=cast.organiser)
+    time_machine.move_to(timezone.now() + timedelta(days=1))
+
+    submit(sign_in(cast.organiser), "end_post", head.pk, **day_in("last_on", in_days(days)))
+    time_machine.move_to(timezone.now() + timedelta(days=3))
+
+    assert Post.objects.get(pk=head.pk).ends_on
+    assert people.accept(office.successors.offered().get(), by=cast.member).is_held
+
+
+def test_ones_account_and_a_role_in_a_group_show_the_saved_day(cast, sign_in):
+    client, _, office, _ = leaving(cast, sign_in)
+    factories.post(cast.sbm, cast.cluster)
+
+    assert f"{cast.brook_lane}, until 22 January 2027" in words(client.get(reverse("accounts:settings")))
+    ending = words(client.get(reverse("end_post", args=[office.pk])))
+    assert "The role ends today, instead of on Friday 22 January 2027" in ending
+
+
+def test_a_withdrawn_invitation_names_no_first_day(cast, sign_in):
+    *_, offered = leaving(cast, sign_in)
+    people.withdraw(offered, by=cast.organiser)
+
+    assert "invites you" not in words(sign_in(cast.member).get(reverse("answer_post", args=[offered.pk])))
 
 
 def test_an_earlier_last_day_moves_the_successor_who_accepted(cast, sign_in, news_to):

@@ -270,3 +270,21 @@ def test_notes_about_an_item_that_was_held_over_meanwhile_can_go_under_another(c
     press(client, refused, **{"notes-1-item": first.pk})
 
     assert begun.agenda.get(pk=first.pk).note.text.endswith("Tom spoke.\nAnn spoke.")
+
+
+def test_notes_that_are_added_twice_are_there_once(cast, sign_in, begun):
+    client, page = sign_in(cast.organiser), reverse("meetings:notes_from_word", args=[begun.pk])
+
+    for _ in range(2):
+        press(client, client.post(page, {"file": files.upload("notes.docx", word("Tom spoke.\nPriya asked why."))}))
+
+    assert begun.agenda.first().note.text.splitlines() == ["Tom spoke.", "Priya asked why."]
+
+
+@pytest.mark.parametrize(("line", "is_said"), [("Present: Ruth, Daniel", True), ("Present the budget", False)])
+def test_notes_do_not_say_who_was_there(cast, sign_in, begun, line, is_said):
+    page = reverse("meetings:notes_from_word", args=[begun.pk])
+
+    found = sign_in(cast.organiser).post(page, {"file": files.upload("notes.docx", word(line))})
+
+    assert ("We don’t record attendance from them" in text(found)) == is_said

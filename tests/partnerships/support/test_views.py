@@ -427,3 +427,12 @@ def test_whoever_goes_back_to_correct_a_visit_is_stopped(cast, offer, sign_in):
         shown = press(head, opened, **today_in("on"), days=days)
 
     assert "You’ve already saved a visit" in text(shown)
+
+
+def test_a_school_that_nobody_leads_is_marked_before_it_is_asked(cast, sign_in):
+    unled = cast.ferndale.short_name
+
+    shown = words(sign_in(cast.member).get(at("ask_for_help", cast.cluster)))
+
+    assert f"{unled} Can’t be asked" in shown
+    assert shown.count("Can’t be asked") == 1

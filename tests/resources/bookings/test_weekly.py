@@ -233,6 +233,7 @@ def test_the_owners_calendar_still_follows_after_approval_is_turned_off(cast, sw
 
     email = emails_to(cast.lender)[-1]
     assert email.subject.startswith("Cancelled")
+    assert email.text.startswith("Cancelled")
     ((_, _, file),) = email.attachments
     assert "METHOD:CANCEL" in file
 

@@ -232,6 +232,15 @@ def test_a_governor_books_and_cancels_their_own_place(cast, sign_in, on, opened)
     assert not course.places.not_cancelled().exists()
 
 
+def test_a_governor_who_cancels_late_reads_who_can_send_someone_else(cast, sign_in, on, opened, now):
+    course = opened(on(), group=cast.governors, by=cast.officer)
+    address = page("cancel_place", actions.take(course, by=cast.governor))
+    now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
+
+    assert "Your head teacher or business manager can send someone" in text(sign_in(cast.governor).get(address))
+    assert "Someone else can go instead" in text(sign_in(cast.member).get(address))
+
+
 def test_nobody_cancels_a_colleagues_place_who_does_not_reserve_for_the_school(cast, sign_in, course, reserve):
     (place,) = reserve(cast.moss_bank)
 
