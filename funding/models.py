@@ -80,6 +80,10 @@ class BudgetQuerySet(ScopedQuerySet):
     def not_ended(self):
         return self.filter(last_day__gte=timezone.localdate())
 
+    def held_by_council(self):
+        """Those whose money no school holds."""
+        return self.filter(holder=None)
+
     def without_panel(self, groups):
         """Those of open `groups` for which no panel is planned, though they hold more than a reserve."""
         rows = self.filter(group__in=groups, group__closed_at=None, amount_pence__gt=F("reserve_pence"), rounds=None)

@@ -57,13 +57,14 @@ def budget(request, budget):
 def new_budget(request, group):
     """Enter how much money a group can award, as an amount or by a formula."""
     form = BudgetForm(request.POST or None, instance=Budget(group=group), initial=BudgetForm.of_this_year())
+    who_plans = "plan" if request.user.has_perm(Permission.FUNDING_RUN, group) else "the chair or an organiser plans"
     return _budget_page(
         request,
         form,
         lambda form: actions.set_up(form.instance, by=request.user),
         title=f"Money that {group} can award",
         refusal=group.why_closed,
-        done="The money is ready to award. Next, plan when the panel meets.",
+        done=f"The money is ready to award. Next, {who_plans} when the panel meets.",
         back=reverse("funding:group", args=[group.slug]),
         back_name="Funding",
     )

@@ -41,7 +41,7 @@ class PanelForm(SharedForm, forms.Form):
             posts = sitting
             self.fields["posts"].label, self.fields["posts"].required = "Who stays on the panel?", False
         for name in ("posts", "reserve"):
-            self.fields[name].queryset = Post.objects.filter(pk__in=posts).select_related("user", "school")
+            self.fields[name].queryset = Post.objects.filter(pk__in=posts).select_related("school").by_name()
             self.fields[name].label_from_instance = lambda post: f"{post.user}, {post.school.short_name}"
         self.initial = {"posts": list(sitting), "reserve": [pk for pk, each in sitting.items() if each.awards_reserve]}
         if not budget.reserve_pence:

@@ -3,13 +3,16 @@
 from django.db import transaction
 
 from clusters import members
+from clusters.models import Reorganisation
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Role
 from clusters.reorganisations import actions as reorganisations
 from clusters.reorganisations import emails
+from clusters.reorganisations.division import Division
 from clusters.transfers import actions as transfers
 from funding.questions import actions as questions
 from meetings.terms import actions as terms
+from outbox import actions as outbox
 from partnerships.notices import actions as notices
 
 
@@ -41,6 +44,20 @@ def take_effect(plan):
 
 @transaction.atomic
 def agree_transfer(transfer, *, by):
-    """Move one school to another authority, and to its term dates."""
-    if transfers.agree(transfer, by=by) and not transfer.school.is_closed:
-        terms.change_calendar([transfer.school], old=transfer.from_authority, new=transfer.to_authority)
+    """Move one school to another authority, and to its term dates. A council that was asked to take it over is told."""
+    part = part_that_loses(transfer)
+    if not transfers.agree(transfer, by=by) or transfer.school.is_closed:
+        return
+    terms.change_calendar([transfer.school], old=transfer.from_authority, new=transfer.to_authority)
+    if part:
+        line = f"{transfer.school} has moved to {transfer.to_authority}, so it’s no longer in the plan"
+        outbox.tell(line, to=members.officers_of(part.authority), about=part, must_act=True, by=by)
+
+
+def part_that_loses(transfer):
+    """The part of a reorganisation by which a third council was asked to take over the open school of `transfer`; None
+    if there is none."""
+    plan = Reorganisation.objects.of_authority(transfer.from_authority).open().first()
+    parts = Division(plan).moving if plan and plan.asked_at else []
+    others = (part for part in parts if part.authority != transfer.to_authority)
+    return next((part for part in others if transfer.school in part.open_schools), None)

@@ -20,7 +20,8 @@ from clusters.transfers import actions as transfers
 from common import dates
 from common.pages import checksum, form_page
 from common.wording import count, listed
-from home.reorganising.actions import agree_transfer
+from funding.models import Budget
+from home.reorganising.actions import agree_transfer, part_that_loses
 from home.reorganising.forms import CouncilForm, DayForm, GroupsForm, count_open
 from partnerships.models import Notice
 
@@ -52,7 +53,7 @@ def reorganise(request, authority):
 @requires(Permission.AREA_RUN, on=Reorganisation)
 def reorganisation(request, plan):
     """The plan, what moves by it, and what still has to happen. Afterwards, what has moved."""
-    division, authority = Division(plan), plan.authority
+    division, authority = _with_budgets(Division(plan)), plan.authority
     waiting = [part for part in division.moving if not part.agreed_at]
     refusal = plan.why_closed
     if not refusal and not division.moving:
@@ -82,6 +83,16 @@ def reorganisation(request, plan):
         done="We’re asking the councils.",
         back=authority,
     )
+
+
+def _with_budgets(division):
+    """`division`, whose moving parts get `funded_groups`: those whose awards the council pays."""
+    if not division.plan.why_closed:
+        budgets = Budget.objects.of_authority(division.plan.authority).not_ended().held_by_council()
+        funded = set(budgets.values_list("group", flat=True))
+        for part in division.moving:
+            part.funded_groups = [group for group in part.its_groups if group.pk in funded]
+    return division
 
 
 def _what_else_moves(division):
@@ -232,7 +243,7 @@ def withdraw_reorganisation(request, plan):
 def reorganisation_part(request, part):
     """What an authority takes over: its officers agree to it here, and later read what came."""
     plan = part.reorganisation
-    division = Division(plan)
+    division = _with_budgets(Division(plan))
     day, authority = dates.day(plan.takes_effect_on), part.authority
     refusal = plan.why_closed
     if not refusal and part.agreed_at:
@@ -263,12 +274,14 @@ def reorganisation_part(request, part):
 def transfer(request, transfer):
     """Agree that a school moves to another authority, or keep it."""
     school, to = transfer.school, transfer.to_authority
+    loses = None if transfer.problem else part_that_loses(transfer)
     return form_page(
         request,
         None,
         lambda _: agree_transfer(transfer, by=request.user),
         title=f"Should {school} move to {to}?",
         lead=f"{transfer.asked_by} uploaded a register file on {dates.day(transfer.asked_at)} that shows this move.",
+        warnings=[f"Your reorganisation gives it to {loses.authority}. If you agree, we tell them"] if loses else [],
         happens=[
             f"If you agree, the governance officers of {to} look after the school, and you no longer do",
             "The school stays in its groups, and takes the new council’s term dates",

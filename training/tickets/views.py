@@ -1,5 +1,6 @@
 """A person's ticket, by the link in their email; and who comes, for the organisers."""
 
+from django.contrib import messages
 from django.db.models import Prefetch, prefetch_related_objects
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -99,7 +100,11 @@ def _numbered(number, tickets):
 def guests(request, event):
     """Who comes and what they need; on the day, a press checks each of them in."""
     everyone = event.tickets.by_name()
-    ticket = _numbered(request.POST.get("come") or request.POST.get("undo"), everyone)
+    pressed = request.POST.get("come") or request.POST.get("undo")
+    ticket = _numbered(pressed, everyone)
+    if pressed and not ticket:
+        messages.error(request, "That person no longer has a place, so they aren’t checked in.")
+        return redirect(request.get_full_path())
     if ticket and event.is_today_or_over and not event.course.cancelled_at:
         is_done = press(request, lambda: actions.check_in(ticket, has_come="come" in request.POST, by=request.user))
         return redirect(request.get_full_path() + (f"#ticket-{ticket.pk}" if is_done else ""))
@@ -149,7 +154,9 @@ def let_in(request, event):
     ticket = _numbered(request.GET.get("ticket"), event.tickets.waiting())
     back = reverse("training:guests", args=[event.pk])
     if ticket is None:
-        return answered_before(request) or redirect(back)
+        if not (answered := answered_before(request)):
+            messages.warning(request, "That person is no longer on the waiting list.")
+        return answered or redirect(back)
     refusal = "" if event.tickets.not_checked_in().exists() else "Everyone who has a place is here."
     return form_page(
         request,

@@ -6,14 +6,16 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Group, LocalAuthority, Reorganisation, School, Succession
+from clusters.models import Group, LocalAuthority, Reorganisation, School, Succession, Transfer
 from clusters.people.actions import decline
 from clusters.reorganisations import actions
 from clusters.reorganisations.followers import codes_now
+from clusters.transfers import actions as transfers
 from config.tasks import reorganise
 from funding.models import Question
 from outbox.models import Email, News
 from tests import factories
+from tests.funding.conftest import give_money
 from tests.home.reorganising.conftest import join, split
 from tests.pages import press, submit, text, words
 
@@ -224,3 +226,31 @@ def test_a_council_whose_own_part_stays_the_same_is_not_told_otherwise(cast, ema
     actions.give(plan, factories.authority("803", "Third"), schools=[cast.ferndale], by=cast.officer)
 
     assert "The plan has changed since, for your council or another." in emails_to(cast.outsider)[-1].text
+
+
+def test_a_council_hears_that_a_school_it_agreed_to_has_gone_to_another(cast, sign_in, news_to):
+    agreed(cast.ashworth, cast.officer, cast.elsewhere, cast.outsider, schools=[cast.moss_bank])
+    third, asks = factories.authority("803", "Third"), factories.person()
+    factories.post(asks, third)
+    transfers.ask([cast.moss_bank, cast.brook_lane], to=third, by=asks)
+    client = sign_in(cast.officer)
+
+    for transfer in Transfer.objects.all():
+        page = client.get(transfer.get_absolute_url())
+        assert ("Your reorganisation gives it to Elsewhere" in text(page)) == (transfer.school == cast.moss_bank)
+        press(client, page)
+
+    (line,) = news_to(cast.outsider)
+    assert f"{cast.moss_bank} has moved to Third, so it’s no longer in the plan" in line
+
+
+def test_both_councils_read_who_pays_what_groups_award(cast, sign_in):
+    plan = agreed(cast.ashworth, cast.officer, cast.elsewhere, None, schools=[cast.moss_bank, cast.brook_lane])
+    pages = [(cast.officer, plan), (cast.outsider, plan.parts.get(is_own=False))]
+    budget = give_money(cast).budget
+    said = "Ashworth holds money that these groups award to schools: North cluster. After the move, Elsewhere pays"
+
+    assert all(said in words(sign_in(who).get(row.get_absolute_url())) for who, row in pages)
+    budget.holder = cast.moss_bank
+    budget.save()
+    assert not any(said in words(sign_in(who).get(row.get_absolute_url())) for who, row in pages)

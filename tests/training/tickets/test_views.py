@@ -1,6 +1,7 @@
 """People book for themselves, with an account or without, and change or cancel by the link in their ticket."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.contrib.contenttypes.models import ContentType
@@ -209,6 +210,10 @@ def test_at_the_door_who_waits_takes_the_place_of_someone_who_has_not_come(cast,
     assert list(event.tickets.waiting()) == [absent]
     assert Place.objects.count() == 2
     assert emails_to(cast.member)[-1].subject.startswith("Your place has gone to someone else")
+    # A colleague's phone still shows the list as it was.
+    stale = client.post(reverse("training:guests", args=[event.pk]), {"come": absent.pk}, follow=True)
+    assert "That person no longer has a place, so they aren’t checked in." in text(stale)
+    assert "That person is no longer on the waiting list." in text(client.post(let_in, follow=True))
 
 
 def test_how_many_came_is_known_after_the_names_are_deleted(cast, event, sign_in, now):
@@ -274,6 +279,19 @@ def test_a_guest_reads_before_confirming_that_it_is_full(cast, event, client, bo
     assert "you’ll join the waiting list" in text(client.get(link))
     assert "Thank you. You’re on the waiting list." in text(press(client, client.get(link)))
     assert "Someone else can have it" not in text(client.get(f"{link}cancel/"))
+
+
+def test_a_guest_who_confirms_too_late_is_promised_no_waiting_list(cast, event, client, book, now):
+    for by in (cast.member, cast.sbm):
+        actions.book(event, [], by=by)
+    now.move_to(event.session.starts_at - timedelta(minutes=5))
+    link = book()
+    now.move_to(event.session.starts_at)
+
+    page = text(client.get(link))
+
+    assert "This event has begun" in page
+    assert "you’ll join the waiting list" not in page
 
 
 def test_the_event_as_a_file_has_the_link_to_join_only_for_whoever_has_a_place(cast, plan, sign_in):
