@@ -19,16 +19,21 @@ from ledger.models import Fund
 def set_up(budget, *, by):
     """Save the new `budget` of its group, and a fund of the group that holds the money."""
     budget.group = Group.objects.lock_open(budget.group)
-    if Group.Feature.FUNDING not in budget.group.features:
-        raise ValidationError(
-            f"{budget.group} doesn’t award money yet. Turn that on first, under “Choose what this group uses”."
-        )
+    if reason := why_not_set_up(budget.group):
+        raise ValidationError(reason)
     budget.fund = open_fund(Fund(group=budget.group, name=budget.name), by=by)
     constraints.save(budget)
     enter(budget.fund, pence=budget.amount_pence, text="Money to award", by=by)
     history.record(f"can award {budget.amount}: {budget}", by=by, group=budget.group, about=budget)
     emails.set_up(budget, by=by)
     return budget
+
+
+def why_not_set_up(group):
+    """Why `group` can't get a budget; empty if it can."""
+    if group.why_closed or Group.Feature.FUNDING in group.features:
+        return group.why_closed
+    return f"{group} doesn’t award money yet. Turn that on first, under “Choose what this group uses”."
 
 
 @transaction.atomic

@@ -63,7 +63,7 @@ def new_budget(request, group):
         form,
         lambda form: actions.set_up(form.instance, by=request.user),
         title=f"Money that {group} can award",
-        refusal=group.why_closed,
+        refusal=actions.why_not_set_up(group),
         done=f"The money is ready to award. Next, {who_plans} when the panel meets.",
         back=reverse("funding:group", args=[group.slug]),
         back_name="Funding",

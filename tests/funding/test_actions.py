@@ -45,17 +45,19 @@ def test_an_officer_enters_it_by_formula_after_seeing_what_it_comes_to(cast, sig
     typed |= day_in("first_day", date(2026, 9, 1)) | day_in("last_day", date(2027, 8, 31))
 
     seen = text(officer.post(page, typed))
-    officer.post(page, typed | {"step": "save"})
+    saved = text(officer.post(page, typed | {"step": "save"}, follow=True))
 
     assert "2 schools at £500.00" in seen
+    assert "Next, the chair or an organiser plans when the panel meets." in saved
     assert (Budget.objects.get().amount_pence, Budget.objects.get().reserve_pence) == (100_000, 10_000)
 
 
-def test_a_group_that_awards_no_money_gets_none(cast):
+def test_a_group_that_awards_no_money_gets_none(cast, sign_in):
     budget = Budget(group=cast.cluster, name="SEND money", amount_pence=100)
 
     with pytest.raises(ValidationError, match="doesn’t award money yet"):
         actions.set_up(budget, by=cast.officer)
+    assert "doesn’t award money yet" in text(sign_in(cast.officer).get(f"/groups/{cast.cluster.slug}/funding/new/"))
 
 
 @pytest.mark.parametrize("requests", [1, 5])
