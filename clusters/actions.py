@@ -40,8 +40,8 @@ def create(group, *, by):
 
 @transaction.atomic
 def establish(group, *, with_schools, asked=None, by):
-    """Make the governor group `group`; with `with_schools`, put the schools of its cluster in it from today. Whoever
-    asked for it is told.
+    """Make the governor group `group`; with `with_schools`, put the schools of its cluster in it from today, or from
+    the day they join the cluster. Whoever asked for it is told.
 
     `asked` is the request that an officer answers with it: then the people of the cluster are told too, and it raises
     ValidationError once another officer has decided.
@@ -58,6 +58,10 @@ def establish(group, *, with_schools, asked=None, by):
         requests.answer_with(group, by=by)
     if cluster and with_schools:
         put_in(group, members.member_schools(cluster).not_closed(), starts_on=timezone.localdate(), by=by)
+        # Such as an academy that is confirmed to take a school's place.
+        for each in cluster.memberships.filter(starts_on__gt=timezone.localdate(), ends_on=None).order_by("pk"):
+            if not each.school.is_closed:
+                put_in(group, [each.school], starts_on=each.starts_on, by=by)
     return group
 
 

@@ -86,14 +86,15 @@ def _who_invited(invitation):
 
 def school_closed(membership, *, by):
     """Those who organise the group hear that one of its schools has closed."""
-    line = f"{membership.school} has closed: its last day was {dates.day(membership.last_day)}"
+    line = f"{membership.school} has closed: its last day was {dates.day(membership.school.closes_on)}"
     _tell_organisers(line, membership, by=by)
 
 
 def _tell_organisers(line, membership, *, staying=(), by):
-    """If the school's people still have roles in the group, the officers hear it too: they may have moved to another
-    school, so a person decides. `staying` are the ids of people who are known to stay in the group."""
-    group, to = membership.group, members.organisers(membership.group)
+    """Without an organiser, the officers hear it. So they do if the school's people still have roles in the group: they
+    may have moved to another school, so a person decides. `staying` are the ids of people known to stay in it."""
+    group = membership.group
+    to = members.organisers(group) or members.officers_of(group.authority)
     if offices := leaving.offices_of_school(membership).exclude(user__in=staying):
         names = listed(sorted({str(office.user) for office in offices}))
         line += f". Please check the roles that its staff still have in the group: {names}"

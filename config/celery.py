@@ -35,6 +35,7 @@ app.conf.beat_schedule = {
     "ledger-late": {"task": "ledger.tasks.remind_of_late_payments", "schedule": 3600},
     "ledger-newcomers": {"task": "ledger.tasks.ask_newcomers", "schedule": 3600},
     "ledger-shares": {"task": "ledger.tasks.remind_of_shares", "schedule": 3600},
+    "meetings-closed-hosts": {"task": "meetings.tasks.warn_of_closed_hosts", "schedule": 3600},
     "meetings-newcomers": {"task": "meetings.tasks.invite_newcomers", "schedule": 3600},
     "meetings-polls": {"task": "meetings.tasks.follow_polls", "schedule": 600},
     "meetings-replies": {"task": "meetings.tasks.take_replies", "schedule": 60},

@@ -108,7 +108,7 @@ def areas_of(user):
     if not authorities:
         return []
     terms = Term.objects.filter(authority=OuterRef("pk"), last_day__gte=timezone.localdate() + TERMS_AHEAD)
-    successors = Succession.objects.undecided().that_move_memberships().filter(predecessor__authority=OuterRef("pk"))
+    successors = Succession.objects.undecided().with_something_to_move().filter(predecessor__authority=OuterRef("pk"))
     found = LocalAuthority.objects.filter(pk__in=authorities)
     found = found.annotate(has_terms=Exists(terms), has_successors=Exists(successors))
     found = found.annotate(has_disagreements=Exists(FundingRequest.objects.of_authority(OuterRef("pk")).to_answer()))

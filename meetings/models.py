@@ -12,7 +12,7 @@ from django.db.models import Count, Exists, F, Max, Min, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import Group
+from clusters.models import Group, School, Succession
 from clusters.permissions.scope import PARTS, Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
@@ -77,6 +77,12 @@ class MeetingQuerySet(ScopedQuerySet):
         )
         minutes = self.select_related("minutes__agreed_in", "minutes__started_by")
         return minutes.annotate(to_agree=Subquery(earlier.values("meeting")[:1]))
+
+    def at_closed_schools(self):
+        """Those to come whose host has closed, unless a school with its postcode follows it, as an academy does."""
+        same_site = Succession.objects.not_dismissed().filter(successor__postcode=F("predecessor__postcode"))
+        closed = self.open().filter(host_school__status=School.Status.CLOSED)
+        return closed.exclude(Exists(same_site.filter(predecessor=OuterRef("host_school"))))
 
     def with_minutes_to_check(self):
         return self.annotate(has_minutes_to_check=Exists(Minutes.objects.to_check().filter(meeting=OuterRef("pk"))))

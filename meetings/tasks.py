@@ -14,7 +14,7 @@ from django.utils import timezone
 from accounts.models import User
 from clusters import members
 from common import tasks
-from meetings import actions
+from meetings import actions, emails
 from meetings.agenda.actions import read_paper
 from meetings.answers.links import read_reply_address
 from meetings.calendars import mailbox, replies
@@ -51,6 +51,13 @@ def follow_polls():
     if tasks.is_daytime():
         tasks.for_each(Poll.objects.with_due_reminders(), polls.remind_schools)
         tasks.for_each(Poll.objects.closed_untold(), polls.tell_it_closed)
+
+
+@shared_task(expires=3600)
+def warn_of_closed_hosts():
+    """Tell those who run a meeting that the school where it is has closed."""
+    if tasks.is_daytime():
+        tasks.for_each(Meeting.objects.at_closed_schools().for_guard(), emails.host_is_gone)
 
 
 @shared_task(expires=60)

@@ -46,7 +46,7 @@ def area(request, authority):
         "clusters": [group for group in groups if group.is_cluster],
         "short_of_organisers": [group for group in groups if group.joined_organisers < members.ENOUGH_ORGANISERS],
         "unanswered": Post.objects.unanswered_in_groups_of(authority, timezone.now() - UNANSWERED_AFTER),
-        "successions": Succession.objects.of_authority(authority).undecided().that_move_memberships().count(),
+        "successions": Succession.objects.of_authority(authority).undecided().with_something_to_move().count(),
     }
     return render(request, "clusters/area/area.html", context)
 

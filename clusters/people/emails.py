@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters import leaving, members
-from clusters.models import Post
+from clusters.models import Post, Succession
 from clusters.permissions.people import people_with
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.permissions.table import OVERSEERS, WHO_MAY, Job, Permission
@@ -39,11 +39,12 @@ def invitation(post, *, token, by, is_reminder=False):
 
 
 def _continued_by(post):
-    """The same person's post at the school that the one of `post` follows, if it ends on the day that `post` begins."""
+    """The same person's post at the school that the one of `post` follows, if it lasts until `post` begins."""
     if not post.school:
         return None
-    ending = post.user.posts.accepted().filter(job=post.job, ends_on=post.starts_on)
-    return ending.filter(school__successions__successor=post.school).select_related("school").first()
+    held = post.user.posts.accepted().filter(job=post.job).exclude(ends_on__lt=post.starts_on)
+    links = Succession.objects.not_dismissed().filter(successor=post.school)
+    return held.filter(school__in=links.values("predecessor")).select_related("school").first()
 
 
 def handed_over_for_you(post, *, by):

@@ -316,6 +316,7 @@ def join(request):
         grant = Grant.objects.for_guard().labelled(opened.about).first()
         return login.login(request, redirect_url=grant and grant.page)
 
+    post = actions.post_of(opened)
     inviter = f"{opened.invited_by} invites you" if opened.invited_by else "You are invited"
     response = form_page(
         request,
@@ -333,7 +334,7 @@ def join(request):
             str(opened.pk),
             "You’ve opened another invitation since. This is that one. Use the email’s link for the other.",
         ),
-        refusal=members.why_not_in_force(post) if (post := actions.post_of(opened)) else actions.why_too_late(opened),
+        refusal=(post.problem or members.why_not_in_force(post)) if post else actions.why_too_late(opened),
         button="Accept and join",
         done=lambda _: f"Welcome, {request.user}. You have joined {settings.PORTAL_NAME}.",
         back="home",

@@ -59,10 +59,12 @@ class SuccessionQuerySet(ScopedQuerySet):
             step = {link.predecessor_id: found[link.predecessor_id] for link in links if link.has_earlier}
         return found
 
-    def that_move_memberships(self):
-        """Those whose old school is in a group, or was until it closed."""
+    def with_something_to_move(self):
+        """Those whose old school is in a group, or was until it closed, or still has people."""
         memberships = apps.get_model("clusters", "Membership").objects.movable()
-        return self.filter(Exists(memberships.filter(school=OuterRef("predecessor"))))
+        posts = apps.get_model("clusters", "Post").objects.not_ended().accepted()
+        old = {"school": OuterRef("predecessor")}
+        return self.filter(Exists(memberships.filter(**old)) | Exists(posts.filter(**old)))
 
     def opposite_to(self, succession):
         """The one between the same two schools that points the other way."""

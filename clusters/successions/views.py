@@ -18,8 +18,8 @@ from common.pagination import page_of
 
 @requires(Permission.REGISTER_IMPORT, on=LocalAuthority)
 def successions(request, authority):
-    """What the register proposes for schools in groups, and which new schools are still missing."""
-    found = Succession.objects.of_authority(authority).undecided().that_move_memberships().for_listing()
+    """What the register proposes for schools with groups or people, and which new schools are still missing."""
+    found = Succession.objects.of_authority(authority).undecided().with_something_to_move().for_listing()
     context = {"authority": authority, "page": page_of(found, request)}
     return render(request, "clusters/successions/list.html", context)
 
@@ -39,7 +39,7 @@ def succession(request, succession):
         lambda form: actions.confirm(succession, **form.cleaned_data, by=request.user),
         title=f"Does {successor} split from {school}?" if plan.stays_open else f"Is {school} followed by {successor}?",
         about="clusters/successions/_about.html",
-        warnings=[] if decided_at else [*_points_back(succession), *_shared_jobs(plan)],
+        warnings=[] if decided_at else [*_points_back(succession), *_shared_jobs(plan), *_not_accepted(school, plan)],
         happens=[
             *_if_confirmed(school, plan),
             "If you dismiss it, nothing moves, and a closed school leaves its groups"
@@ -112,9 +112,20 @@ def _shared_jobs(plan):
     ]
 
 
+def _not_accepted(school, plan):
+    """A sentence for each person whose invitation to the old `school` waits: they can't be ticked."""
+    offers = [] if plan.stays_open else school.posts.offered().select_related("user").order_by("pk")
+    return [
+        f"{post.holder} hasn’t accepted the role of {post.job_in_text} yet, so doesn’t move. "
+        "Invite them to the new school afterwards."
+        for post in offers
+    ]
+
+
 def _confirmed(school, plan):
     invited = emails.only_invited(school, plan.successors)
     if plan.stays_open:
         return ". ".join(["Confirmed", f"{school} stays in its groups", *invited]) + "."
-    moved = [f"The memberships of {school} move to the new school"] if len(invited) < len(plan.successors) else []
+    some_move = plan.memberships and len(invited) < len(plan.successors)
+    moved = [f"The memberships of {school} move to the new school"] if some_move else []
     return ". ".join(["Confirmed", *moved, *invited]) + "."

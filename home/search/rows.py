@@ -90,8 +90,9 @@ WITH meeting AS MATERIALIZED (
     FROM clusters_group WHERE id = ANY(%(groups)s) AND closed_at IS NULL
 
     UNION ALL
-    SELECT 'Schools', CASE kind WHEN 'school' THEN 'School' ELSE 'Organisation' END, 'clusters:school',
-        id::text, 'school' || id,
+    SELECT 'Schools', CASE WHEN status = 'closed' THEN 'Closed'
+            WHEN kind = 'school' THEN 'School' ELSE 'Organisation' END,
+        'clusters:school', id::text, 'school' || id,
         concat(coalesce(nullif(local_name, ''), name), ' (' || nullif(told_apart_by, '') || ')'),
         'Formerly ' || array_to_string(former_names, ', ') || '.', NULL, NULL, coalesce(urn, id), 1,
         setweight(to_tsvector('english', concat_ws(' ', names, told_apart_by, urn, register_number, postcode)), 'A')
@@ -100,7 +101,8 @@ WITH meeting AS MATERIALIZED (
     UNION ALL
     SELECT 'People', job.name, CASE WHEN s.id IS NULL THEN 'group' ELSE 'clusters:school' END,
         coalesce(s.id::text, g.slug), 'post' || p.id, u.name,
-        concat_ws(', ', job.name, coalesce(s.name, g.name), nullif(s.told_apart_by, '')) || '.', NULL, NULL, u.id, 1,
+        concat_ws(', ', job.name, coalesce(s.name, g.name), nullif(s.told_apart_by, ''))
+            || CASE s.status WHEN 'closed' THEN ', now closed.' ELSE '.' END, NULL, NULL, u.id, 1,
         to_tsvector('english', concat_ws(' ', u.name, unaccented.name, job.name, s.name, s.told_apart_by, g.name))
     FROM clusters_post p JOIN accounts_user u ON u.id = p.user_id
     LEFT JOIN clusters_school s ON s.id = p.school_id

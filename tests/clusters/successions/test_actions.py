@@ -127,12 +127,15 @@ def test_an_end_that_was_planned_goes_with_the_membership(old, academy, cast):
     assert [period[1:] for period in periods(academy)] == [(AUTUMN, spring)] * 2
 
 
-def test_only_schools_in_groups_are_proposed(old, academy, cast):
+def test_only_schools_with_groups_or_people_are_proposed(old, academy, cast):
     follows(academy, old)
-    assert Succession.objects.that_move_memberships().exists()
+    assert Succession.objects.with_something_to_move().exists()
 
     old.memberships.update(ends_on=date(2025, 9, 1))
-    assert not Succession.objects.that_move_memberships().exists()
+    assert Succession.objects.with_something_to_move().exists()
+
+    old.posts.update(ends_on=date(2025, 9, 1))
+    assert not Succession.objects.with_something_to_move().exists()
 
 
 def test_dismissing_lets_a_closed_school_leave(old, cast):

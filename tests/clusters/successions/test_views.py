@@ -67,7 +67,7 @@ def test_the_pages_take_few_queries(sign_in, cast, old, rows):
         factories.membership(cast.cluster, closed)
         Succession.objects.create(predecessor=closed, successor=successor, successor_urn=successor.urn)
 
-    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 10]
+    assert [queries(sign_in(cast.officer), page) for page in (LIST, succession.get_absolute_url())] == [4, 11]
 
 
 def test_a_school_of_a_split_that_is_not_in_the_portal_can_still_be_confirmed_later(old, academy, cast, sign_in):

@@ -1,0 +1,105 @@
+"""What people read when a school closes or becomes an academy."""
+
+import re
+from datetime import date, timedelta
+
+import pytest
+from django.urls import reverse
+
+from clusters import actions as groups
+from clusters import emails
+from clusters.models import Group, School
+from clusters.people import actions as people
+from clusters.permissions.table import Job
+from clusters.successions import actions
+from meetings.tasks import warn_of_closed_hosts
+from outbox.models import Email
+from tests import factories
+from tests.closing import follows
+from tests.clusters.conftest import SUMMER
+from tests.pages import submit, words
+from tests.present import in_days
+
+
+def test_who_runs_a_meeting_hears_once_that_its_host_has_closed(cast, old, emails_to):
+    meeting = factories.meeting(cast.cluster, cast.organiser, old)
+    factories.meeting(cast.cluster, cast.organiser, old, day="2026-06-11")
+    factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2099-02-11")
+
+    for _ in range(2):
+        warn_of_closed_hosts()
+
+    (email,) = emails_to(cast.organiser)
+    assert f"{old} has closed" in email.text
+    assert reverse("move_meeting", args=[meeting.pk]) in email.text
+    assert not emails_to(cast.member)
+
+
+@pytest.mark.parametrize("is_same_site", [True, False])
+def test_an_academy_on_the_same_site_can_still_host(cast, old, academy, is_same_site):
+    School.objects.filter(pk=academy.pk).update(postcode=old.postcode if is_same_site else "ZZ99 9ZZ")
+    follows(academy, old)
+    factories.meeting(cast.cluster, cast.organiser, old)
+
+    warn_of_closed_hosts()
+
+    assert Email.objects.exists() != is_same_site
+
+
+def test_without_an_organiser_the_officers_hear_the_day_it_closed(cast, old, news_to):
+    membership = old.memberships.get(group=cast.governors)
+    membership.ends_on = SUMMER + timedelta(days=30)  # it was added from an older file
+
+    emails.school_closed(membership, by=None)
+
+    assert news_to(cast.officer) == [f"North governors: {old} has closed: its last day was Monday 31 August 2026"]
+
+
+def test_a_governor_group_that_is_set_up_later_gets_the_academy_too(cast):
+    school = factories.school(status="closing", closes_on=in_days(59))
+    cluster, academy = factories.cluster(None, school), factories.school(opened_on=in_days(60))
+    actions.confirm(follows(academy, school), by=cast.officer)
+    like = {name: getattr(cast.governors, name) for name in ("authority", "kind", "seats", "profile", "state")}
+
+    group = groups.establish(Group(name="South", matched_cluster=cluster, **like), with_schools=True, by=cast.officer)
+
+    assert dict(group.memberships.values_list("school", "starts_on")) == {
+        school.pk: in_days(0),
+        academy.pk: in_days(60),
+    }
+
+
+def test_someone_who_has_not_accepted_is_named_and_later_told_before_the_form(cast, academy, sign_in, client):
+    people.offer(cast.moss_bank, job=Job.DEPUTY, name="Pat Lee", email="pat@mossbank.example", by=cast.member)
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=date(2026, 11, 20))
+    link = re.search(r"/account/invitation/[^/]+/", Email.objects.get().body)[0]
+
+    asked = words(sign_in(cast.officer).get(follows(academy, cast.moss_bank).get_absolute_url()))
+    joining = client.get(link, follow=True)
+
+    assert "Pat Lee hasn’t accepted the role of deputy head yet, so doesn’t move" in asked
+    assert f"{cast.moss_bank} is closed. Ask whoever invited you" in words(joining)
+    assert 'name="password"' not in joining.content.decode()
+
+
+def test_the_head_of_a_school_in_no_group_moves_across(cast, old, academy, sign_in):
+    old.memberships.all().delete()
+    link, client = follows(academy, old), sign_in(cast.officer)
+    assert str(academy) in words(client.get(reverse("clusters:successions", args=[cast.ashworth.code])))
+
+    done = submit(client, "clusters:succession", link.pk, people=cast.member.posts.get().pk)
+
+    invitation = Email.objects.get(address=cast.member.email)
+    assert "The memberships of" not in words(done)
+    assert "Your role doesn’t move by itself, so accept to carry on." in invitation.text
+    assert "you can ignore it" not in invitation.text
+
+
+def test_home_and_search_say_which_school_is_the_closed_one(cast, old, sign_in):
+    client = sign_in(cast.member)
+
+    found = words(client.get(reverse("search"), {"q": "Moss Bank"}))
+
+    assert f"{old} (closed)" in words(client.get("/"))
+    assert "Closed" in found
+    assert "Primary School, now closed" in found
