@@ -161,6 +161,20 @@ document.addEventListener("mousedown", (event) => event.target.closest(".send bu
 // A preview that arrives just as its form is sent replaces the pressed button. Chrome then drops the form from its history.
 document.addEventListener("submit", ({ target }) => target === redrawn() && htmx.trigger(target, "htmx:abort"));
 
+// Screen readers would say the same warnings again after every change.
+document.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
+  if (detail.target.id === "warnings") detail.shouldSwap = detail.target.textContent !== detail.fragment.textContent;
+});
+
+// The account's menu would cover whatever gets the focus next.
+const menu = document.querySelector(".me");
+document.addEventListener("focusin", ({ target }) => menu?.contains(target) || menu?.removeAttribute("open"));
+menu?.addEventListener("keydown", ({ key }) => {
+  if (key !== "Escape") return;
+  menu.open = false;
+  menu.firstElementChild.focus();
+});
+
 document.addEventListener("allauth.error", () => {
   const error = document.getElementById("key-error");
   error.hidden = false;

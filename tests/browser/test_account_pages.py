@@ -154,3 +154,17 @@ def test_signing_in_needs_no_scripts(open_page, person):
     sign_out(page)
 
     expect(page.get_by_role("link", name="Sign in").first).to_be_visible()
+
+
+def test_the_menu_closes_on_escape_and_when_the_focus_leaves_it(page, sign_in_page, cast):
+    sign_in_page(page, cast.member).goto("/")
+    opener, sign_out = page.locator(".me summary"), page.locator(".me button")
+
+    opener.press("Enter")
+    sign_out.press("Escape")
+    expect(sign_out).to_be_hidden()
+    expect(opener).to_be_focused()
+
+    opener.press("Enter")
+    sign_out.press("Tab")
+    expect(sign_out).to_be_hidden()

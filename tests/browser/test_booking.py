@@ -237,6 +237,18 @@ def test_the_focus_stays_with_the_months_at_the_earliest_one(page, sign_in_page,
     expect(page.locator("#month-after")).to_be_focused()
 
 
+def test_screen_readers_hear_the_weekday_and_each_warning_once(page, sign_in_page, cast):
+    sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    expect(page.get_by_role("radio", name=re.compile(r"^\w+day \d+ \w+ ?,"), checked=True)).to_have_count(1)
+    warning = page.locator("#warnings").get_by_text("We don’t have the term dates").element_handle()
+
+    page.locator("#id_title").fill("Moderation")
+    page.keyboard.press("Tab")
+
+    expect(page.locator("#look")).to_contain_text("Moderation")
+    assert warning.evaluate("warning => warning.isConnected")
+
+
 def test_papers_outlast_other_choices_and_are_uploaded_only_by_the_green_button(open_page, sign_in_page, cast):
     other = factories.cluster("South cluster", cast.brook_lane, cast.moss_bank)
     page, sent = sign_in_page(open_page(PHONE), cast.organiser), []

@@ -1,11 +1,11 @@
 """What people read when a school closes or becomes an academy."""
 
-import re
 from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
 
+from accounts import actions as accounts
 from clusters import actions as groups
 from clusters import emails
 from clusters.models import Group, School
@@ -70,12 +70,13 @@ def test_a_governor_group_that_is_set_up_later_gets_the_academy_too(cast):
 
 
 def test_someone_who_has_not_accepted_is_named_and_later_told_before_the_form(cast, academy, sign_in, client):
-    people.offer(cast.moss_bank, job=Job.DEPUTY, name="Pat Lee", email="pat@mossbank.example", by=cast.member)
+    pat = {"name": "Pat Lee", "email": "pat@mossbank.example", "by": cast.member}
+    post = people.offer(cast.moss_bank, job=Job.DEPUTY, **pat)
+    _, token = accounts.invite(purpose=post.title, about=post, **pat)
     School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=date(2026, 11, 20))
-    link = re.search(r"/account/invitation/[^/]+/", Email.objects.get().body)[0]
 
     asked = words(sign_in(cast.officer).get(follows(academy, cast.moss_bank).get_absolute_url()))
-    joining = client.get(link, follow=True)
+    joining = client.get(reverse("clusters:open_invitation", args=[token]), follow=True)
 
     assert "Pat Lee hasn’t accepted the role of deputy head yet, so doesn’t move" in asked
     assert f"{cast.moss_bank} is closed. Ask whoever invited you" in words(joining)
