@@ -40,8 +40,8 @@ def create(group, *, by):
 
 @transaction.atomic
 def establish(group, *, with_schools, asked=None, by):
-    """Make the governor group `group`; with `with_schools`, put the schools of its cluster in it from today, or from
-    the day they join the cluster. Whoever asked for it is told.
+    """Make the governor group `group`; with `with_schools`, put the schools of its cluster in it from today. Whoever
+    asked for it is told.
 
     `asked` is the request that an officer answers with it: then the people of the cluster are told too, and it raises
     ValidationError once another officer has decided.
@@ -58,11 +58,19 @@ def establish(group, *, with_schools, asked=None, by):
         requests.answer_with(group, by=by)
     if cluster and with_schools:
         put_in(group, members.member_schools(cluster).not_closed(), starts_on=timezone.localdate(), by=by)
-        # Such as an academy that is confirmed to take a school's place.
-        for each in cluster.memberships.filter(starts_on__gt=timezone.localdate(), ends_on=None).order_by("pk"):
-            if not each.school.is_closed:
-                put_in(group, [each.school], starts_on=each.starts_on, by=by)
+        _copy_conversions(cluster, group, by=by)
     return group
+
+
+def _copy_conversions(cluster, group, *, by):
+    """Let each academy that is confirmed to take a school's place in `cluster` take it in the new `group` too."""
+    for old in cluster.memberships.on(timezone.localdate()).filter(ended_with_school=True).order_by("pk"):
+        following, own = leaving.taking_its_place(old), group.memberships.filter(school=old.school_id)
+        if following and own.update(ends_on=old.ends_on, ended_with_school=True):
+            for each in following:
+                group.memberships.create(school=each.school, starts_on=each.starts_on)
+                text = f"put {each.school} into {group} from {dates.short_day(each.starts_on)}, after {old.school}"
+                history.record(text, by=by, group=group, school=each.school)
 
 
 @transaction.atomic

@@ -79,8 +79,10 @@ class MeetingQuerySet(ScopedQuerySet):
         return minutes.annotate(to_agree=Subquery(earlier.values("meeting")[:1]))
 
     def at_closed_schools(self):
-        """Those to come whose host has closed, unless a school with its postcode follows it, as an academy does."""
-        same_site = Succession.objects.not_dismissed().filter(successor__postcode=F("predecessor__postcode"))
+        """Those to come whose host has closed, unless a school follows it that has its postcode, as an academy does,
+        or isn't imported yet."""
+        may_stay = Q(successor__postcode=F("predecessor__postcode")) | Q(successor=None)
+        same_site = Succession.objects.not_dismissed().filter(may_stay)
         closed = self.open().filter(host_school__status=School.Status.CLOSED)
         return closed.exclude(Exists(same_site.filter(predecessor=OuterRef("host_school"))))
 

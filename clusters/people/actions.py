@@ -132,6 +132,7 @@ def accept(post, *, by):
     if is_overtaken(post):
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.is_given_up_by(post.starts_on):
+        _refuse_unless_follows(former, post.user)
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
         _refuse_unless_passes(former, post.user)
@@ -274,9 +275,7 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         day = max(day, office.starts_on)
         _stop(office, day, keeps_successor=office not in successors, by=by)
         if to := successors.get(office):
-            _refuse_outsider(office.group, to)
-            if taken := office.successors.accepted().first():
-                raise ValidationError(f"{taken.user} has already agreed to take over as {office.title}.")
+            _refuse_unless_follows(office, to)
             _offer(Post(user=to, group=office.group, job=office.job, starts_on=day, replaces=office), by=by)
 
 
@@ -391,6 +390,13 @@ def _refuse_unless_passes(post, to):
     if not post.is_held:
         raise ValidationError(f"{post.user} isn’t {post.title} today, so nobody can take over.")
     _refuse_outsider(post.group, to)
+
+
+def _refuse_unless_follows(post, to):
+    """Refuse the person `to` as successor to `post` if they are outside the group, or if it has one already."""
+    _refuse_outsider(post.group, to)
+    if taken := post.successors.accepted().first():
+        raise ValidationError(f"{taken.user} has already agreed to take over as {post.title}.")
 
 
 def _refuse_outsider(group, to):

@@ -44,6 +44,7 @@ def _continued_by(post):
         return None
     held = post.user.posts.accepted().filter(job=post.job).exclude(ends_on__lt=post.starts_on)
     links = Succession.objects.not_dismissed().filter(successor=post.school)
+    held = held.exclude(ends_on=None, school__closes_on=None)  # after a split, both schools go on
     return held.filter(school__in=links.values("predecessor")).select_related("school").first()
 
 

@@ -419,7 +419,7 @@ class Post(Dated, models.Model):
         if self.is_over:
             return f"This invitation to be {self.title} is no longer open."
         if self.place.is_closed:
-            return f"{self.place} is closed. Ask whoever invited you what takes its place."
+            return f"{self.place} is closed."
         if self.has_expired:
             return f"This invitation expired on {dates.day(self.last_day_to_accept)}. Ask for a new one."
         return ""

@@ -114,7 +114,9 @@ def _shared_jobs(plan):
 
 def _not_accepted(school, plan):
     """A sentence for each person whose invitation to the old `school` waits: they can't be ticked."""
-    offers = [] if plan.stays_open else school.posts.offered().select_related("user").order_by("pk")
+    if plan.stays_open or school.authority_id not in {each.authority_id for each in plan.successors}:
+        return []
+    offers = school.posts.offered().select_related("user").order_by("pk")
     return [
         f"{post.holder} hasn’t accepted the role of {post.job_in_text} yet, so doesn’t move. "
         "Invite them to the new school afterwards."

@@ -82,7 +82,7 @@ class LeavingForm(NoteForm):
         offices = Post.objects.not_ended().filter(group__in=[office.group_id for office in self.offices.values()])
         for each in offices.select_related("user", "group"):
             in_office.setdefault((each.group_id, each.job), set()).add(each.user_id)
-            if each.accepted_at or not each.problem:
+            if each.user.is_active and (each.accepted_at or not each.problem):
                 following[each.replaces_id] = each
         colleagues = set(Post.objects.current().filter(school=post.school_id).values_list("user", flat=True))
         for name, office in self.offices.items():

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from django.core.exceptions import PermissionDenied
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.html import format_html, format_html_join
 
 import ledger.home
@@ -126,7 +127,7 @@ def _passes_on(post):
 
 def _ending(post, *, by):
     first = _who_follows(post) if post.job == Job.HEAD else []
-    if post.ends_on and not post.school_id:
+    if post.ends_on and not post.school_id and post.last_day > timezone.localdate():
         first.append(f"The role ends today, instead of on {dates.day(post.last_day)}")
     last = ["Replies, recharges, bookings and places on courses pass to the school’s leaders"] if post.school_id else []
     if post.school_id and post.user != by:

@@ -87,8 +87,9 @@ def reorganisation(request, plan):
 
 def _with_budgets(division):
     """`division`, whose moving parts get `funded_groups`: those whose awards the council pays."""
-    if not division.plan.why_closed:
-        budgets = Budget.objects.of_authority(division.plan.authority).not_ended().held_by_council()
+    plan = division.plan
+    if not plan.why_closed:
+        budgets = Budget.objects.of_authority(plan.authority).paid_by_council_on(plan.takes_effect_on)
         funded = set(budgets.values_list("group", flat=True))
         for part in division.moving:
             part.funded_groups = [group for group in part.its_groups if group.pk in funded]
@@ -243,7 +244,7 @@ def withdraw_reorganisation(request, plan):
 def reorganisation_part(request, part):
     """What an authority takes over: its officers agree to it here, and later read what came."""
     plan = part.reorganisation
-    division = _with_budgets(Division(plan))
+    division = _with_budgets(Division(plan)) if plan.asked_at else Division(plan)
     day, authority = dates.day(plan.takes_effect_on), part.authority
     refusal = plan.why_closed
     if not refusal and part.agreed_at:

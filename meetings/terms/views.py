@@ -44,7 +44,7 @@ def terms(request, authority):
 def _while_correcting(terms):
     """A correction saves the whole year, so it would undo a colleague's."""
     now = "; ".join(map(_as_line, terms))
-    warning = f"Someone else has just corrected this year. Put their change into your lines too. It now has: {now}."
+    warning = f"This year was corrected since you opened the page. Check your lines. It now has: {now}."
     return (checksum(now), warning) if terms else None
 
 

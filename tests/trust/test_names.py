@@ -42,6 +42,8 @@ def namesakes(seven):
 def test_forms_that_offer_schools_tell_those_of_one_name_apart(seven, sign_in):
     client = sign_in(seven.organiser)
     factories.post(seven.organiser, seven.cluster)
+    seven.cluster.features = ["funding"]
+    seven.cluster.save()
 
     for page in ("meetings/new", "meetings/series", "contracts/new", "funding/new", "costs/new"):
         form = client.get(f"/groups/{seven.cluster.slug}/{page}/").context["form"]

@@ -8,7 +8,7 @@ from django.urls import reverse
 from accounts import actions as accounts
 from clusters import actions as groups
 from clusters import emails
-from clusters.models import Group, School
+from clusters.models import Group, School, Succession
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.successions import actions
@@ -46,6 +46,23 @@ def test_an_academy_on_the_same_site_can_still_host(cast, old, academy, is_same_
     assert Email.objects.exists() != is_same_site
 
 
+def test_nobody_is_sent_elsewhere_while_the_academy_is_not_imported(cast, old):
+    Succession.objects.create(predecessor=old, successor_urn=150000)
+    factories.meeting(cast.cluster, cast.organiser, old)
+
+    warn_of_closed_hosts()
+
+    assert not Email.objects.exists()
+
+
+def test_a_head_who_stays_at_an_open_school_is_not_asked_to_carry_on(cast, academy):
+    follows(academy, cast.moss_bank)
+
+    people.offer(academy, job=Job.HEAD, name=cast.member.name, email=cast.member.email, by=cast.officer)
+
+    assert "Nothing changes until you accept." in Email.objects.get().text
+
+
 def test_without_an_organiser_the_officers_hear_the_day_it_closed(cast, old, news_to):
     membership = old.memberships.get(group=cast.governors)
     membership.ends_on = SUMMER + timedelta(days=30)  # it was added from an older file
@@ -63,10 +80,10 @@ def test_a_governor_group_that_is_set_up_later_gets_the_academy_too(cast):
 
     group = groups.establish(Group(name="South", matched_cluster=cluster, **like), with_schools=True, by=cast.officer)
 
-    assert dict(group.memberships.values_list("school", "starts_on")) == {
-        school.pk: in_days(0),
-        academy.pk: in_days(60),
-    }
+    periods = set(group.memberships.values_list("school", "starts_on", "ends_on"))
+    assert periods == {(school.pk, in_days(0), in_days(60)), (academy.pk, in_days(60), None)}
+    groups.take_out(group.memberships.get(school=school), ends_on=in_days(5), by=cast.officer)
+    assert not group.memberships.filter(school=academy).exists()  # it was only to take that school's place
 
 
 def test_someone_who_has_not_accepted_is_named_and_later_told_before_the_form(cast, academy, sign_in, client):
@@ -78,8 +95,8 @@ def test_someone_who_has_not_accepted_is_named_and_later_told_before_the_form(ca
     asked = words(sign_in(cast.officer).get(follows(academy, cast.moss_bank).get_absolute_url()))
     joining = client.get(reverse("clusters:open_invitation", args=[token]), follow=True)
 
-    assert "Pat Lee hasn’t accepted the role of deputy head yet, so doesn’t move" in asked
-    assert f"{cast.moss_bank} is closed. Ask whoever invited you" in words(joining)
+    assert "Pat Lee hasn’t accepted the role of deputy or assistant head yet, so doesn’t move" in asked
+    assert f"{cast.moss_bank} is closed." in words(joining)
     assert 'name="password"' not in joining.content.decode()
 
 

@@ -4,9 +4,11 @@ from datetime import timedelta
 from functools import partial
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.actions import close_account
 from clusters import actions as groups
 from clusters.joining import actions as joining
 from clusters.models import Post
@@ -58,6 +60,33 @@ def test_leaving_keeps_a_handover_that_waits_for_its_answer(cast, sign_in, time_
 
     assert Post.objects.get(pk=head.pk).ends_on
     assert people.accept(office.successors.offered().get(), by=cast.member).is_held
+
+
+def test_a_stand_in_who_answers_after_the_successor_began_is_refused(cast, sign_in, time_machine):
+    client, head, office, offered = leaving(cast, sign_in)
+    people.accept(offered, by=cast.member)
+    submit(client, "end_post", head.pk, **day_in("last_on", in_days(5)))
+    stand_in = people.hand_over(office, to=cast.sbm, by=cast.organiser)
+    time_machine.move_to(timezone.now() + timedelta(days=7))
+
+    with pytest.raises(ValidationError, match="has already agreed to take over"):
+        people.accept(stand_in, by=cast.sbm)
+
+
+def test_a_successor_who_has_left_the_group_cannot_accept(cast, sign_in):
+    *_, offered = leaving(cast, sign_in)
+    people.leave(cast.member.posts.accepted().get(), successors={}, by=cast.officer)
+
+    with pytest.raises(ValidationError, match="can’t take over"):
+        people.accept(offered, by=cast.member)
+
+
+def test_a_successor_whose_account_was_closed_can_be_replaced(cast, sign_in):
+    client, head, _, offered = leaving(cast, sign_in)
+    people.accept(offered, by=cast.member)
+    close_account(cast.member, by=cast.officer)
+
+    assert "Nobody yet" in words(client.get(reverse("end_post", args=[head.pk])))
 
 
 def test_ones_account_and_a_role_in_a_group_show_the_saved_day(cast, sign_in):
