@@ -104,7 +104,7 @@ class LeavingForm(NoteForm):
                 self.fields[name].choices = [("", f"{successor.user} (has agreed)")]
             elif successor:
                 or_day = "" if successor.offered_by_id == by.pk else ", or a new last day,"
-                self.fields[name].help_text = f"Choosing someone else{or_day} withdraws that invitation"
+                self.fields[name].help_text = f"Choosing someone else{or_day} withdraws the invitation that was sent"
         for name, followup in self.followups.items():
             label = f"Who does “{followup.text}” instead?"
             self.fields[name] = self._person(people, followup.meeting.group, post.user, label, "Choose a person")

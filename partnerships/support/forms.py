@@ -50,7 +50,7 @@ class AskForm(forms.ModelForm):
         field.queryset = School.objects.filter(pk__in=[school.pk for school in others])
         hints = {pk: f"Can help with {', '.join(themes).lower()}" for pk, themes in strengths.items() if themes}
         heads = heads_by_school(others)
-        hints |= {each.pk: "Can’t be asked: no head teacher on the portal yet" for each in others if not heads[each.pk]}
+        hints |= {each.pk: "Can’t be asked until its leader has signed up" for each in others if not heads[each.pk]}
         field.choices = [
             (each.pk, Choice(each.short_name, hints[each.pk]) if each.pk in hints else each.short_name)
             for each in others

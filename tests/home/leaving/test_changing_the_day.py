@@ -44,7 +44,7 @@ def test_the_page_says_who_was_asked_and_who_has_agreed(cast, sign_in):
     people.accept(offered, by=cast.member)
     agreed = words(client.get(page))
 
-    assert f"Choosing someone else withdraws that invitation {cast.member} (already asked)" in asked
+    assert f"Choosing someone else withdraws the invitation that was sent {cast.member} (already asked)" in asked
     assert f"{cast.member} (has agreed)" in agreed
     assert "Nobody yet" not in asked + agreed
 
