@@ -38,6 +38,6 @@ def ask_newcomers(after=0):
 @shared_task
 def remind_of_late_payments(after=0):
     """Remind schools of what they should have paid, at hours when someone may work there."""
-    if tasks.is_daytime():
+    if tasks.is_daytime() and timezone.localdate().weekday() < 5:
         late = School.objects.filter(pk__in=Recharge.objects.to_remind_of().paying_schools())
         tasks.in_batches(late, actions.remind_school, task=remind_of_late_payments, after=after)

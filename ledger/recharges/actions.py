@@ -126,6 +126,9 @@ def remind(recharges, *, by=None):
 
 
 def remind_school(school):
-    """Remind `school` of all that it should have paid, if a reminder is due for any of it."""
+    """Remind `school` of all that it should have paid, if a reminder is due for any of it. Within a day of another
+    reminder it waits: the email would leave that recharge out, and give too low a total."""
     own = Recharge.objects.payable_by([school])
-    return remind(own.with_reminders()) if own.to_remind_of().exists() else []
+    if not own.to_remind_of().exists() or own.with_reminders().filter(reminded_at__gte=timezone.now() - A_DAY).exists():
+        return []
+    return remind(own.with_reminders())

@@ -82,6 +82,7 @@ def booking_page(request, resource):
         booking=booking,
         schools=schools,
         week=week,
+        expired=[] if resource.why_closed else resource.expired_on(week.days[-1]),
         closures=closures.warnings(dict.fromkeys(both), week.days[0], week.days[4], closed=closed, known=known),
         how_far=in_miles(metres_between(both[0], resource.owner)),
         facts=facts(resource, but=("description", "place", "capacity", "price")),

@@ -269,3 +269,12 @@ def test_whoever_goes_back_to_correct_a_name_is_stopped(cast, sign_in, typed):
 
     assert "You’ve already saved a vehicle" in text(shown)
     assert Resource.objects.count() == 1
+
+
+@pytest.mark.parametrize(("week", "is_said"), [("2027-01-04", False), ("2027-01-11", True), ("2027-01-18", True)])
+def test_the_page_says_which_paper_runs_out(cast, minibus, sign_in, week, is_said):
+    minibus.gates.update_or_create(kind="insurance", defaults={"valid_until": "2027-01-13"})
+
+    shown = words(sign_in(cast.sbm).get(f"{minibus.get_absolute_url()}?week={week}"))
+
+    assert ("Insurance, valid until Wednesday 13 January 2027. Later days can’t be booked" in shown) == is_said

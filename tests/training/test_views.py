@@ -456,3 +456,13 @@ def test_whoever_goes_back_to_correct_a_new_session_is_stopped(cast, course, sig
 
     assert "You’ve already saved a session with this form" in text(answers[1])
     assert course.sessions.count() == 2
+
+
+def test_a_course_that_nobody_confirmed_is_asked_about_in_the_past(cast, course, sign_in, now):
+    assert "Is it going ahead?" in text(sign_in(cast.organiser).get(course.get_absolute_url()))
+    now.move_to("2027-10-04T09:00Z")
+
+    shown = text(sign_in(cast.organiser).get(course.get_absolute_url()))
+
+    assert "Did it take place?" in shown
+    assert "If nobody else comes, a place" not in shown

@@ -95,9 +95,22 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     assert "We’re reminding School 102." in words(said[0])
     assert "were reminded in the last day" in words(said[1])
     reminders = [email for email in emails_to(seven.heads[1]) if "is overdue" in email.subject]
-    assert ["First aid" in email.text for email in reminders] == [False, True]
+    assert ["First aid" in email.text for email in reminders] == [False]
     assert emails_to(seven.heads[2])[-1].text.count("from School 103 to School 101 for") == 2
+    time_machine.move_to(timezone.now() + timedelta(hours=25))
+    remind_of_late_payments()
+    assert emails_to(seven.heads[1])[-1].text.count("from School 102 to School 101 for") == 2
     assert remind(late) == []
+
+
+def test_nobody_is_reminded_to_pay_at_the_weekend(seven, time_machine):
+    seven.issued()
+    let_it_be_late()
+    time_machine.move_to("2026-11-28T12:00Z")
+
+    remind_of_late_payments()
+
+    assert not Recharge.objects.exclude(reminded_at=None).exists()
 
 
 def test_a_school_that_must_give_money_back_owes_it_and_is_reminded(seven, emails_to, time_machine):

@@ -297,3 +297,13 @@ def test_choosing_a_payer_again_asks_nothing_if_the_year_is_invoiced(cast, contr
     submit(sign_in(cast.organiser), "resources:change_contract", contract.pk, payer=cast.brook_lane.pk)
 
     assert Contract.objects.get().payer == cast.brook_lane
+
+
+def test_one_that_was_due_to_renew_may_not_have_ended(cast, sign_in, now):
+    client = sign_in(cast.organiser)
+    confirm(client, send(client, page("record_contract", cast.cluster), **TYPED))
+    now.move_to("2027-09-01T09:00Z")
+
+    shown = words(sign_in(cast.organiser).get(Contract.objects.get().get_absolute_url()))
+
+    assert "Ended It was due to renew then. Ask Head teacher of Brook Lane whether it continues." in shown
