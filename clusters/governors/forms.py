@@ -1,7 +1,7 @@
 """A list of governors with their terms of office and certificates, and what must be asked about it."""
 
 import re
-from datetime import timedelta
+from datetime import date, timedelta
 
 from django import forms
 from django.utils import timezone
@@ -117,8 +117,12 @@ class GovernorsForm(ListForm):
     def clean(self):
         """Collect what the list says that isn't on record yet."""
         cleaned, self.terms, self.certificates, self.left_out = super().clean(), {}, [], []
+        last_days = {}
         for person in self.people:
             post, days = self.chosen.get(person.number), self._days_of(person)
+            runs_on = post and days.get("ends", date.min) >= timezone.localdate()
+            if runs_on and last_days.setdefault(post, days["ends"]) != days["ends"]:
+                self.problems.append(f"The list gives two last days for {post.holder}. Keep the right one")
             if post and self._is_leaving(post) and days.get("ends", post.last_day) > post.last_day:
                 del days["ends"]
                 last_day = dates.short_day(post.last_day)

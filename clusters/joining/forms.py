@@ -13,7 +13,7 @@ from clusters.models import Post
 from clusters.people.forms import NameField
 from clusters.permissions.table import BOARD, SOLE, Job, job_name
 from common.forms import EmailField
-from common.wording import has_last_name
+from common.wording import comparable, has_last_name
 
 
 class InvitationsForm(ListForm):
@@ -88,7 +88,12 @@ class InvitationsForm(ListForm):
             if not school or not email or job in (None, LEAVE_OUT):
                 self.left_out.append(person.called)
                 continue
-            found[school, job, User.objects.normalize_email(email)] = cleaned.get(f"name-{person.number}", person.name)
+            key = school, job, User.objects.normalize_email(email)
+            name = cleaned.get(f"name-{person.number}", person.name)
+            if name and found.get(key) and comparable(found[key]) != comparable(name):
+                self.left_out.append(f"{name} (same address as {found[key]})")
+            else:
+                found[key] = name or found.get(key, "")
         posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
         taken = set(posts.values_list("school", "job", "user__email"))
         self.known = [name or email for (school, job, email), name in found.items() if (school.pk, job, email) in taken]

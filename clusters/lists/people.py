@@ -116,7 +116,8 @@ def kinds_of(rows, headings=HEADINGS, content=CONTENT):
 def doubt_about(kinds, rows):
     """Why someone must check the `kinds` of the columns of `rows`; empty if they are clear. The office's address may
     stand before the head's, and a column of roles may say whom people report to."""
-    if any(kinds.count(kind) > 1 for kind in ("name", "email", "job", "category", "certificate")):
+    only_one = ("name", "email", "job", "category", "certificate", "starts", "ends", "awarded", "renew")
+    if any(kinds.count(kind) > 1 for kind in only_one):
         return "Your list has several columns of one kind. Check below which are used"
     if "job" not in kinds and any(map(_job_if_any, zip_longest(*rows, fillvalue=""))):
         return "Your list seems to have a column of roles. If they are these people’s own, choose “Role” for it below"

@@ -65,8 +65,10 @@ def away(request):
         asked = questions_between(request.user, **form.cleaned_data)
         missed = [each for each in asked if not each.has_colleague_coming()]
         staying = [_why_it_stays(each) for each in asked if each not in missed]
+        if not asked:
+            raise ValidationError("You’re not expected at any meetings on these days. Check the dates")
         if not missed:
-            return {"refusal": " ".join(staying) or "You’re not expected at any meetings on these days."}
+            return {"refusal": " ".join(staying)}
         return {
             "title": f"You’ll miss {count(len({each.meeting for each in missed}), 'meeting')}",
             "lead": "",
@@ -84,7 +86,7 @@ def away(request):
         AwayForm(request.POST or None),
         act,
         title="When are you away?",
-        lead="We’ll show you which meetings you’d miss before anyone is told.",
+        lead="We’ll show you which meetings you’d miss before anyone is told. Places on courses stay booked.",
         check=check,
         done="Your answers are saved.",
         back="meetings:list",

@@ -155,6 +155,7 @@ def keep(qualification, file=None, *, school, by):
     """Save a qualification that `school` enters or corrects for someone who works there, with a new `file` of the
     certificate, a checked upload. Raises ValidationError for one's own."""
     qualification.name = " ".join(qualification.name.split())
+    qualification.title = " ".join(qualification.title.split())
     if qualification.user == by or (qualification.name and comparable(qualification.name) == comparable(str(by))):
         raise ValidationError(OWN)
     if qualification.pk:  # saving would bring back one that someone has just deleted

@@ -51,9 +51,14 @@ class QualificationForm(SharedForm, forms.ModelForm):
         self.instance.school = self.school
         if cleaned.get("user") and cleaned.get("name"):
             self.add_error("name", "Choose someone from the list or enter a name, not both")
+        elif "name" in self.changed_data and self._is_in_list(cleaned.get("name", "")):
+            self.add_error("name", "This person is in the list. Choose them there, or add a namesake’s middle name")
         if not cleaned.get("user") and not cleaned.get("name"):
             self.add_error("user", "Choose who has it, or enter a name")
         return cleaned
+
+    def _is_in_list(self, name):
+        return bool(name) and any(comparable(str(each)) == comparable(name) for each in self.fields["user"].queryset)
 
 
 class ResultsForm(forms.Form):

@@ -331,3 +331,18 @@ def test_another_day_to_renew_a_known_certificate_is_named_as_left_out(cast, sig
     said = words(press(client, client.get(page), text=f"{pasted}3/10/2028"))
 
     assert "already has “Safer recruitment”. Its renewal date won’t change" in said
+
+
+def test_of_two_last_days_none_is_chosen_unseen(cast, sign_in, page):
+    client, who = sign_in(cast.officer), f"Moss Bank,{cast.governor.email}"
+
+    def pasted(*lines):
+        return text(press(client, client.get(page), text="\n".join(lines)))
+
+    columns = pasted("School,Email,Term as chair ends,Term as governor ends", f"{who},31/8/2027,31/8/2029")
+    rows = pasted("School,Email,Term ends", f"{who},31/8/2030", f"{who},31/8/2027")
+    history = pasted("School,Email,Term ends", f"{who},31/8/2030", f"{who},31/8/2026")
+
+    assert "Your list has several columns of one kind" in columns
+    assert "The list gives two last days" in rows
+    assert "Until 31 August 2030" in history

@@ -365,3 +365,13 @@ def test_names_under_the_heading_of_another_role_get_a_warning(cast, page, sign_
     assert "has Ann Lee under “Chair of governors”, but" in check("Chair of governors", Job.SBM)
     assert "has Ann Lee under" not in check("Chair of governors", Job.CHAIR_OF_GOVERNORS)
     assert "has Ann Lee under" not in check("Governor", Job.CHAIR_OF_GOVERNORS)
+
+
+def test_the_second_person_at_one_address_is_named_as_left_out(cast, schools, page, sign_in):
+    client = sign_in(cast.officer)
+    rows = [f"Abbey Road,{name},office@abbeyroad.example,Teacher" for name in ("Ann Lee", "Bob Roy", "Ann Lee")]
+
+    checked = text(press(client, client.get(page), text="\n".join(["School,Name,Email,Role", *rows])))
+
+    assert "Send 1 invitation?" in checked
+    assert "Bob Roy (same address as Ann Lee) is left out" in checked

@@ -366,3 +366,12 @@ def test_a_link_signed_for_another_purpose_or_with_another_key_is_gone(cast, cli
     assert client.get(f"/answer/{other}/").status_code == 410
     settings.SECRET_KEY = "another"
     assert client.get(link).status_code == 410
+
+
+def test_days_away_without_a_meeting_can_be_corrected(cast, meeting, sign_in):
+    client, day = sign_in(cast.member), date(2026, 1, 14)
+
+    none = send(client, reverse("meetings:away"), **day_in("first", day), **day_in("last", day))
+
+    assert "You’re not expected at any meetings on these days" in text(none)
+    assert 'name="first_year" value="2026"' in text(none)

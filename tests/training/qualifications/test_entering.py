@@ -163,3 +163,13 @@ def test_the_page_of_a_school_shows_them_only_to_its_leaders(cast, entered, sign
     assert "Renew soon" in shown
     for other in (client, *map(sign_in, (cast.lender, cast.officer, cast.site_manager))):
         assert "First aid at work" not in text(other.get(page))
+
+
+def test_one_person_and_one_qualification_are_not_kept_under_two_spellings(cast, add, sign_in):
+    client = sign_in(cast.sbm)
+
+    typed = send(client, add, name=str(cast.site_manager).upper(), **AWARDED)
+    send(client, add, user=cast.site_manager.pk, **AWARDED | {"title": "First  aid"})
+
+    assert "This person is in the list" in text(typed)
+    assert Qualification.objects.get().title == "First aid"
