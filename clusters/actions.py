@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from clusters import emails, history, leaving, members
-from clusters.models import Group, LocalAuthority, Membership, School, SchoolInvitation
+from clusters.models import Group, LocalAuthority, Membership, School, SchoolInvitation, Succession
 from clusters.periods import TIME_TO_ACCEPT
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Job, Permission, Role
@@ -63,14 +63,17 @@ def establish(group, *, with_schools, asked=None, by):
 
 
 def _copy_conversions(cluster, group, *, by):
-    """Let each academy that is confirmed to take a school's place in `cluster` take it in the new `group` too."""
-    for old in cluster.memberships.on(timezone.localdate()).filter(ended_with_school=True).order_by("pk"):
-        following, own = leaving.taking_its_place(old), group.memberships.filter(school=old.school_id)
-        if following and own.update(ends_on=old.ends_on, ended_with_school=True):
-            for each in following:
-                group.memberships.create(school=each.school, starts_on=each.starts_on)
-                text = f"put {each.school} into {group} from {dates.short_day(each.starts_on)}, after {old.school}"
-                history.record(text, by=by, group=group, school=each.school)
+    """Let the schools that are confirmed to follow others into `cluster`, such as academies, follow them into the new
+    `group` too, on the same days."""
+    links = Succession.objects.confirmed().filter(successor__authority=group.authority_id)
+    to_come = cluster.memberships.filter(starts_on__gt=timezone.localdate(), school__in=links.values("successor"))
+    for each in to_come.exclude(school__in=group.memberships.values("school")).order_by("pk"):
+        group.memberships.create(school=each.school, starts_on=each.starts_on, ends_on=each.ends_on)
+        text = f"put {each.school} into {group} from {dates.short_day(each.starts_on)}, when it joins {cluster}"
+        history.record(text, by=by, group=group, school=each.school)
+    followed = links.filter(successor__in=to_come.values("school")).values("predecessor")
+    for old in cluster.memberships.on(timezone.localdate()).filter(ended_with_school=True, school__in=followed):
+        group.memberships.filter(school=old.school_id).update(ends_on=old.ends_on, ended_with_school=True)
 
 
 @transaction.atomic

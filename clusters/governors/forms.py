@@ -117,12 +117,7 @@ class GovernorsForm(ListForm):
     def clean(self):
         """Collect what the list says that isn't on record yet."""
         cleaned, self.terms, self.certificates, self.left_out = super().clean(), {}, [], []
-        last_days = {}
-        for person in self.people:
-            post, days = self.chosen.get(person.number), self._days_of(person)
-            runs_on = post and days.get("ends", date.min) >= timezone.localdate()
-            if runs_on and last_days.setdefault(post, days["ends"]) != days["ends"]:
-                self.problems.append(f"The list gives two last days for {post.holder}. Keep the right one")
+        for person, post, days in self._rows():
             if post and self._is_leaving(post) and days.get("ends", post.last_day) > post.last_day:
                 del days["ends"]
                 last_day = dates.short_day(post.last_day)
@@ -143,6 +138,23 @@ class GovernorsForm(ListForm):
             ignored = [*self.left_out, *self.unknown_types()]
             self.add_error(None, ignored[:MOST_PROBLEMS] or "Everything in the list is already on record")
         return cleaned
+
+    def _rows(self):
+        """(person, their post, days) of each row. A chair may have a second row as a governor: only that of their role
+        here gives their term. Other rows that disagree about a term which isn't over are a problem."""
+        rows = [(person, self.chosen.get(person.number), self._days_of(person)) for person in self.people]
+        with_own_row, last_days = {post for person, post, _ in rows if post and person.job == post.job}, {}
+        for person, post, days in rows:
+            if post in with_own_row and person.job != post.job:
+                days.pop("starts", None)
+                days.pop("ends", None)
+            elif post and days.get("ends", date.min) >= timezone.localdate():
+                last_days.setdefault(post, set()).add(days["ends"])
+        for post, days in last_days.items():
+            if len(days) > 1:
+                said = " and ".join(map(dates.short_day, sorted(days)))
+                self.problems.append(f"The term of {post.holder} ends on {said}. Delete the wrong date")
+        return rows
 
     def unknown_types(self):
         """A sentence about each type of governor that is ignored."""

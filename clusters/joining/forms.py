@@ -81,7 +81,7 @@ class InvitationsForm(ListForm):
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
         schools where it is `filled` by someone else, and who else is `invited` to it."""
-        cleaned, found, self.left_out = super().clean(), {}, []
+        cleaned, found, self.left_out, self.same_address = super().clean(), {}, [], []
         for person in self.people:
             school, email = self.school_of(person), cleaned.get(f"email-{person.number}", person.email)
             job = person.job or cleaned.get(f"job-{person.number}")
@@ -91,7 +91,7 @@ class InvitationsForm(ListForm):
             key = school, job, User.objects.normalize_email(email)
             name = cleaned.get(f"name-{person.number}", person.name)
             if name and found.get(key) and comparable(found[key]) != comparable(name):
-                self.left_out.append(f"{name} (same address as {found[key]})")
+                self.same_address.append(f"{name} has the same address as {found[key]}, so is left out")
             else:
                 found[key] = name or found.get(key, "")
         posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
@@ -112,4 +112,6 @@ class InvitationsForm(ListForm):
         if not self.invitations and not self.errors:
             known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"
             self.add_error(None, "Nobody is left to invite. Check what each column is" if self.left_out else known)
+            for sentence in self.same_address:
+                self.add_error(None, sentence)
         return cleaned

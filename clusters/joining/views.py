@@ -43,7 +43,7 @@ def _check(form):
     ]
     if form.left_out:
         happens.append(f"{listed(form.left_out)} {'is' if len(form.left_out) == 1 else 'are'} left out")
-    warnings = []
+    warnings = list(form.same_address)
     if form.known:
         warnings.append(
             f"{listed(form.known)} {'has' if len(form.known) == 1 else 'have'} already joined or been invited"

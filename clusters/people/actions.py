@@ -132,7 +132,8 @@ def accept(post, *, by):
     if is_overtaken(post):
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.is_given_up_by(post.starts_on):
-        _refuse_unless_follows(former, post.user)
+        _refuse_unless_in_group(post)
+        _refuse_second_successor(former)
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
         _refuse_unless_passes(former, post.user)
@@ -275,7 +276,8 @@ def leave(post, *, successors, ends_on=None, note=None, by):
         day = max(day, office.starts_on)
         _stop(office, day, keeps_successor=office not in successors, by=by)
         if to := successors.get(office):
-            _refuse_unless_follows(office, to)
+            _refuse_outsider(office.group, to)
+            _refuse_second_successor(office)
             _offer(Post(user=to, group=office.group, job=office.job, starts_on=day, replaces=office), by=by)
 
 
@@ -392,11 +394,19 @@ def _refuse_unless_passes(post, to):
     _refuse_outsider(post.group, to)
 
 
-def _refuse_unless_follows(post, to):
-    """Refuse the person `to` as successor to `post` if they are outside the group, or if it has one already."""
-    _refuse_outsider(post.group, to)
-    if taken := post.successors.accepted().first():
+def _refuse_second_successor(post):
+    if taken := post.successors.accepted().not_ended().first():
         raise ValidationError(f"{taken.user} has already agreed to take over as {post.title}.")
+
+
+def _refuse_unless_in_group(post):
+    """Refuse the offered `post` if its person has left the group since, and won't be at one of its schools by then."""
+    day = max(post.starts_on, timezone.localdate())
+    then = post.user.posts.on(day).accepted().filter(school__in=members.member_schools(post.group, day))
+    if not (members.people_near(post.group).filter(pk=post.user_id).exists() or then.exists()):
+        raise ValidationError(
+            f"You’re no longer at a school in {post.group}. If you’ve been invited to one, accept that first."
+        )
 
 
 def _refuse_outsider(group, to):

@@ -117,18 +117,26 @@ def remind(recharges, *, by=None):
     """Remind those who are to pay the `recharges`, each of them with one email; return the recharges they were reminded
     of. One of which they were reminded in the last day is left out: a second press, or a second worker."""
     due = Recharge.objects.late().filter(pk__in=[recharge.pk for recharge in recharges])
-    due = due.filter(Q(reminded_at=None) | Q(reminded_at__lt=timezone.now() - A_DAY)).order_by("pk")
-    due = list(due.select_for_update(no_key=True, of=["self"]).select_related("invoice__group", *PARTIES))
-    Recharge.objects.filter(pk__in=[recharge.pk for recharge in due]).update(reminded_at=timezone.now())
-    if due:
-        emails.late(due, by=by)
-    return due
+    due = due.filter(Q(reminded_at=None) | Q(reminded_at__lt=timezone.now() - A_DAY))
+    return _remind_of(_locked_to_remind(due), by=by)
 
 
+@transaction.atomic
 def remind_school(school):
-    """Remind `school` of all that it should have paid, if a reminder is due for any of it. Within a day of another
-    reminder it waits: the email would leave that recharge out, and give too low a total."""
+    """Remind `school` of all that it should have paid, if a reminder is due for any of it. That includes what it was
+    reminded of in the last day, or the email's total would be too low."""
     own = Recharge.objects.payable_by([school])
-    if not own.to_remind_of().exists() or own.with_reminders().filter(reminded_at__gte=timezone.now() - A_DAY).exists():
-        return []
-    return remind(own.with_reminders())
+    late = _locked_to_remind(Recharge.objects.late().these(list(own.with_reminders().values_list("pk", flat=True))))
+    return _remind_of(late, by=None) if own.to_remind_of().exists() else []
+
+
+def _locked_to_remind(recharges):
+    rows = recharges.select_related("invoice__group", *PARTIES).order_by("pk")
+    return list(rows.select_for_update(no_key=True, of=["self"]))
+
+
+def _remind_of(recharges, *, by):
+    Recharge.objects.these([recharge.pk for recharge in recharges]).update(reminded_at=timezone.now())
+    if recharges:
+        emails.late(recharges, by=by)
+    return recharges

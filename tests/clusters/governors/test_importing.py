@@ -341,8 +341,10 @@ def test_of_two_last_days_none_is_chosen_unseen(cast, sign_in, page):
 
     columns = pasted("School,Email,Term as chair ends,Term as governor ends", f"{who},31/8/2027,31/8/2029")
     rows = pasted("School,Email,Term ends", f"{who},31/8/2030", f"{who},31/8/2027")
+    as_chair = pasted("School,Email,Role,Term ends", f"{who},Governor,31/8/2029", f"{who},Chair of governors,31/8/2027")
     history = pasted("School,Email,Term ends", f"{who},31/8/2030", f"{who},31/8/2026")
 
     assert "Your list has several columns of one kind" in columns
-    assert "The list gives two last days" in rows
+    assert "ends on 31 August 2027 and 31 August 2030. Delete the wrong date" in rows
+    assert "Until 31 August 2029" in as_chair
     assert "Until 31 August 2030" in history

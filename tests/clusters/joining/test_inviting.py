@@ -374,4 +374,4 @@ def test_the_second_person_at_one_address_is_named_as_left_out(cast, schools, pa
     checked = text(press(client, client.get(page), text="\n".join(["School,Name,Email,Role", *rows])))
 
     assert "Send 1 invitation?" in checked
-    assert "Bob Roy (same address as Ann Lee) is left out" in checked
+    assert "Bob Roy has the same address as Ann Lee, so is left out" in checked

@@ -21,6 +21,12 @@ from tests.pages import submit, words
 from tests.present import in_days
 
 
+def governors_of(cluster, cast):
+    """A governor group that the officer sets up with the schools of `cluster`."""
+    like = {name: getattr(cast.governors, name) for name in ("authority", "kind", "seats", "profile", "state")}
+    return groups.establish(Group(name="South", matched_cluster=cluster, **like), with_schools=True, by=cast.officer)
+
+
 def test_who_runs_a_meeting_hears_once_that_its_host_has_closed(cast, old, emails_to):
     meeting = factories.meeting(cast.cluster, cast.organiser, old)
     factories.meeting(cast.cluster, cast.organiser, old, day="2026-06-11")
@@ -76,14 +82,28 @@ def test_a_governor_group_that_is_set_up_later_gets_the_academy_too(cast):
     school = factories.school(status="closing", closes_on=in_days(59))
     cluster, academy = factories.cluster(None, school), factories.school(opened_on=in_days(60))
     actions.confirm(follows(academy, school), by=cast.officer)
-    like = {name: getattr(cast.governors, name) for name in ("authority", "kind", "seats", "profile", "state")}
 
-    group = groups.establish(Group(name="South", matched_cluster=cluster, **like), with_schools=True, by=cast.officer)
+    group = governors_of(cluster, cast)
 
     periods = set(group.memberships.values_list("school", "starts_on", "ends_on"))
     assert periods == {(school.pk, in_days(0), in_days(60)), (academy.pk, in_days(60), None)}
     groups.take_out(group.memberships.get(school=school), ends_on=in_days(5), by=cast.officer)
     assert not group.memberships.filter(school=academy).exists()  # it was only to take that school's place
+
+
+def test_a_governor_group_that_is_set_up_later_follows_a_merger(cast):
+    schools = [factories.school(status="closing", closes_on=in_days(59)) for _ in range(2)]
+    cluster, merged = factories.cluster(None, *schools), factories.school(opened_on=in_days(60))
+    for school in schools:
+        actions.confirm(follows(merged, school), by=cast.officer)
+
+    group = governors_of(cluster, cast)
+
+    ended = {(school.pk, in_days(0), in_days(60)) for school in schools}
+    assert set(group.memberships.values_list("school", "starts_on", "ends_on")) == {
+        *ended,
+        (merged.pk, in_days(60), None),
+    }
 
 
 def test_someone_who_has_not_accepted_is_named_and_later_told_before_the_form(cast, academy, sign_in, client):

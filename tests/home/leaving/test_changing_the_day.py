@@ -77,8 +77,19 @@ def test_a_successor_who_has_left_the_group_cannot_accept(cast, sign_in):
     *_, offered = leaving(cast, sign_in)
     people.leave(cast.member.posts.accepted().get(), successors={}, by=cast.officer)
 
-    with pytest.raises(ValidationError, match="can’t take over"):
+    with pytest.raises(ValidationError, match="You’re no longer at a school in North cluster"):
         people.accept(offered, by=cast.member)
+    factories.post(cast.member, cast.ferndale, starts_on=offered.starts_on)
+    assert people.accept(offered, by=cast.member).accepted_at
+
+
+def test_a_successor_who_backs_out_makes_room_for_another(cast, sign_in):
+    client, head, office, offered = leaving(cast, sign_in)
+    people.end(people.accept(offered, by=cast.member), by=cast.member)
+
+    submit(client, "end_post", head.pk, **{f"office-{office.pk}": cast.sbm.pk})
+
+    assert people.accept(office.successors.offered().get(), by=cast.sbm).accepted_at
 
 
 def test_a_successor_whose_account_was_closed_can_be_replaced(cast, sign_in):

@@ -22,13 +22,14 @@ from ledger.payment_terms.actions import set_terms
 from ledger.payments.actions import confirm as confirm_payment
 from ledger.payments.actions import record
 from ledger.recharges import views
-from ledger.recharges.actions import remind
+from ledger.recharges.actions import remind, remind_school
 from ledger.recharges.document import draw
 from ledger.tasks import remind_of_late_payments
 from tests import factories
 from tests.ledger.pages import page
 from tests.pages import day_in, hidden, press, queries, text, words
 from tests.present import NOW
+from tests.together import at_once
 
 PAID = {"reference": "Bank 17", **day_in("paid_on", NOW)}
 
@@ -95,12 +96,20 @@ def test_a_late_payer_is_reminded_once_a_day_with_one_email(seven, sign_in, emai
     assert "We’re reminding School 102." in words(said[0])
     assert "were reminded in the last day" in words(said[1])
     reminders = [email for email in emails_to(seven.heads[1]) if "is overdue" in email.subject]
-    assert ["First aid" in email.text for email in reminders] == [False]
+    assert ["First aid" in email.text for email in reminders] == [False, True]
+    assert reminders[-1].text.count("from School 102 to School 101 for") == 2
     assert emails_to(seven.heads[2])[-1].text.count("from School 103 to School 101 for") == 2
-    time_machine.move_to(timezone.now() + timedelta(hours=25))
-    remind_of_late_payments()
-    assert emails_to(seven.heads[1])[-1].text.count("from School 102 to School 101 for") == 2
     assert remind(late) == []
+
+
+@pytest.mark.django_db(transaction=True)
+def test_two_workers_remind_a_school_once(seven):
+    seven.issued()
+    let_it_be_late()
+
+    reminded = at_once(*[lambda: remind_school(seven.schools[1])] * 2)
+
+    assert sorted(map(len, reminded)) == [0, 1]
 
 
 def test_nobody_is_reminded_to_pay_at_the_weekend(seven, time_machine):

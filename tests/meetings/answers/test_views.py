@@ -374,4 +374,4 @@ def test_days_away_without_a_meeting_can_be_corrected(cast, meeting, sign_in):
     none = send(client, reverse("meetings:away"), **day_in("first", day), **day_in("last", day))
 
     assert "You’re not expected at any meetings on these days" in text(none)
-    assert 'name="first_year" value="2026"' in text(none)
+    assert re.search(r'<input[^>]+name="first_year"[^>]+value="2026"', text(none))
