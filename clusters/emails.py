@@ -91,8 +91,8 @@ def school_closed(membership, *, by):
 
 
 def _tell_organisers(line, membership, *, staying=(), by):
-    """Without an organiser, the officers hear it. So they do if the school's people still have roles in the group: they
-    may have moved to another school, so a person decides. `staying` are the ids of people known to stay in it."""
+    """The officers hear it where there is no organiser. They also do if the school's people still have roles in the
+    group: these may have moved to another school, so a person decides. `staying` are the ids of those known to stay."""
     group = membership.group
     to = members.organisers(group) or members.officers_of(group.authority)
     if offices := leaving.offices_of_school(membership).exclude(user__in=staying):

@@ -80,7 +80,8 @@ class InvitationsForm(ListForm):
 
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
-        schools where it is `filled` by someone else, and who else is `invited` to it."""
+        schools where it is `filled` by someone else, and who else is `invited` to it. `same_address` has a sentence
+        for each person whose address an earlier row has."""
         cleaned, found, self.left_out, self.same_address = super().clean(), {}, [], []
         for person in self.people:
             school, email = self.school_of(person), cleaned.get(f"email-{person.number}", person.email)
