@@ -1,5 +1,6 @@
 """Scheduled tasks of the ledger: each looks for what is due and calls an action that claims it."""
 
+from calendar import SATURDAY
 from datetime import timedelta
 
 from celery import shared_task
@@ -20,8 +21,8 @@ HALF_A_YEAR = timedelta(weeks=26)
 @shared_task
 def remind_of_shares(after=0):
     """Ask schools once more before the last day to agree their shares, at hours when someone may work there."""
-    today = timezone.localdate()
-    if tasks.is_daytime() and today.weekday() < 5:
+    if _is_working_time():
+        today = timezone.localdate()
         near = SharedInvoice.objects.asked().filter(answer_by__range=(today, today + REMIND_AHEAD))
         tasks.in_batches(near.filter(reminded_at=None), shares.remind_in_time, task=remind_of_shares, after=after)
 
@@ -38,6 +39,10 @@ def ask_newcomers(after=0):
 @shared_task
 def remind_of_late_payments(after=0):
     """Remind schools of what they should have paid, at hours when someone may work there."""
-    if tasks.is_daytime() and timezone.localdate().weekday() < 5:
+    if _is_working_time():
         late = School.objects.filter(pk__in=Recharge.objects.to_remind_of().paying_schools())
         tasks.in_batches(late, actions.remind_school, task=remind_of_late_payments, after=after)
+
+
+def _is_working_time():
+    return tasks.is_daytime() and timezone.localdate().weekday() < SATURDAY

@@ -81,8 +81,14 @@ def host_closed(school, closed, opened, *, by):
 
 def host_is_gone(meeting):
     """Those who run `meeting`, once: the school that was to host it has closed for good."""
-    said = {"meeting": meeting, "once": f"host {meeting.host_school_id}", "expires_at": meeting.starts_at}
-    outbox.send("meetings/emails/host_is_gone", to=who_runs(meeting), about=meeting, **said)
+    outbox.send(
+        "meetings/emails/host_is_gone",
+        to=who_runs(meeting),
+        about=meeting,
+        once=f"host {meeting.host_school_id}",
+        expires_at=meeting.starts_at,
+        meeting=meeting,
+    )
 
 
 def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires_at=None, **context):

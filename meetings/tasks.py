@@ -55,7 +55,7 @@ def follow_polls():
 
 @shared_task(expires=3600)
 def warn_of_closed_hosts():
-    """Tell those who run a meeting that the school where it is has closed."""
+    """Tell those who run a meeting that its host school has closed."""
     if tasks.is_daytime():
         tasks.for_each(Meeting.objects.at_closed_schools().for_guard(), emails.host_is_gone)
 

@@ -168,7 +168,9 @@ document.addEventListener("htmx:oobBeforeSwap", ({ detail }) => {
 
 // The account's menu would cover whatever gets the focus next.
 const menu = document.querySelector(".me");
-document.addEventListener("focusin", ({ target }) => menu?.contains(target) || menu?.removeAttribute("open"));
+document.addEventListener("focusin", ({ target }) => {
+  if (menu && !menu.contains(target)) menu.open = false;
+});
 menu?.addEventListener("keydown", ({ key }) => {
   if (key !== "Escape") return;
   menu.open = false;

@@ -242,7 +242,8 @@ def test_the_address_changes_once_the_new_one_is_confirmed(client, head, typed):
     head.refresh_from_db()
     assert (before, head.email) == ("head@mossbank.example", "new@mossbank.example")
     assert EmailAddress.objects.get().email == "new@mossbank.example"
-    assert (mail.outbox[-1].to, "change your password" in mail.outbox[-1].body) == ([before], False)
+    assert mail.outbox[-1].to == [before]
+    assert "change your password" not in mail.outbox[-1].body
     assert sign_in_by_password(Client(), "new@mossbank.example").url == "/"
 
 

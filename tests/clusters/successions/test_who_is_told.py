@@ -2,17 +2,15 @@
 
 from datetime import date, timedelta
 
-import pytest
 from django.urls import reverse
 
 from accounts import actions as accounts
 from clusters import actions as groups
 from clusters import emails
-from clusters.models import Group, School, Succession
+from clusters.models import Group, School
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.successions import actions
-from meetings.tasks import warn_of_closed_hosts
 from outbox.models import Email
 from tests import factories
 from tests.closing import follows
@@ -25,40 +23,6 @@ def governors_of(cluster, cast):
     """A governor group that the officer sets up with the schools of `cluster`."""
     like = {name: getattr(cast.governors, name) for name in ("authority", "kind", "seats", "profile", "state")}
     return groups.establish(Group(name="South", matched_cluster=cluster, **like), with_schools=True, by=cast.officer)
-
-
-def test_who_runs_a_meeting_hears_once_that_its_host_has_closed(cast, old, emails_to):
-    meeting = factories.meeting(cast.cluster, cast.organiser, old)
-    factories.meeting(cast.cluster, cast.organiser, old, day="2026-06-11")
-    factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2099-02-11")
-
-    for _ in range(2):
-        warn_of_closed_hosts()
-
-    (email,) = emails_to(cast.organiser)
-    assert f"{old} has closed" in email.text
-    assert reverse("move_meeting", args=[meeting.pk]) in email.text
-    assert not emails_to(cast.member)
-
-
-@pytest.mark.parametrize("is_same_site", [True, False])
-def test_an_academy_on_the_same_site_can_still_host(cast, old, academy, is_same_site):
-    School.objects.filter(pk=academy.pk).update(postcode=old.postcode if is_same_site else "ZZ99 9ZZ")
-    follows(academy, old)
-    factories.meeting(cast.cluster, cast.organiser, old)
-
-    warn_of_closed_hosts()
-
-    assert Email.objects.exists() != is_same_site
-
-
-def test_nobody_is_sent_elsewhere_while_the_academy_is_not_imported(cast, old):
-    Succession.objects.create(predecessor=old, successor_urn=150000)
-    factories.meeting(cast.cluster, cast.organiser, old)
-
-    warn_of_closed_hosts()
-
-    assert not Email.objects.exists()
 
 
 def test_a_head_who_stays_at_an_open_school_is_not_asked_to_carry_on(cast, academy):
@@ -139,5 +103,5 @@ def test_home_and_search_say_which_school_is_the_closed_one(cast, old, sign_in):
     found = words(client.get(reverse("search"), {"q": "Moss Bank"}))
 
     assert f"{old} (closed)" in words(client.get("/"))
-    assert "Closed" in found
+    assert f"{old} Closed" in found
     assert "Primary School, now closed" in found

@@ -120,6 +120,9 @@ def test_nobody_is_reminded_to_pay_at_the_weekend(seven, time_machine):
     remind_of_late_payments()
 
     assert not Recharge.objects.exclude(reminded_at=None).exists()
+    time_machine.move_to("2026-11-30T12:00Z")
+    remind_of_late_payments()
+    assert Recharge.objects.exclude(reminded_at=None).exists()
 
 
 def test_a_school_that_must_give_money_back_owes_it_and_is_reminded(seven, emails_to, time_machine):

@@ -306,4 +306,5 @@ def test_one_that_was_due_to_renew_may_not_have_ended(cast, sign_in, now):
 
     shown = words(sign_in(cast.organiser).get(Contract.objects.get().get_absolute_url()))
 
-    assert "Ended It was due to renew then. Ask Head teacher of Brook Lane whether it continues." in shown
+    assert "Ended It was due to renew on Wednesday 1 September 2027." in shown
+    assert "Ask Head teacher of Brook Lane whether it continues." in shown
