@@ -29,6 +29,9 @@ def lock_addresses():
 def create(group, *, by):
     """Make `group`, a Group without an address yet. Raises ValidationError for a name that is taken."""
     lock_addresses()
+    if closed := Group.objects.of_authority(group.authority).closed().filter(name__iexact=group.name).first():
+        said = f"“{closed}” is a group that has closed. Choose another name, or ask a governance officer to reopen it."
+        raise ValidationError(said, code="name")
     stem = slugify(group.name)[:120] or "group"
     taken = set(Group.objects.filter(slug__startswith=stem).values_list("slug", flat=True))
     candidates = [stem, *(f"{stem}-{number}" for number in range(2, len(taken) + 2))]

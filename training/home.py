@@ -106,9 +106,9 @@ def _schools(user):
 def _courses(run):
     """Courses that the person has to `run`, shortly before their decision date and after it."""
     courses = run.undecided(by=timezone.localdate() + AHEAD)
-    courses = courses.select_related("group").only("title", "decide_on", "group__name")
+    courses = courses.select_related("group").only("title", "decide_on", "group__name").with_end()
     for course in courses.order_by("decide_on", "pk")[:AT_MOST]:
-        text, group = f"{course}: is it going ahead?", course.group
+        text, group = f"{course}: {'did it take place' if course.is_over else 'is it going ahead'}?", course.group
         yield ToDo(text, str(group), "Decide", course.get_absolute_url(), course.decide_on, group)
 
 

@@ -73,8 +73,12 @@ class CourseQuerySet(ScopedQuerySet):
             held=_number_of(Place.objects.held()),
             waiting=_number_of(Place.objects.waiting()),
             begins_at=Subquery(sessions.values("starts_at")[:1]),
-            ends_at=Subquery(sessions.order_by("-ends_at").values("ends_at")[:1]),
-        )
+        ).with_end()
+
+    def with_end(self):
+        """With `ends_at` of its last session."""
+        sessions = Session.objects.not_cancelled().filter(course=OuterRef("pk")).order_by("-ends_at")
+        return self.annotate(ends_at=Subquery(sessions.values("ends_at")[:1]))
 
     def with_paid(self):
         """With `paid`, the number of places that share the cost."""
@@ -392,7 +396,7 @@ class Course(models.Model):
 
     @property
     def is_over(self):
-        """Whether its last session is over. Needs `with_numbers()`."""
+        """Whether its last session is over. Needs `with_end()`."""
         return self.ends_at is not None and self.ends_at <= timezone.now()
 
     @property

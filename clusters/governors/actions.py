@@ -18,7 +18,7 @@ from common.wording import lower_first
 @transaction.atomic
 def keep(terms, certificates, *, by):
     """Save everything, or nothing. `terms` is {post: what `set_term` takes}; `certificates` are pairs of
-    an unsaved Qualification and the school in whose history it stands."""
+    a Qualification to save and the school in whose history it stands."""
     for post, term in terms.items():
         try:
             set_term(post, **term, by=by)

@@ -196,7 +196,7 @@ class GovernorsForm(ListForm):
         known, new = {_key(each): each for each in Qualification.objects.of_people(people, schools)}, {}
         for each, school in self.certificates:
             if _key(each) not in known:
-                new.setdefault(_key(each), (each, school))
+                new.setdefault(_key(each), (_taken_over(each, school, known) or each, school))
             elif each.renew_by and each.renew_by != known[_key(each)].renew_by:
                 self.left_out.append(f"{each.holder} already has “{each}”. Its renewal date won’t change")
         self.certificates = list(new.values())
@@ -260,6 +260,16 @@ def _may_be_another(person, *, by_email):
     namesake, or about the same person at another school."""
     says_more = (person.email and not by_email) or any(person.said.get(kind) for kind in ("school", "urn", "number"))
     return bool(says_more) and not (person.line.school or person.line.candidates)
+
+
+def _taken_over(certificate, school, known):
+    """The same `certificate`, now theirs, if it was entered under its holder's name before they joined `school`."""
+    by_name = known.get(((school.pk, comparable(certificate.holder)), *_key(certificate)[1:]))
+    if by_name is None or by_name.source:
+        return None
+    by_name.user, by_name.name, by_name.job = certificate.user, "", ""
+    by_name.renew_by = by_name.renew_by or certificate.renew_by
+    return by_name
 
 
 def _key(certificate):

@@ -61,6 +61,14 @@ def test_whoever_runs_a_course_decides_from_a_week_before_the_decision_date(cast
     assert to_do(cast.officer) == to_do(cast.member) == []
 
 
+def test_a_course_that_is_over_and_was_never_confirmed_is_asked_about_in_the_past(cast, course, session, now):
+    now.move_to(session.ends_at)
+
+    assert to_do(cast.organiser) == [
+        ("Managing safely: did it take place?", "North cluster", course.get_absolute_url())
+    ]
+
+
 def test_attendance_is_to_do_until_every_place_is_marked(cast, session, reserve, now):
     first, second = reserve(cast.moss_bank, 2)
     now.move_to(session.starts_at)

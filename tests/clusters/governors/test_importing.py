@@ -150,6 +150,20 @@ def test_an_invitation_alone_puts_nothing_on_someones_own_record(cast, sign_in, 
     assert (kept.user, kept.holder, kept.school) == (None, "Ann Lee", cast.moss_bank)
 
 
+def test_a_certificate_that_was_kept_under_a_name_becomes_theirs_once_they_have_joined(cast, sign_in, page, clerk):
+    earlier = {"name": "Wendy Marsh", "title": "Clerking", "awarded_on": date(2026, 1, 14)}
+    kept = Qualification.objects.create(school=cast.moss_bank, number="C-17", **earlier)
+    of_namesake = Qualification.objects.create(school=cast.brook_lane, **earlier)
+    client, rows = sign_in(cast.officer), ["Moss Bank,Wendy Marsh,,,,,Clerking,14/1/2026,14/1/2029"] * 2
+
+    press(client, press(client, client.get(page), text="\n".join([HEADINGS, *rows])))
+
+    assert set(Qualification.objects.values_list("pk", "user", "number", "renew_by")) == {
+        (kept.pk, clerk.user_id, "C-17", date(2029, 1, 14)),
+        (of_namesake.pk, None, "", None),
+    }
+
+
 @pytest.mark.parametrize("heading", ["Date appointment ends", "End of appointment", "Term expires", "Until"])
 def test_the_end_of_a_term_is_known_by_its_heading(cast, sign_in, page, heading):
     client, pasted = sign_in(cast.officer), f"Email,Date of appointment,{heading}\n{cast.governor.email},,31/8/2029"

@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from clusters import actions as groups
 from clusters.models import Group, Post, School, SchoolInvitation
 from clusters.people import actions as people
 from outbox.models import News
@@ -62,6 +63,15 @@ def test_a_name_that_is_taken_is_refused(cast, sign_in):
     page = started(cast, sign_in(cast.organiser), job="teacher", name=cast.cluster.name.upper())
 
     assert "There’s already a group with this name." in text(page)
+
+
+def test_the_name_of_a_closed_network_is_refused_with_the_reason(cast, sign_in):
+    started(cast, sign_in(cast.organiser), job="teacher", name="Maths leads")
+    groups.close(Group.objects.get(name="Maths leads"), reason="Nobody came", by=cast.officer)
+
+    page = started(cast, sign_in(cast.organiser), job="teacher", name="maths leads")
+
+    assert "“Maths leads” is a group that has closed. Choose another name, or ask a governance officer" in text(page)
 
 
 @pytest.fixture
