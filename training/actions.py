@@ -235,7 +235,8 @@ def ask_newcomers(course):
 
 @transaction.atomic
 def add_session(session, *, by):
-    """Add `session` to its course, and tell schools whose places are in no session yet.
+    """Add `session` to its course, and tell schools whose places are in no session yet. If it makes up for one that
+    was cancelled, they can cancel free for some days, as if it had moved.
 
     Raises ValidationError for a time that has gone, a host school from outside the group or a cancelled course.
     """
@@ -245,7 +246,7 @@ def add_session(session, *, by):
     session.save()
     _record(f"added a session of “{course}” on {dates.moment(session.starts_at)}", course, by=by)
     if course.opened_at:
-        emails.session_added(session, by=by)
+        emails.session_added(session, free_until=_free_if_replaced(session), by=by)
         places.fill_from_waiting_list(course, by=by)
     return session
 
@@ -291,7 +292,8 @@ def change_session(session, *, seen, by):
 
 @transaction.atomic
 def cancel_session(session, *, reason, by):
-    """Cancel `session`. Its schools keep their places on the course, and choose another session or cancel free.
+    """Cancel `session`. Its schools keep their places on the course, and choose another session or cancel free. So do
+    those that have chosen no session, if there is no longer room for everyone.
 
     Raises ValidationError once it has begun or was cancelled before.
     """
@@ -299,13 +301,12 @@ def cancel_session(session, *, reason, by):
     session = Session.objects.for_guard().get(pk=session.pk)
     if session.why_closed:
         raise ValidationError(session.why_closed)
-    taken = list(session.places.for_listing())
+    taken, room = [*session.places.for_listing(), *depending_on(session)], _room_beside(session)
     _end_swaps(session)
     free_until = max(course.free_until, last_day_to_cancel(course))
-    room = sum(each.room_left for each in course.sessions.open().exclude(pk=session.pk).with_taken())
     if room < len(taken):  # some have nowhere to go
         free_until = max(free_until, dates.in_london(session.starts_at).date())
-    session.places.keep_free_until(free_until)
+    Place.objects.filter(pk__in=[place.pk for place in taken]).keep_free_until(free_until)
     session.places.update(session=None)
     session.cancelled_at, session.cancel_reason = timezone.now(), reason
     session.sequence, session.version = session.sequence + 1, session.version + 1
@@ -315,6 +316,28 @@ def cancel_session(session, *, reason, by):
     emails.session_cancelled(session, taken, free_until=free_until, has_others=bool(room), by=by)
     rooms.release(session, reason="The session is cancelled", by=by)
     return session
+
+
+def depending_on(session):
+    """The places that are in no session, if the other sessions of the course haven't room for everyone."""
+    undecided = list(session.course.places.held().without_session().for_listing())
+    return undecided if undecided and _room_beside(session) < len(undecided) + session.places.count() else []
+
+
+def _room_beside(session):
+    others = session.course.sessions.open().exclude(pk=session.pk)
+    return sum(each.room_left for each in others.with_taken())
+
+
+def _free_if_replaced(session):
+    """Let the schools that have had nowhere to go since a session was cancelled cancel free for some days, now that
+    they know the new `session`. Returns the last of those days, or None."""
+    course = session.course
+    if not course.sessions.exclude(cancelled_at=None).exists() or invoice_of(course) or not depending_on(session):
+        return None
+    free_until = max(course.free_until, last_day_to_cancel(course))
+    course.places.held().without_session().keep_free_until(free_until)
+    return free_until
 
 
 def _free_if_moved(session, before):

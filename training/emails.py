@@ -7,7 +7,7 @@ from clusters import members
 from clusters.models import School
 from clusters.permissions.people import people_with
 from clusters.permissions.table import Role
-from common import calendars
+from common import calendars, dates
 from common.facts import facts
 from outbox import actions as outbox
 from outbox.models import Email
@@ -38,7 +38,7 @@ def tell_newcomers(course):
 def told_of_opening(groups):
     """(who reserves places for a school in any of `groups`, who only books their own)."""
     groups = [group for group in groups if not group.is_closed]
-    leaders = members.budget_holders(members.schools_in(groups))
+    leaders = who_books(members.schools_in(groups))
     seated = dict.fromkeys(person for group in groups for person in people_with({Role.MEMBER}, on=group))
     return leaders, [person for person in seated if person not in leaders]
 
@@ -114,10 +114,12 @@ def decision_due(course):
     _send("decision_due", course, course.organisers() or members.officers_of(course.group.authority), by=None)
 
 
-def session_added(session, *, by):
+def session_added(session, *, free_until, by):
     """Schools whose places are in no session yet, in their summary."""
     to = _who_books_for(session.course.places.held().without_session())
     line = f"New session: {session}. Choose a session for your places"
+    if free_until:
+        line += f", or cancel them for free by {dates.day(free_until)}"
     outbox.tell(line, to=to, about=session.course, must_act=True, by=by)
 
 
@@ -134,8 +136,8 @@ def session_changed(session, changes, *, dropped=(), free_until=None, by):
 
 
 def session_cancelled(session, places, *, free_until, has_others, by):
-    """The schools that had `places` in the session choose another, if the course `has_others` with room. Whoever was
-    to come is told not to. `free_until` is None once the cost has been shared."""
+    """The schools whose `places` were to be in the session choose another, if the course `has_others` with room.
+    Whoever was to come is told not to. `free_until` is None once the cost has been shared."""
     course, why = session.course, session.cancel_reason
     books, files = who_books({place.school for place in places}), _notes(course, places, why=why)
     said = {"session": session, "free_until": free_until, "has_others": has_others}

@@ -322,7 +322,7 @@ def change_session(request, session):
         lambda form: actions.change_session(form.instance, seen=form.seen, by=request.user),
         title="Change a session",
         lead=f"Currently {session}, {session.where}. {told}",
-        happens=_frees_places("If the day changes", session.course) if session.taken else [],
+        happens=_frees_places("If the day changes", session.course) if session.taken and not session.has_begun else [],
         check=_closed_schools,
         button="Save the session",
         refusal=session.why_fixed,
@@ -364,6 +364,13 @@ def cancel_session(request, session):
     or_cancel = "or cancel for free"
     if invoice_of(session.course):
         or_cancel = "or cancel. The cost has already been shared, so they pay unless the shared invoice is changed"
+    happens = []
+    if session.taken:
+        happens.append(f"Schools keep their places, and choose another session {or_cancel}")
+        happens.append("They get an email, and so do the people who have it in their calendar")
+    if actions.depending_on(session):
+        undecided = "Schools that haven’t chosen a session get an email, because there won’t be room for everyone"
+        happens.append(f"{undecided}. They can wait {or_cancel}")
     return form_page(
         request,
         CancelForm(request.POST or None),
@@ -371,13 +378,8 @@ def cancel_session(request, session):
         title="Cancel this session?",
         about="training/sessions/_cancel.html",
         session=session,
-        shows=(f"{session}, {session.where}, {bool(session.taken)}, {or_cancel}", HAS_CHANGED),
-        happens=[
-            f"Schools keep their places, and choose another session {or_cancel}",
-            "They get an email, and so do the people who have it in their calendar",
-        ]
-        if session.taken
-        else ["Nobody is told, because nobody is booked on it"],
+        shows=(checksum(str(session), session.where, *happens), HAS_CHANGED),
+        happens=happens or ["Nobody is told, because nobody is booked on it"],
         button="Cancel the session",
         stops=True,
         refusal=session.why_closed,

@@ -77,9 +77,10 @@ def test_one_line_leads_from_need_to_impact(cast, sign_in, page, priority):
     who = {"school": cast.moss_bank, "person": cast.member, "asked_by": cast.member}
     came = {"session": session, "attendance": "attended", "marked_at": now, "reserved_at": now}
     Feedback.objects.create(place=course.places.create(**came, **who), changed="We phone on the first day")
-    assert "We phone" not in text(sign_in(cast.member).get(page))  # everyone would know who said it
-    for name in "Ann", "Ben":
-        course.places.create(**came, school=cast.brook_lane, typed_name=name)
+    others = [course.places.create(**came, school=cast.brook_lane, typed_name=name) for name in ("Ann", "Ben")]
+    assert "We phone" not in text(sign_in(cast.member).get(page))  # nobody else was asked, so it's known who said it
+    for place, person in zip(others, (cast.organiser, cast.sbm), strict=True):
+        course.places.filter(pk=place.pk).update(person=person, typed_name="")
 
     shown = text(sign_in(cast.member).get(page))
 

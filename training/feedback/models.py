@@ -8,7 +8,7 @@ from django.utils import timezone
 from training.places.models import Place
 
 ENOUGH_TO_QUOTE = 3
-"""Where fewer came to a course, their head teachers would know who wrote what."""
+"""Where fewer people with an account came to a course, their head teachers would know who wrote what."""
 
 
 class FeedbackQuerySet(models.QuerySet):
@@ -31,8 +31,8 @@ class FeedbackQuerySet(models.QuerySet):
 
     def what_changed(self):
         """What people say three months later, the newest first, of courses with enough people that it can be quoted."""
-        came = Place.objects.attended().filter(course=OuterRef("place__course")).order_by().values("course")
-        enough = came.annotate(number=Count("pk")).filter(number__gte=ENOUGH_TO_QUOTE)
+        asked = Place.objects.attended().filter(course=OuterRef("place__course"), person__isnull=False)
+        enough = asked.order_by().values("course").annotate(number=Count("pk")).filter(number__gte=ENOUGH_TO_QUOTE)
         return self.exclude(changed="").filter(Exists(enough)).order_by("-pk")
 
 

@@ -147,6 +147,8 @@ def save(*places, by):
             place.save()
     if places and places[0].course.confirmed_at:
         emails.named(before, places, by=by)
+    else:
+        emails.named_before_confirmation(before, places, by=by)
     return before
 
 
@@ -174,6 +176,8 @@ def hand_over(place, school, *, by):
     emails.changed_since_shared(course, f"{school} took a place over from {before.school}", by=by)
     if course.confirmed_at:
         emails.uninvite(before, why=f"your school gave the place to {school}", by=None)  # `by` needn't know who
+    else:
+        emails.own_place_changed(before, f"Your school gave your place to {school}", by=None)
 
 
 @transaction.atomic

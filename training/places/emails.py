@@ -13,8 +13,8 @@ from training.helpers.emails import who_books
 
 
 def reserved(course, school, what, *, by):
-    """The school's other leaders, in their summary."""
-    outbox.tell(f"{by} {what} for {school}", to=members.budget_holders([school]), about=course, by=by)
+    """Whoever else books for the school, in their summary."""
+    outbox.tell(f"{by} {what} for {school}", to=who_books([school]), about=course, by=by)
 
 
 def fell_short(course, schools, free_until):
@@ -61,16 +61,25 @@ def who_asked(places):
 
 
 def cancelled(before, what, *, still_pays, is_taken, by):
-    """The school's other leaders, and whoever runs the course unless another school takes the place, in their summary.
-    Whoever was to come is told not to."""
+    """Whoever else books for the school, and whoever runs the course unless another school takes the place, in their
+    summary. Whoever was to come is told not to."""
     course, school = before.course, before.school
-    to = members.budget_holders([school])
+    to = who_books([school])
     if before.is_held and not is_taken:
         to = [*to, *course.organisers()]
     pays = f", and still pays for it until another school takes it{course.only_if_it_costs}" if still_pays else ""
     outbox.tell(f"{school} {what}{pays}", to=to, about=course, by=by)
     if course.confirmed_at:
         uninvite(before, why="your school cancelled the place" if by else f"{school} has closed", by=by)
+    elif before.person not in to:
+        own_place_changed(before, "Your school has cancelled your place", by=by)
+
+
+def own_place_changed(before, line, *, by):
+    """Whoever booked the place `before` for themselves, in their summary. Others hear of their place only once the
+    course is confirmed."""
+    if before.person_id and before.person_id == before.asked_by_id and who_asked([before]):
+        outbox.tell(line, to=[before.person], about=before.course, must_act=True, by=by)
 
 
 def pays_again(place):
@@ -121,6 +130,16 @@ def named(before, places, *, by):
     for place in places:
         if went.get(place.person) != place.session:
             invite(place, by=by)
+
+
+def named_before_confirmation(before, places, *, by):
+    """Whoever booked one of `places` for themselves, and no longer has the session that they had `before`."""
+    goes = {place.person: place.session for place in places}
+    for was in before:
+        if was.person not in goes:
+            own_place_changed(was, "Your school has taken your name off your place", by=by)
+        elif goes[was.person] != was.session:
+            own_place_changed(was, f"Your session is now: {goes[was.person] or 'not chosen yet'}", by=by)
 
 
 def sessions_left(before, places, *, by):
@@ -202,7 +221,7 @@ def _send(template, place, *, by, why="", dropped=(), **context):
             by=by,
             include_by=True,
             attachments=[calendars.invitation(event, to=person) for event in events],
-            expires_at=session.ends_at,
+            expires_at=max(day.ends_at for day in [session, *dropped]),
             day=dates.in_london(session.starts_at).date(),
             course=course,
             session=session,

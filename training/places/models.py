@@ -120,6 +120,10 @@ class PlaceQuerySet(ScopedQuerySet):
         """Places that schools pay for: those they have, and those they cancelled too late."""
         return self.filter(IS_HELD | Q(still_pays=True))
 
+    def cancelled_late(self):
+        """Those that their schools still pay for."""
+        return self.filter(still_pays=True)
+
     def without_session(self):
         return self.filter(session__isnull=True)
 

@@ -13,6 +13,7 @@ from training.places.schools import count_by_school
 from training.swaps import emails
 
 NOBODY_ELSE = "Every other school has all the places it can have. You can name someone else, or cancel the place."
+NO_SESSION_LEFT = "Every session of this course has begun, so the place stays as it is."
 SCHOOLS_WAIT = "Schools are waiting for a place. Cancel yours, and the first of them gets it."
 
 
@@ -22,6 +23,11 @@ def could_take(place):
     numbers = count_by_school(course.places.not_cancelled().select_related("school"))
     others = [school for school in course.schools() if school != place.school]
     return [school for school in others if course.confirmed_at or numbers[school.pk] < course.places_per_school]
+
+
+def why_not_offered(place):
+    """Why no other school can have `place` any more; empty while one can."""
+    return place.why_closed or ("" if place.session or places.takes_people(place.course) else NO_SESSION_LEFT)
 
 
 @transaction.atomic
@@ -34,7 +40,7 @@ def offer(place, to_school, *, session=None, by):
     """
     course = Course.objects.locked(place.course)
     place = Place.objects.for_guard().get(pk=place.pk)
-    if problem := place.why_closed or (places.WAITS if place.is_waiting else ""):
+    if problem := why_not_offered(place) or (places.WAITS if place.is_waiting else ""):
         raise ValidationError(problem)
     if to_school == place.school or to_school not in course.schools():
         raise ValidationError(f"Choose another school of {course.for_whom}.")
@@ -67,8 +73,8 @@ def accept(swap, *, own=None, by):
     swap = Swap.objects.for_guard().get(pk=swap.pk)
     if swap.accepted_at:
         return swap
-    if swap.why_closed:
-        raise ValidationError(swap.why_closed)
+    if problem := swap.why_closed or why_not_offered(swap.place):
+        raise ValidationError(problem)
     if swap.to_school not in course.schools():
         raise ValidationError(f"{swap.to_school} is no longer in {course.for_whom}.")
     if not swap.session and course.queue().exists():

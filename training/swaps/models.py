@@ -2,7 +2,7 @@
 
 from django.conf import settings
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
@@ -10,6 +10,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from clusters.schools.models import school_names
 from common import dates
+from training.sessions.models import Session
 
 
 class SwapQuerySet(ScopedQuerySet):
@@ -20,7 +21,9 @@ class SwapQuerySet(ScopedQuerySet):
         """Those that can still be accepted."""
         now = timezone.now()
         unanswered = self.filter(accepted_at=None, ended_at=None, place__version=F("place_version"))
-        for_good = Q(session=None) & (Q(place__session=None) | Q(place__session__starts_at__gt=now))
+        sessions = Session.objects.not_cancelled().filter(course=OuterRef("place__course"))
+        undecided = Q(place__session=None) & (Exists(sessions.open()) | ~Exists(sessions))
+        for_good = Q(session=None) & (undecided | Q(place__session__starts_at__gt=now))
         days = Q(session__starts_at__gt=now, session__cancelled_at=None, place__session__starts_at__gt=now)
         return unanswered.filter(for_good | days, place__course__cancelled_at=None)
 

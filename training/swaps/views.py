@@ -59,7 +59,7 @@ def _offer(request, place, *, offers, label, happens, refusal, **page):
         offer,
         lead=", ".join(str(each) for each in (place.school, place.who, place.session) if each),
         happens=["They get an email if they’ve signed up. Nothing changes unless they accept", *happens],
-        refusal=place.why_closed or refusal,
+        refusal=actions.why_not_offered(place) or refusal,
         done=str,
         back=place.course,
         **page,
@@ -95,6 +95,7 @@ def swap(request, swap):
             back=back,
         )
     form, happens = None, [f"{swap.to_school} says who goes", _who_pays(place, swap.from_school, swap.to_school)]
+    happens += [] if swap.session else _terms(course, swap.to_school)
     if swap.session and not swap.why_closed:
         day = dates.near_day(place.session.starts_at)
         places = swap.places_in_return()
@@ -114,10 +115,19 @@ def swap(request, swap):
         happens=happens,
         button="Swap days" if swap.session else "Take the place",
         instead=("Decline", lambda _: actions.end(swap, by=request.user), "You declined."),
-        refusal=swap.why_closed,
+        refusal=swap.why_closed or actions.why_not_offered(place),
         done="Done. We’re telling both schools.",
         back=back,
     )
+
+
+def _terms(course, school):
+    """What else `school` should know before it takes a place over."""
+    if invoice_of(course):
+        return []
+    if course.places.of_school(school).cancelled_late().exists():
+        return [course.terms_of_cancelling, f"{school} still pays for the place that it cancelled late, too"]
+    return [course.terms_of_cancelling]
 
 
 def _who_pays(place, before, after):

@@ -232,3 +232,13 @@ def test_two_who_ask_at_once_ask_once(cast, ferndale, manager, emails_to):
     overlapping(ask, ask)
 
     assert HistoryLine.objects.count() == len(emails_to(manager)) == 1
+
+
+def test_whoever_books_for_a_school_hears_of_new_courses_and_of_its_places(cast, helped, manager, opened, on, told):
+    told()
+    (place,) = places.reserve(opened(on()), helped, by=cast.third)
+    assert len(told()[manager.email]) == 2
+
+    places.cancel(place, by=cast.third)
+
+    assert [line.partition(" cancelled")[0] for line in told()[manager.email]] == [str(helped)]

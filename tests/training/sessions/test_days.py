@@ -235,3 +235,14 @@ def test_a_later_day_is_not_moved_into_the_past(cast, weekly, now, sign_in):
 
     assert "A day can’t be moved into the past" in words(shown)
     assert Session.objects.get(pk=weekly.pk).ends_at == weekly.ends_at
+
+
+def test_whoever_goes_is_told_when_the_only_day_that_is_left_is_dropped(cast, weekly, going, now, emails_to):
+    *kept, (_, ends_at) = weekly.times
+    now.move_to(ends_at - timedelta(days=3))
+
+    change_session(weekly, days=kept, ends_at=kept[-1][1], by=cast.organiser)
+
+    email = emails_to(cast.site_manager)[-1]
+    assert (email.subject.partition(":")[0], email.expires_at) == ("Changed", ends_at)
+    assert "until the session starts" not in email.text

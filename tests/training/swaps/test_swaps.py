@@ -1,5 +1,8 @@
 """Schools swap places on a course: nothing changes until the other one accepts."""
 
+from datetime import timedelta
+from functools import partial
+
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
@@ -284,3 +287,57 @@ def test_who_offers_a_place_learns_that_nobody_there_gets_the_email(cast, ours, 
     assert "Ferndale hasn’t signed up yet, so we can’t email them" in text(page)
     form = sign_in(cast.sbm).get(reverse("training:give_place", args=[ours.pk]))
     assert "They get an email if they’ve signed up" in text(form)
+
+
+def test_a_place_without_a_session_stays_once_the_last_one_has_begun(cast, course, days, reserve, now, sign_in):
+    (place,) = reserve(cast.moss_bank)
+    swap = actions.offer(place, cast.brook_lane, by=cast.sbm)
+    now.move_to(days[0].ends_at)
+    assert list(Swap.objects.open()) == [swap]
+
+    now.move_to(days[1].ends_at)
+
+    assert not Swap.objects.open().exists()
+    assert "Give away" not in text(sign_in(cast.sbm).get(course.get_absolute_url()))
+    with pytest.raises(ValidationError, match="Every session of this course has begun"):
+        actions.accept(swap, by=cast.organiser)
+    with pytest.raises(ValidationError, match="Every session of this course has begun"):
+        actions.offer(place, cast.brook_lane, by=cast.sbm)
+
+
+def test_a_school_reads_what_it_would_pay_for_before_it_takes_a_place(cast, days, ours, theirs, now, sign_in):
+    now.move_to(days[0].starts_at - timedelta(days=2))
+    places.cancel(theirs, by=cast.organiser)
+
+    page = text(sign_in(cast.organiser).get(actions.offer(ours, cast.brook_lane, by=cast.sbm).get_absolute_url()))
+
+    assert "It’s too late to cancel for free" in page
+    assert f"{cast.brook_lane} still pays for the place that it cancelled late" in page
+
+
+@pytest.mark.parametrize(
+    ("step", "line"),
+    [
+        ("swap", "Your session is now: Thursday 21 January 2027, 9am to 4pm"),
+        ("give", "Your school gave your place to Brook Lane Primary School"),
+        ("rename", "Your school has taken your name off your place"),
+        ("cancel", "Your school has cancelled your place"),
+    ],
+)
+@pytest.mark.parametrize("booked_it", [True, False])
+def test_whoever_booked_their_own_place_hears_of_changes_before_the_course_is_confirmed(
+    cast, days, ours, theirs, news_to, step, line, booked_it
+):
+    if booked_it:
+        Place.objects.filter(pk=ours.pk).update(asked_by=cast.site_manager)
+    offer = partial(actions.offer, ours, cast.brook_lane, by=cast.sbm)
+    steps = {
+        "swap": lambda: actions.accept(offer(session=days[1]), own=theirs, by=cast.organiser),
+        "give": lambda: actions.accept(offer(), by=cast.organiser),
+        "rename": lambda: name(ours, person=None, typed_name="Cook", by=cast.sbm),
+        "cancel": lambda: places.cancel(ours, by=cast.sbm),
+    }
+
+    steps[step]()
+
+    assert news_to(cast.site_manager) == ([f"Managing safely: {line}"] if booked_it else [])
