@@ -56,6 +56,12 @@ def html_of(text, level=3):
     )
 
 
+def escaped(text):
+    """Markdown that shows plain `text` with its signs and line breaks, such as the grades “A*–C”."""
+    paragraphs = re.split(r"\n\s*\n", re.sub(r"[\\`*_\[<>&|#~=]", r"\\\g<0>", normalize_newlines(text).strip()))
+    return "\n\n".join("  \n".join(line.strip() for line in each.split("\n")) for each in paragraphs)
+
+
 def _whole_address(tag, attribute, value):
     """People write "www.school.example" or "office@school.example", which a browser would look for in the portal."""
     start = re.split("[/?#]", value)[0]

@@ -120,7 +120,7 @@ def tell(line, *, to, about, url="", title="", must_act=False, day=None, expires
     if not must_act:
         readers -= _who_want_no_summary(readers)
     title, url = (title or str(about))[:250], url or about.get_absolute_url()
-    if day and day <= timezone.localdate() + tasks.A_LONG_WEEKEND:
+    if is_urgent(day):
         # Not on behalf of `by`, who may not be allowed to read its title.
         send(URGENT_LINE, to=readers, about=about, expires_at=expires_at, line=line, title=title, url=url)
         # An earlier line may say the opposite, so a summary that has one gets this too.
@@ -130,6 +130,11 @@ def tell(line, *, to, about, url="", title="", must_act=False, day=None, expires
         News(reader=user, about=label_of(about), title=title, url=url, line=cut(line, 500), must_act=must_act)
         for user in sorted(readers, key=lambda user: user.pk)
     )
+
+
+def is_urgent(day):
+    """Whether `tell` emails news about `day` now."""
+    return bool(day) and day <= timezone.localdate() + tasks.A_LONG_WEEKEND
 
 
 def tell_each(line, readers):

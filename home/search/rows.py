@@ -73,8 +73,8 @@ WITH meeting AS MATERIALIZED (
     )
 
     UNION ALL
-    SELECT 'Stories', 'Story', 'partnerships:story', id::text, 'story' || id, title, translate(text, '*#', ''),
-        group_id, NULL, 0, 1, words
+    SELECT 'Stories', 'Story', 'partnerships:story', id::text, 'story' || id, title,
+        translate(text, '*#' || chr(92), ''), group_id, NULL, 0, 1, words
     FROM partnerships_story WHERE group_id = ANY(%(stories)s) AND withdrawn_at IS NULL
 
     UNION ALL

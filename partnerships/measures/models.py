@@ -67,6 +67,8 @@ class Measure(models.Model):
     def format(self, value):
         """ "−0.20", "63.1%": a number as the measure's figures are written."""
         text = floatformat(value, f"{self.decimals}g").replace("-", "−")
+        if self.unit == "£":
+            return f"£{text}".replace("£−", "−£")
         return f"{text}{self.unit}" if self.unit in {"", "%"} else f"{text} {self.unit}"
 
 

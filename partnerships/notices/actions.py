@@ -6,7 +6,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from common import constraints
+from common import constraints, dates
 from outbox import actions as outbox
 from partnerships.notices.models import Notice
 
@@ -20,7 +20,8 @@ def post(notice, groups, *, by):
     constraints.save(notice)
     notice.groups.set(groups)
     _record("posted", notice, by=by)
-    outbox.tell(f"News from {notice.authority}", to=members.who_is_told(*groups), about=notice, by=by)
+    until = {"day": notice.ends_on, "expires_at": notice.ends_on and dates.midnight(notice.ends_on)}
+    outbox.tell(f"News from {notice.authority}", to=members.who_is_told(*groups), about=notice, by=by, **until)
     return notice
 
 

@@ -11,6 +11,7 @@ from common import dates
 from common.guards import signed_in
 from common.pages import form_page
 from common.pagination import newest_first
+from outbox import actions as outbox
 from partnerships.notices import actions
 from partnerships.notices.forms import NoticeForm
 from partnerships.notices.models import Notice
@@ -45,7 +46,7 @@ def post_notice(request, authority):
             "about": "partnerships/notices/_preview.html",
             "happens": [f"It’s listed for {', '.join(map(str, groups))} {until}"],
             "told": members.who_is_told(*groups),
-            "in_summary": True,
+            "in_summary": not outbox.is_urgent(notice.ends_on),
             "button": "Post it",
         }
 

@@ -19,7 +19,9 @@ class StoryForm(SharedForm, forms.ModelForm):
         model = Story
         fields = ["kind", "title", "text", "school", "reach"]
         widgets = {"kind": forms.RadioSelect, "reach": forms.RadioSelect}
-        help_texts = {"reach": "A public story mustn’t name any adult or child"}
+        help_texts = {
+            "reach": "Governance officers can read it either way. A public story mustn’t name any adult or child"
+        }
 
     def __init__(self, *args, schools, **kwargs):
         super().__init__(*args, **kwargs)

@@ -7,11 +7,14 @@ from django.utils import timezone
 from clusters import history, members
 from clusters.models import Group
 from common import constraints
+from common.markdown import escaped
 from common.wording import listed
 from partnerships.models import Story
 from partnerships.stories import actions as stories
 from partnerships.support import emails
 from partnerships.support.models import HelpOffer, HelpRequest, Strengths
+
+STOPPED = "You’ve stopped asking for help with this."
 
 
 @transaction.atomic
@@ -64,6 +67,8 @@ def accept(offer, *, by):
         return offer
     if offer.is_to_accept and read and offer.text != read:
         raise ValidationError(f"{offer.school} has just changed its offer. Please read it again.")
+    if offer.request.closed_at:
+        raise ValidationError(STOPPED)
     if not offer.is_to_accept:
         raise ValidationError(f"{offer.school} isn’t offering help with this any more.")
     offer.accepted_at = timezone.now()
@@ -151,7 +156,7 @@ def _story_of(offer, *, by):
         shared_by=by if by in heads else heads[0],
         kind=Story.Kind.SOLUTION,
         title=offer.title,
-        text=f"{offer.changed}\n\n**{offer.figure}**" if offer.figure else offer.changed,
+        text=escaped(offer.changed) + (f"\n\n**{escaped(offer.figure)}**" if offer.figure else ""),
     )
 
 
@@ -168,7 +173,7 @@ def _locked_to_answer(offer):
     if offer.accepted_at:
         raise ValidationError("Your offer has already been accepted.")
     if not offer.can_be_answered:
-        raise ValidationError(f"{offer.request.school} no longer needs help with this.")
+        raise ValidationError(offer.why_not_answered)
     return offer
 
 

@@ -70,15 +70,21 @@ def closed(request, offers, *, by):
 
 def written(offer, *, by):
     """The school that didn't write what changed, and is asked whether it's right."""
-    _send("written", offer, offer.other(offer.written_for), by=by)
+    asked = offer.other(offer.written_for)
+    outbox.take_back(_keeps_private(asked), about=offer)
+    _send("written", offer, asked, by=by, may_repeat=True)  # the same words may be sent again after a no
 
 
 def kept_private(offer, school, *, by):
     """The school that wrote it."""
     to = heads_by_school([offer.written_for])[offer.written_for_id]
-    outbox.tell(f"{school} would rather not share what changed", to=to, about=offer, by=by)
+    outbox.tell(_keeps_private(school), to=to, about=offer, by=by)
 
 
-def _send(template, offer, school, *, by):
+def _keeps_private(school):
+    return f"{school} would rather not share what changed"
+
+
+def _send(template, offer, school, *, by, **options):
     to = heads_by_school([school])[school.pk]
-    outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer)
+    outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer, **options)

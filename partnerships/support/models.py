@@ -110,6 +110,11 @@ class HelpOfferQuerySet(ScopedQuerySet):
         asked_lately = {"request__closed_at": None, "request__asked_at__gte": open_since()}
         return self.filter(offered_at=None, declined_at=None, **asked_lately)
 
+    def open(self):
+        """Those that the school that was asked can still answer, or answer differently."""
+        asked_lately = self.filter(request__closed_at=None, request__asked_at__gte=open_since(), accepted_at=None)
+        return (asked_lately | self.to_accept()).order_by("pk")
+
     def to_accept(self):
         """Those that wait for the school that asked."""
         return self.filter(offered_at__isnull=False, declined_at=None, accepted_at=None, request__closed_at=None)
@@ -180,6 +185,15 @@ class HelpOffer(models.Model):
     def can_be_answered(self):
         """Whether its school can still offer help, or take back what could still be accepted."""
         return self.request.is_open or self.is_to_accept
+
+    @property
+    def why_not_answered(self):
+        """Why it can't be answered any more; empty while it can."""
+        if self.can_be_answered:
+            return ""
+        if self.request.closed_at:
+            return f"{self.request.school} no longer needs help with this."
+        return f"The time to answer ended on {dates.day(self.request.last_day)}."
 
     @property
     def is_to_accept(self):

@@ -38,7 +38,7 @@ def support(request, group):
     context = {
         "group": group,
         "requests": HelpRequest.objects.where(user, may=Permission.HELP_ASK).of_group(group).open().for_listing(),
-        "asked": HelpOffer.objects.where(user, may=Permission.HELP_OFFER).of_group(group).to_answer().for_guard(),
+        "asked": HelpOffer.objects.where(user, may=Permission.HELP_OFFER).of_group(group).open().for_guard(),
         "under_way": HelpOffer.objects.where(user, may=Permission.HELP_VIEW).of_group(group).under_way().for_guard(),
         "own": [(school, days[school.pk], strengths.get(school.pk)) for school in own],
         "changes": HelpOffer.objects.of_group(group).with_story()[:CHANGES],
@@ -102,7 +102,7 @@ def close_help_request(request, asked):
         ],
         button="Stop asking",
         stops=True,
-        refusal="You’ve stopped asking for help with this." if asked.closed_at else "",
+        refusal=actions.STOPPED if asked.closed_at else "",
         done="You’ve stopped asking. We’re telling any school whose offer was waiting, or that hasn’t answered.",
         back=asked,
         may_go_back=request.user.has_perm(Permission.PARTNERSHIP_VIEW, asked.group),
@@ -138,7 +138,7 @@ def help_offer(request, offer):
             f"Nothing is agreed until {asked.school.short_name} accepts",
             *([f"You can answer until {dates.day(asked.last_day)}"] if asked.is_open else []),
         ],
-        refusal="" if offer.can_be_answered else f"{asked.school} no longer needs help with this.",
+        refusal=offer.why_not_answered,
         button="Change the offer" if offer.offered_at else "Offer help",
         instead=("We can’t this time", lambda _: actions.decline(offer, by=request.user), declined),
         done=f"We’re telling {asked.school.short_name}.",
@@ -153,6 +153,7 @@ def accept_help(request, offer):
     """Accept what a school offers."""
     if offer.accepted_at and request.method == "GET":  # the email links here
         return redirect(offer)
+    stopped = actions.STOPPED if offer.request.closed_at and not offer.accepted_at else ""
     return form_page(
         request,
         None,
@@ -162,7 +163,7 @@ def accept_help(request, offer):
         happens=[f"{offer.school.short_name} gets an email, and you agree on a day", "You can accept other offers too"],
         shows=(str(offer.offered_at), f"{offer.school.short_name} has changed its offer. Please read it again."),
         button="Accept",
-        refusal=f"{offer.school} can’t help this time." if offer.declined_at else "",
+        refusal=f"{offer.school} can’t help this time." if offer.declined_at else stopped,
         done=f"We’re telling {offer.school.short_name}. Next, agree a date.",
         back=offer,
     )
@@ -210,7 +211,7 @@ def write_what_changed(request, offer):
 
     school = _side_of(request.user, offer)
     other, group = offer.other(school), offer.request.group
-    is_asked = offer.written_for == other
+    is_asked, readers = offer.written_for == other, f"everyone in {group} and the council’s governance officers"
     return form_page(
         request,
         WriteForm(request.POST or None, instance=copy.copy(offer)),
@@ -218,12 +219,12 @@ def write_what_changed(request, offer):
         title="What changed?",
         lead=f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}.",
         happens=[
-            f"If you change nothing, everyone in {group} can read it"
+            f"If you change nothing, {readers} can read it"
             if is_asked
             else f"{other.short_name} is asked whether it is right",
             f"If you change something, {other.short_name} is asked again"
             if is_asked
-            else f"Once you both agree, everyone in {group} can read it",
+            else f"Once you both agree, {readers} can read it",
         ],
         shows=(
             checksum(offer.written_for_id, offer.title, offer.changed, offer.figure),

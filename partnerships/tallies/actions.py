@@ -38,7 +38,12 @@ def _correct_spelling(group, titles):
 def _is_respelt(before, now):
     """Not “Year 5” and “Year 6”, “Authorised” and “Unauthorised”, or “CiN” and “CiC”."""
     changes = sum(letter[0] != " " for letter in ndiff(before.casefold(), now.casefold()))
-    return not changes or (changes <= 2 and _must_stay(before) == _must_stay(now))
+    return _run_together(before) == _run_together(now) or (changes <= 2 and _must_stay(before) == _must_stay(now))
+
+
+def _run_together(title):
+    """“After-school”, “After school” and “Afterschool” are the same."""
+    return re.sub(r"(?<=[a-z])[ -](?=[a-z])", "", title.casefold())
 
 
 def _must_stay(title):

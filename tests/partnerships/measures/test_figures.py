@@ -69,3 +69,8 @@ def test_with_fewer_decimal_places_halves_go_up_and_zero_has_no_sign(text, decim
     figure = figures.read(text, decimals=2)
 
     assert Measure(decimals=decimals).format(figure.value) == figures.typed(figure, decimals=decimals) == shown
+
+
+@pytest.mark.parametrize(("value", "shown"), [(1200, "£1,200"), (-5, "−£5")])
+def test_the_pound_sign_comes_first(value, shown):
+    assert Measure(decimals=0, unit="£").format(value) == shown

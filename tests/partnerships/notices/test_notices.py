@@ -132,3 +132,12 @@ def test_whoever_goes_back_to_correct_a_notice_is_stopped(cast, officer):
 
     assert "You’ve already saved a notice" in text(shown)
     assert Notice.objects.count() == 1
+
+
+def test_a_notice_that_could_be_down_before_the_summary_is_emailed_at_once(cast, officer, emails_to, news_to):
+    checked = send(officer, POST, title="Snow", text="Stay at home", groups=[cast.cluster.pk], **in_days(3))
+    assert "2 people get an email" in text(checked)
+
+    confirm(officer, checked)
+
+    assert (len(emails_to(cast.member)), news_to(cast.member)) == (1, [])

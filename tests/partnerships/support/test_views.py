@@ -222,7 +222,7 @@ def test_nobody_agrees_to_or_replaces_words_that_they_have_not_read(cast, writin
     assert "Better words" in text(warned)
     assert not Story.objects.exists()
     press(helper, warned)
-    assert Story.objects.get().text.splitlines() == ["Better words", "on two lines"]
+    assert Story.objects.get().text.splitlines() == ["Better words  ", "on two lines"]
 
 
 def test_a_story_waits_until_the_school_that_asked_has_a_head_teacher_again(cast, writing, sign_in):
@@ -436,3 +436,46 @@ def test_a_school_that_nobody_leads_is_marked_before_it_is_asked(cast, sign_in):
 
     assert f"{unled} Can’t be asked" in shown
     assert shown.count("Can’t be asked") == 1
+
+
+def test_the_story_shows_the_words_that_both_agreed(cast, writing, sign_in):
+    wrote = {"changed": "More A*s in maths and A*s in art\r\n# 1 in town\r\n\r\n    Well done", "figure": "A*-C up"}
+    helper = sign_in(cast.organiser)
+    send(sign_in(cast.member), writing, title="Grades", **wrote)
+
+    press(helper, helper.get(writing))
+
+    shown = "<p>More A*s in maths and A*s in art<br> # 1 in town</p> <p>Well done</p> <p><strong>A*-C up</strong></p>"
+    assert shown in text(helper.get(Story.objects.get().get_absolute_url()))
+    found = words(helper.get("/search/?q=maths"))
+    assert ("Grades" in found, "in art" in found, "\\" in found) == (True, True, False)
+
+
+def test_the_same_words_are_sent_again_after_the_other_school_said_no(cast, offer, writing, emails_to, news_to):
+    wrote = {"title": "Grades", "changed": "Better", "figure": "", "school": cast.moss_bank, "by": cast.member}
+    actions.write(offer, **wrote)
+    actions.keep_private(offer, school=cast.brook_lane, by=cast.organiser)
+    before = len(emails_to(cast.organiser))
+
+    actions.write(offer, **wrote)
+
+    assert (len(emails_to(cast.organiser)), news_to(cast.member)) == (before + 1, [])
+
+
+@pytest.mark.parametrize(("offers", "is_listed_later"), [(True, True), (False, False)])
+def test_a_school_finds_its_reply_for_as_long_as_it_can_change_it(cast, offer, sign_in, offers, is_listed_later):
+    (partial(actions.offer, text="Come") if offers else actions.decline)(offer, by=cast.organiser)
+    helper, page = sign_in(cast.organiser), at("support", cast.cluster)
+    assert "Change your reply to Moss Bank" in words(helper.get(page))
+
+    HelpRequest.objects.update(asked_at=timezone.now() - 2 * OPEN_FOR)
+
+    assert ("Change your reply" in words(helper.get(page))) == is_listed_later
+    assert ("The time to answer ended on" in words(helper.get(at("help_offer", offer)))) != is_listed_later
+
+
+def test_whoever_stopped_asking_reads_why_they_cannot_accept(cast, offer, sign_in):
+    actions.offer(offer, text="Come", by=cast.organiser)
+    actions.close(offer.request, by=cast.member)
+
+    assert "You’ve stopped asking for help with this." in words(sign_in(cast.member).get(at("accept_help", offer)))
