@@ -6,10 +6,12 @@ from django.utils import timezone
 
 from accounts import actions as accounts
 from accounts.models import User
-from clusters import history, members
+from clusters import history
 from clusters.grants import emails
 from clusters.models import Grant, Group
 from clusters.people.actions import RESEND_AFTER
+from clusters.permissions.people import people_with
+from clusters.permissions.table import GROUP_ROLES, Role
 from common import constraints, dates
 from outbox import actions as outbox
 
@@ -31,7 +33,7 @@ def give(grant, *, email="", name="", by):
     until = f", until {dates.day(grant.last_day)}" if grant.ends_on else ""
     history.record(f"let {_in_history(grant)} read {grant.subject}{until}", by=by, group=group, about=grant)
     if grant.to_group:
-        emails.given_to_group(grant, members.who_is_told(grant.to_group), by=by)
+        emails.given_to_group(grant, _readers(grant), by=by)
     else:
         _invite(grant, by=by)
     return grant
@@ -61,7 +63,12 @@ def end(grant, *, by):
     grant.save(update_fields=["ends_on"])
     _withdraw_links(grant)
     history.record(f"stopped {_in_history(grant)} reading {grant.subject}", by=by, group=grant.group, about=grant)
-    emails.ended(grant, members.who_is_told(grant.to_group) if grant.to_group else [grant.to_person], by=by)
+    emails.ended(grant, _readers(grant), by=by)
+
+
+def _readers(grant):
+    """Not the officers who look after a governor group: they aren't in it."""
+    return people_with({Role.MEMBER} | GROUP_ROLES, on=grant.to_group) if grant.to_group else [grant.to_person]
 
 
 def _locked_unless_over(grant):

@@ -25,11 +25,12 @@ def grants(request, group):
         GrantForm(request.POST or None, instance=Grant(group=group), matched=matched),
         give,
         title="Who else can see this",
-        lead=f"The meetings and accounts of {group} are for its members only. You can let others read them.",
+        lead=f"The meetings and accounts of {group} are for its members. The council’s governance officers can always "
+        "read its meetings. You can let others read either.",
         about="clusters/grants/_grants.html",
         happens=[
             "A person gets an email, and a group sees this in its daily summary",
-            "They can read it straight away",
+            "They can read it straight away. Meetings come with their links to join online",
             "You can stop it here at any time",
         ],
         button="Let them read",

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from accounts import actions as accounts
 from clusters import history, leaving, members
-from clusters.models import Group, LocalAuthority, Post
+from clusters.models import Grant, Group, LocalAuthority, Post
 from clusters.people import emails
 from clusters.periods import TIME_TO_ACCEPT, oldest_to_accept
 from clusters.permissions.table import ACCOUNTABLE, Job, Permission
@@ -110,7 +110,9 @@ def post_of(invitation):
 
 
 def why_too_late(invitation):
-    """Says so if the post that `invitation` is for has ended, which it can do before the link expires; else empty."""
+    """Says so if the post or grant that `invitation` is for has ended before its link expires; else empty."""
+    if (grant := Grant.objects.labelled(invitation.about).first()) and grant.is_over:
+        return f"You could read {grant.subject} until {dates.day(grant.last_day)}. Ask for a new invitation."
     post = Post.objects.labelled(invitation.about).first()
     return post.problem if post and post.is_over else ""
 

@@ -14,16 +14,14 @@ from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.successions.memberships import join, join_beside
-from clusters.successions.models import SPLIT
+from clusters.successions.models import JUST_BEFORE
 from common.dates import short_day
 from common.wording import listed
 from outbox import actions as outbox
 
 ONE_DAY = timedelta(days=1)
 LONG_BEFORE = timedelta(days=365)
-"""A school that opened so long before another closed was its neighbour: it did not open in its place."""
-JUST_BEFORE = timedelta(days=31)
-"""The same, where the register gives the day of closing."""
+"""A school that opened so long before another closed was its neighbour, even if the day of closing is a guess."""
 TIME_TO_FINISH = timedelta(days=120)
 """For the head teacher and business manager to pay the old school's recharges and close its accounts."""
 
@@ -135,8 +133,12 @@ def dismiss(succession, *, by):
     succession.save(update_fields=["dismissed_at", "decided_by"])
     history.record(text, by=by, school=school)
     if school.is_closed and school.closes_on and not _awaited_successors([school]):
-        for membership in school.memberships.not_ended().select_related("group").order_by("pk"):
+        ending = list(school.memberships.not_ended().select_related("group").order_by("pk"))
+        for membership in ending:
             _end(membership, max(school.closes_on + ONE_DAY, membership.starts_on), by=by)
+        if not school.successions.not_dismissed().exists():  # while there was a link, nobody heard that it had left
+            ending = dict.fromkeys([*ending, *_ended_lately([school])])
+        for membership in ending:
             emails.school_closed(membership, by=by)
 
 
@@ -245,13 +247,7 @@ def end_memberships(closed, *, report, by):
 def _to_invite(links, group):
     """The schools of `links` that take the place of a closed one and aren't in `group`."""
     inside = set(group.memberships.not_ended().values_list("school", flat=True))
-    return [link.successor for link in links if link.successor_id not in inside and not _split_off_earlier(link)]
-
-
-def _split_off_earlier(link):
-    """Whether the new school of a split was open beside the old one, well before that closed."""
-    opened_on = link.successor.opened_on or date.max
-    return link.link_type.endswith(SPLIT) and opened_on <= link.predecessor.closes_on - JUST_BEFORE
+    return [link.successor for link in links if link.successor_id not in inside and not link.split_off_earlier]
 
 
 @transaction.atomic
@@ -288,6 +284,8 @@ def _follow(link, school_before, successor_before, *, by):
     was, day = _day_of_move(school_before, successor_before), _day_of_move(school, successor)
     if school_before.is_closed or not was or day in (None, was):
         return ""
+    if link.split_off_earlier and not successor.memberships.filter(starts_on=was).exists():
+        return ""  # it joined beside the old school, and takes nobody's place
     _move(link, was, day, by=by)
     return (
         f"{successor} now takes the place of {school} on {short_day(day)}, not on {short_day(was)}. Their groups "
@@ -318,14 +316,18 @@ def _follow_opening(link, was, *, by):
 
 def _put_back(schools, *, report, by):
     """Put `schools` back into the groups that they left in the last year because the register had them as closed."""
-    ended = Membership.objects.filter(school__in=schools, ended_with_school=True, group__closed_at=None)
-    ended = ended.filter(ends_on__gt=timezone.localdate() - LONG_BEFORE)
-    for membership in ended.select_related("school", "group").order_by("pk"):
+    for membership in _ended_lately(schools):
         text = f"{membership.school} is back in {membership.group}, because it isn’t closed after all"
         if _save_unless_rejoined(membership, ends_on=membership.would_end_on, ended_with_school=False):
             report.add("note", text, urn=membership.school.urn)
             history.record(f"noted that {text}", by=by, group=membership.group, school=membership.school)
             outbox.tell(text, to=members.organisers(membership.group), about=membership.group, by=by)
+
+
+def _ended_lately(schools):
+    """The memberships of open groups that ended in the last year because one of `schools` closed."""
+    ended = Membership.objects.filter(school__in=schools, ended_with_school=True, group__closed_at=None)
+    return ended.filter(ends_on__gt=timezone.localdate() - LONG_BEFORE).select_related("school", "group").order_by("pk")
 
 
 def _move(link, was, day, *, by):

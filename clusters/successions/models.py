@@ -1,5 +1,7 @@
 """What the register says of schools that follow others."""
 
+from datetime import timedelta
+
 from django.apps import apps
 from django.conf import settings
 from django.db import models
@@ -13,6 +15,8 @@ from clusters.schools.models import School, school_names
 
 SPLIT = "Split School"
 """How the register's `link_type` ends where a school splits."""
+JUST_BEFORE = timedelta(days=31)
+"""A school that opened longer before another's known last day was its neighbour: it didn't open in its place."""
 
 
 def _has_earlier_link():
@@ -112,6 +116,12 @@ class Succession(models.Model):
 
     def get_absolute_url(self):
         return reverse("clusters:succession", kwargs={"pk": self.pk})
+
+    @property
+    def split_off_earlier(self):
+        """Whether the new school of a split was open beside the old one, well before that closes."""
+        opened_on, closes_on = self.successor.opened_on, self.predecessor.closes_on
+        return self.link_type.endswith(SPLIT) and bool(opened_on and closes_on) and opened_on <= closes_on - JUST_BEFORE
 
     def leaves_open(self, school):
         """Whether the register says that the old `school`, as it is or was, splits, and nothing of its closing. Other

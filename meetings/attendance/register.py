@@ -28,13 +28,14 @@ def schools_away(meeting):
 
 def asked_afterwards(came, *, until=None):
     """The same from what `was_there` returns. For a school that has become an academy since, the academy is asked, if
-    that was by the day `until`. After a split, each new school is asked."""
+    that was by the day `until`. After a split, each new school is asked, unless it had opened long before."""
     day = min(until or date.max, timezone.localdate())
     away = [school for school, is_there in came.items() if not is_there]
     if closed := [school for school in away if school.closes_on and school.closes_on < day]:
         links = Succession.objects.confirmed().filter(predecessor__in=closed).exclude(successor=None).order_by("pk")
         successors = {}
-        for link in links.select_related("successor"):
-            successors.setdefault(link.predecessor_id, []).append(link.successor)
+        for link in links.select_related("predecessor", "successor"):
+            if not link.split_off_earlier:
+                successors.setdefault(link.predecessor_id, []).append(link.successor)
         away = dict.fromkeys(each for school in away for each in successors.get(school.pk, [school]))
     return [school for school in away if not came.get(school)]

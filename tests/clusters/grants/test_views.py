@@ -12,6 +12,7 @@ from accounts.models import User
 from clusters.actions import close
 from clusters.grants import actions
 from clusters.models import Grant, HistoryLine
+from clusters.people import actions as people
 from clusters.permissions.table import Permission
 from outbox.models import Email
 from tests import factories
@@ -48,7 +49,7 @@ def test_the_matched_group_is_let_in_and_told(cast, sign_in, page, told):
     assert "That group can already read this." in shown[1]
     assert may_view_meetings(cast.governor, cast.cluster)
     lines = told()
-    assert lines.keys() == {cast.officer.email, cast.governor.email}
+    assert lines.keys() == {cast.governor.email}
     assert "Your group North governors can now read the papers of North cluster" in lines[cast.governor.email][0]
     line = HistoryLine.objects.of_group(cast.cluster).get()
     assert str(line) == "Head teacher, Brook Lane let North governors read the papers of North cluster"
@@ -217,3 +218,28 @@ def test_a_page_left_open_lets_in_no_group_that_was_matched_since(cast, sign_in,
 
     assert "Choose one of the options listed" in text(send(browser, page, reader=shown, what="papers"))
     assert not Grant.objects.exists()
+
+
+def test_the_officers_of_a_governor_group_are_not_told_that_they_can_read_accounts(cast, told):
+    grant = actions.give(Grant(group=cast.cluster, what="accounts", to_group=cast.governors), by=cast.organiser)
+    actions.end(grant, by=cast.organiser)
+
+    assert list(told()) == [cast.governor.email]
+
+
+def test_whoever_only_reads_papers_finds_them_on_the_home_page(cast, give, sign_in):
+    reader = factories.person()
+    give(email=reader.email)
+
+    page = text(sign_in(reader).get("/"))
+
+    assert ("meetings of other groups" in page, "You’re not in a group yet" in page) == (True, False)
+
+
+def test_nobody_makes_an_account_for_access_that_has_ended(cast, give):
+    grant = give(email="reader@firm.example", name="A reader")
+    invitation = grant.to_person.invitations.get()
+    Grant.objects.update(starts_on="2026-11-20", ends_on="2026-11-22")
+
+    with pytest.raises(ValidationError, match="until Saturday 21 November 2026"):
+        people.join(invitation, name="A reader", password="a long enough pass phrase")

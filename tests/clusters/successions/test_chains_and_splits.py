@@ -1,11 +1,13 @@
 """A school that splits and stays open, and a chain of schools that is confirmed from its end."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
+from django.db import transaction
 
 from clusters.models import School, SchoolInvitation
 from clusters.successions import actions
+from meetings.attendance.register import asked_afterwards
 from tests import factories
 from tests.closing import follows
 from tests.clusters.conftest import AUTUMN
@@ -135,3 +137,19 @@ def test_groups_are_not_handed_back_round_a_circle(merging, cast):
     actions.confirm(follows(merging, cast.moss_bank), by=cast.officer)
 
     assert periods(merging) == BOTH_GROUPS
+
+
+def test_a_school_that_split_off_earlier_does_not_take_the_place_of_the_old_one(academy, cast, news_to, time_machine):
+    school = cast.moss_bank
+    actions.confirm(splits_from(school, academy), by=cast.officer)
+    closing = School.objects.filter(pk=school.pk)
+    closing.update(status="closing", closes_on=date(2027, 8, 31))
+    before = closing.get()
+    closing.update(closes_on=date(2027, 12, 31))
+
+    with transaction.atomic():
+        actions.follow_changes({school.pk: before}, report=None, by=None)
+
+    assert not any("takes the place" in line for line in news_to(cast.officer))
+    time_machine.move_to(datetime(2028, 1, 10, 9, tzinfo=UTC))
+    assert asked_afterwards({closing.get(): False}) == [school]

@@ -105,3 +105,12 @@ def test_home_and_search_say_which_school_is_the_closed_one(cast, old, sign_in):
     assert f"{old} (closed)" in words(client.get("/"))
     assert f"{old} Closed" in found
     assert "Primary School, now closed" in found
+
+
+def test_organisers_hear_that_a_school_closed_once_its_conversion_is_dismissed(cast, old, academy, news_to):
+    link = follows(academy, old)
+    old.memberships.update(ends_on=SUMMER + timedelta(days=1), ended_with_school=True)
+
+    actions.dismiss(link, by=cast.officer)
+
+    assert news_to(cast.organiser) == [f"North cluster: {old} has closed: its last day was Monday 31 August 2026"]
