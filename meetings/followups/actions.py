@@ -43,11 +43,15 @@ def change(followup, *, text, owner=None, due_on=None, by):
         owner = followup.owner  # whoever it was passed on to keeps it
     else:
         followup.first_owner = followup.passed_on_by = None
+        if owner != followup.owner:
+            followup.done_at = None  # someone else said so
     _save(followup, text=text, owner=owner, due_on=due_on, by=by)
     if meeting.minutes.sent_at:
         _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)
         told = who_may_see(meeting, concerned)
         line = f"{by} corrected the minutes: {followup.in_minutes}"
+        if followup.owner != followup.named_owner:
+            line += f". It stays with {followup.owner}"
         outbox.tell(line, to=told, about=followup, must_act=followup.is_open, by=by)
     return followup
 
@@ -105,6 +109,7 @@ def finish(followup, *, by):
         followup.done_at = timezone.now()
         followup.save()
         _record(f"did “{followup}”", followup, by=by)
+        _tell_owner(f"{by} marked this action as done", followup, by=by)
 
 
 @transaction.atomic

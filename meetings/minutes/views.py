@@ -11,6 +11,8 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates, pdf
 from common.pages import checksum, form_page, press
+from common.wording import listed
+from meetings.attendance.register import was_there
 from meetings.minutes import actions, emails, printed, reading, writing
 from meetings.minutes.drafts import why_not_written
 from meetings.minutes.forms import (
@@ -83,6 +85,7 @@ def write(request, meeting):
         "refusal": refusal,
         "saved_at": max((part.note.changed_at for part in parts if part.note), default=None),
         "today": timezone.now(),
+        "is_shared": minutes and minutes.sent_at and actions.shared_copy_of(meeting),
         "also_writing": writing.others(meeting, request.user),
     }
     return render(request, "meetings/minutes/write.html", context)
@@ -115,10 +118,9 @@ def send(request, meeting):
     to_hold_over = meeting.agenda.none() if meeting.group.is_closed else meeting.agenda.not_minuted()
     if not request.user.has_perm(Permission.MEETING_MOVE, meeting):
         to_hold_over = to_hold_over.accepted()  # only organisers put suggestions on an agenda
-    replies = [
-        f"People can send corrections until {dates.near_day(last_day)}",
-        "Schools that weren’t there can object to the decisions",
-    ]
+    replies = [f"People can send corrections until {dates.near_day(last_day)}"]
+    if away := [school.short_name for school, came in was_there(meeting).items() if not came]:
+        replies.append(f"Schools that weren’t there can object to the decisions: {listed(away)}")
     return form_page(
         request,
         SendForm(request.POST if request.method == "POST" else None, items=to_hold_over),
@@ -240,6 +242,13 @@ def answer_correction(request, correction):
         actions.accept_correction(correction, reply=form.cleaned_data["reply"], by=request.user)
         return minutes if minutes.agreed_at else redirect("meetings:write_minutes", minutes.meeting_id)
 
+    def done(page):
+        said = f"{correction.made_by} gets your answer."
+        if page != minutes:
+            return f"{said} Now correct the minutes: “{correction}”"
+        is_accepted = request.POST.get("answer") != "decline"
+        return said + (SHARE_AGAIN if is_accepted and actions.shared_copy_of(minutes.meeting) else "")
+
     return form_page(
         request,
         AnswerForm(request.POST or None),
@@ -248,10 +257,7 @@ def answer_correction(request, correction):
         rows=[(str(correction.made_by), correction.text)],
         refusal="Someone has already answered it." if correction.accepted_at or correction.declined_at else "",
         button="Answer",
-        done=lambda page: (
-            f"{correction.made_by} gets your answer."
-            + ("" if page == minutes else f" Now correct the minutes: “{correction}”")
-        ),
+        done=done,
         back=minutes,
     )
 

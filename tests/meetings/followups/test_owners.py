@@ -112,6 +112,7 @@ def test_a_correction_leaves_it_with_whoever_accepted_it_unless_it_names_someone
     assert (reworded.owner, reworded.named_owner, renamed.named_owner) == (cast.sbm, cast.member, cast.sbm)
     assert renamed.accepted_at
     assert sum("corrected the minutes" in line for line in news_to(cast.member)) == 2
+    assert sum(line.endswith(f"It stays with {cast.sbm}") for line in news_to(cast.member)) == 1
 
 
 def test_the_owner_is_told_when_an_organiser_passes_their_action_on(cast, followup, news_to):
@@ -189,3 +190,18 @@ def test_whoever_stopped_the_summary_hears_whether_an_action_is_theirs_to_do(cas
 
     for said in ("asks you", "dropped this action", "reopened this action", "corrected the minutes"):
         assert said in str(news_to(cast.third))
+
+
+def test_the_owner_is_told_when_an_organiser_says_that_it_is_done(cast, followup, sign_in, news_to):
+    shown = text(send(sign_in(cast.organiser), page("followup", followup), instead="yes"))
+
+    assert page("tick", followup) in shown  # to undo it
+    assert news_to(cast.member) == [f"{QUOTES}: {cast.organiser} marked this action as done"]
+
+
+def test_what_the_wrong_person_ticked_off_is_open_for_the_right_one(cast, followup):
+    actions.finish(followup, by=cast.member)
+    said = {"text": "Ask for two quotes", "due_on": followup.due_on, "by": cast.organiser}
+
+    assert not actions.change(followup, owner=cast.member, **said).is_open
+    assert actions.change(followup, owner=cast.third, **said).is_open

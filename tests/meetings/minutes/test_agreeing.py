@@ -301,3 +301,24 @@ def test_minutes_are_shared_again_while_their_copy_is_renamed(cast, minutes):
 
     copy.refresh_from_db()
     assert (copy.title, copy.reach, copy.versions.count()) == ("Autumn", "governors", 2)
+
+
+def test_whoever_corrects_shared_minutes_reads_that_governors_have_a_copy(cast, minutes, sign_in, next_meeting):
+    client, page = sign_in(cast.organiser), reverse("meetings:write_minutes", args=[minutes.meeting_id])
+    assert "Governors have a copy" not in words(client.get(page))
+    share_with_governors(minutes.meeting, PDF, by=cast.organiser)
+    assert "Governors have a copy" in words(client.get(page))
+    agree(minutes, at=next_meeting, by=cast.organiser)
+    correction = suggest_correction(minutes, "It was Tuesday", by=cast.member)
+
+    answered = press(client, client.get(reverse("meetings:answer_correction", args=[correction.pk])), answer="accept")
+
+    assert "Governors still have the earlier copy" in words(answered)
+
+
+def test_the_schools_that_count_as_away_are_named_before_the_minutes_go_out(cast, begun, sign_in):
+    record(begun, cast.brook_lane, is_here=True, by=cast.organiser)
+
+    page = words(sign_in(cast.organiser).get(reverse("meetings:send_minutes", args=[begun.pk])))
+
+    assert "can object to the decisions: Moss Bank You can" in page
