@@ -34,6 +34,12 @@ class TermsForm(SharedForm, forms.ModelForm):
         super().__init__(*args, **kwargs)
         ask_which_decision(self, decisions)
 
+    def clean_small_up_to_pence(self):
+        pence = self.cleaned_data["small_up_to_pence"]
+        if pence and "decision" not in self.fields:
+            raise forms.ValidationError("The schools must agree to this first. Record that in the minutes, or enter 0")
+        return pence
+
     def clean_closed_until(self):
         day = self.cleaned_data["closed_until"]
         if day and day >= timezone.localdate():

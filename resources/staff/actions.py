@@ -160,8 +160,12 @@ def leave(sharing, *, by):
     sharing.ends_on = min(day_after_notice(), shared.ends_on)
     staying = shared.schools.filter(school=sharing.school, agreed_at__isnull=False, ends_on=None)
     staying.update(ends_on=sharing.ends_on)
+    for time, schools in shared.times.items():  # so that another school can have its times
+        if {each.school_id for each in schools} == {sharing.school_id} and time.starts_on < sharing.ends_on:
+            WeeklyTime.objects.filter(pk=time.pk, ends_on__gt=sharing.ends_on).update(ends_on=sharing.ends_on)
     _record(f"stops sharing someone after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
     emails.answered(sharing, f"is leaving on {dates.day(sharing.last_day)}", must_act=True, by=by)
+    emails.host_leaves(sharing, by=by)
 
 
 @transaction.atomic
@@ -248,10 +252,17 @@ def be_away(absence, *, by):
     if absence.school_id != shared.employer_id and _with_those_nearby(absence) > LONGEST_ABSENCE:
         problem = f"Enter up to 2 weeks of visits. For more, ask {shared.employer} to change the timetable, or leave"
         raise ValidationError({"last_day": problem})
+    if absence.school_id != shared.employer_id and not _has_visit(absence):
+        raise ValidationError({"starts_on": f"{absence.school} has no visit then. Choose the day of the visit"})
     absence.said_by = by
     constraints.save(absence)
     emails.away(absence, by=by)
     return absence
+
+
+def _has_visit(absence):
+    found = visits(absence.shared, absence.starts_on, absence.last_day)
+    return any(each.school_id == absence.school_id for visit in found for each in visit.schools)
 
 
 def _with_those_nearby(absence):
@@ -324,7 +335,7 @@ def charge(shared):
 
 def _charge(shared, school, parts, last_day):
     items = [
-        {"text": f"{time}, {time.place}: {each.in_hours}", "net_pence": each.net_pence, "vat_pence": each.vat_pence}
+        {"text": _line(shared, time, each), "net_pence": each.net_pence, "vat_pence": each.vat_pence}
         for _, times in parts
         for time, each in times.items()
     ]
@@ -341,6 +352,11 @@ def _charge(shared, school, parts, last_day):
         cfr_code=CFR_CODES.get(shared.work, ""),
         about=label_of(shared),
     )
+
+
+def _line(shared, time, total):
+    schools = len(shared.times[time])
+    return f"{time}, {time.place}: {total.in_hours}" + (f", shared by {schools} schools" if schools > 1 else "")
 
 
 def _locked(sharing):

@@ -47,11 +47,27 @@ def ended(shared, times, last_day, *, by):
         _send("ended", shared, to=to, by=sender, shared=shared, times=times, last_day=last_day, **rest)
 
 
+def host_leaves(sharing, *, by):
+    """The schools that join a lesson at one that has given notice, in their summary."""
+    shared = sharing.shared
+    if sharing.ends_on < shared.ends_on and (guests := _guests_of(sharing.school, shared, on=sharing.ends_on)):
+        line = f"{sharing.school} is leaving on {dates.day(sharing.last_day)}. You still pay for the times that you "
+        line += f"join there, so agree with {shared.employer} where they’ll be"
+        outbox.tell(line, to=members.budget_holders(guests - {shared.employer}), about=shared, must_act=True, by=by)
+
+
+def _guests_of(host, shared, *, on):
+    """The other schools that, on the day `on`, have agreed to a time that is held at `host`."""
+    hosted = [
+        each for time, those in shared.times.items() if time.place == host and time.ends_on > on for each in those
+    ]
+    return {each.school for each in hosted if each.counts_on(on)} - {host}
+
+
 def school_closed(shared, school):
     """The employer, the person and the schools that join a lesson at `school`. Where it has become an academy, the
     visits would otherwise go on unpaid."""
-    hosted = [each for time, those in shared.times.items() if time.place == school for each in those]
-    guests = {each.school for each in hosted if each.counts_on(timezone.localdate())} - {school}
+    guests = _guests_of(school, shared, on=timezone.localdate())
     to = [*members.budget_holders([shared.employer, *guests]), *filter(None, [shared.person])]
     line = f"{school} has closed. Its times, and any held there, aren’t charged after {dates.day(school.closes_on)}"
     line += ". To carry on, the employer ends them and adds new ones"
@@ -69,6 +85,9 @@ def away(absence, *, by, is_back=False):
         if shared.person and day:
             to = [*to, shared.person]  # who would otherwise travel there
         outbox.tell(line, to=to, about=shared, must_act=True, day=day, by=by)
+        if guests := set(members.budget_holders(_guests_during(absence))) - set(to):
+            line += "" if is_back else ". You join a lesson there then, and pay for it unless you say the same"
+            outbox.tell(line, to=guests, about=shared, must_act=True, day=day, by=by)
         return
     missed = {}
     for visit in visits(shared, absence.starts_on, absence.last_day):
@@ -82,6 +101,19 @@ def away(absence, *, by, is_back=False):
         context["to_come"] = [visit for visit in those if visit.day >= timezone.localdate()]
         context["may_ask_cover"] = school in inside
         _send("away", absence, to=to, by=by, shared=shared, absence=absence, **context)
+
+
+def _guests_during(absence):
+    """The other schools that join a lesson at the school that entered `absence`, on any of its days."""
+    found = visits(absence.shared, absence.starts_on, absence.last_day)
+    return {
+        each.school
+        for visit in found
+        for each in visit.schools
+        if visit.time.place == absence.school != each.school
+        and each.counts_on(visit.day)
+        and visit.takes_place_for(each)
+    }
 
 
 def closed_days_changed(school, before, after, *, by):

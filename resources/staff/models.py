@@ -354,7 +354,7 @@ class SharingSchool(models.Model):
     def status(self):
         """(words, kind), as the tag `state` takes them."""
         if self.ends_on:
-            return f"Until {dates.short_day(self.last_day)}", "away"
+            return f"Until {dates.short_day(min(self.last_day, self.shared.last_day))}", "away"
         if self.agreed_at:
             return "Agreed", "yes"
         if self.declined_at:

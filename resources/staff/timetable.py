@@ -197,6 +197,7 @@ def unknown_terms(shared, sharing):
 
 def _coming(shared, sharing):
     ahead = visits(shared, timezone.localdate(), shared.last_day)
+    ahead = [visit for visit in ahead if visit.ends_at > timezone.now()]
     return [visit for visit in ahead if sharing in visit.schools and visit.takes_place_for(sharing)]
 
 

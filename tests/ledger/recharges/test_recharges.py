@@ -514,3 +514,11 @@ def test_a_recharge_says_who_owes_whom_until_nothing_is_left(seven, sign_in):
     actions.cancel(invoice, reason="Entered twice", by=seven.organiser)
 
     assert "School 102 to School 101" in words(client.get(url))
+
+
+def test_small_amounts_cannot_wait_while_the_group_has_decided_nothing(seven, sign_in):
+    client = sign_in(seven.organiser)
+
+    refused = words(press(client, client.get(page("terms", seven.cluster)), small_up_to_pence="5"))
+
+    assert ("Record that in the minutes, or enter 0" in refused, "Choose the decision" in refused) == (True, False)

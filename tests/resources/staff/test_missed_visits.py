@@ -9,7 +9,7 @@ from django.urls import reverse
 from home.actions import set_closed_days
 from resources.models import Absence
 from resources.staff import actions
-from resources.staff.timetable import is_at_work
+from resources.staff.timetable import coming_months, is_at_work
 from tests.pages import submit, text, words
 from tests.resources.helpers import at, page
 
@@ -155,3 +155,20 @@ def test_a_host_cannot_open_after_all_once_another_school_has_missed_its_visit(
 
     assert charged_for_january(therapist, now) == (3 if is_refused else 4) * 11_400
     assert ("Keep today as a closed day" in words(answer)) == is_refused
+
+
+def test_a_visit_is_not_called_off_on_a_day_without_one(cast, therapist, add, agree):
+    add(cast.moss_bank)
+    add(cast.ferndale, weekday=4)
+    agree()
+    friday = Absence(shared=therapist, school=cast.moss_bank, starts_on=date(2027, 1, 22), ends_on=date(2027, 1, 23))
+
+    with pytest.raises(ValidationError, match="has no visit then"):
+        actions.be_away(friday, by=cast.sbm)
+
+
+def test_a_visit_that_is_over_is_not_quoted(cast, therapist, add, now):
+    add(cast.moss_bank)
+    now.move_to(datetime(2027, 1, 14, 17, tzinfo=UTC))
+
+    assert coming_months(therapist, therapist.schools.get())[date(2027, 1, 1)].visits == 2

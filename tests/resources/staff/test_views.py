@@ -484,3 +484,13 @@ def test_the_timetable_says_which_school_of_a_lesson_declined(cast, add, therapi
     actions.decline(SharingSchool.objects.get(school=cast.ferndale), by=third)
 
     assert "Ferndale (declined)" in words(sign_in(cast.lender).get(page("shared_person", therapist)))
+
+
+def test_a_school_that_declined_is_offered_to_agree_after_all(cast, therapist, add, sign_in):
+    add(cast.moss_bank)
+    sharing = actions.ask(therapist, by=cast.lender).schools.get()
+    actions.decline(sharing, by=cast.sbm)
+
+    pages = [text(sign_in(reader).get(therapist.get_absolute_url())) for reader in (cast.sbm, cast.lender)]
+
+    assert ["Agree for Moss Bank after all" in page for page in pages] == [True, False]

@@ -1,0 +1,60 @@
+"""A lesson that one school hosts and another joins, and what becomes of the times of a school that leaves."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from ledger.models import Recharge
+from resources.models import Absence
+from resources.staff import actions
+
+
+@pytest.fixture
+def joint(cast, add, agree):
+    """Thursday mornings at Moss Bank, for Ferndale too."""
+    add(cast.moss_bank, cast.ferndale)
+    agree()
+
+
+def away(therapist, school, day, *, by):
+    absence = Absence(shared=therapist, school=school, starts_on=date(2027, 1, day), ends_on=date(2027, 1, day + 1))
+    return actions.be_away(absence, by=by)
+
+
+def test_the_guest_hears_when_the_host_calls_a_visit_off(cast, therapist, joint, third, told):
+    told()
+    away(therapist, cast.ferndale, 14, by=third)
+    assert cast.sbm.email not in told()
+
+    away(therapist, cast.moss_bank, 21, by=cast.sbm)
+
+    (line,) = told()[third.email]
+    assert line.endswith("21 January. You join a lesson there then, and pay for it unless you say the same")
+
+
+def test_the_guest_hears_when_the_host_gives_notice(cast, therapist, joint, third, news_to):
+    actions.leave(therapist.schools.get(school=cast.moss_bank), by=cast.sbm)
+
+    assert f"{cast.moss_bank} is leaving on Thursday 31 December 2026. You still pay" in news_to(third)[-1]
+
+
+def test_the_price_says_that_the_lesson_is_shared(cast, therapist, joint, third, emails_to, now):
+    now.move_to(datetime(2027, 2, 8, 10, tzinfo=UTC))
+
+    actions.charge(therapist)
+
+    assert "shared by 2 schools" in emails_to(third)[0].text
+    assert [each.invoice.items[0]["text"].rpartition(", ")[2] for each in Recharge.objects.all()] == [
+        "shared by 2 schools"
+    ] * 2
+
+
+def test_another_school_can_have_the_time_of_one_that_has_left(cast, therapist, add, agree, now):
+    own = add(cast.moss_bank)
+    agree()
+    now.move_to(datetime(2026, 12, 10, 10, tzinfo=UTC))
+
+    actions.leave(therapist.schools.get(), by=cast.sbm)
+
+    own.refresh_from_db()
+    assert own.ends_on == add(cast.ferndale, starts_on=date(2027, 2, 1)).starts_on
