@@ -85,7 +85,7 @@ def put_in_diary(meeting, *, agenda=(), said=None, by):
 def change(meeting, *, seen, by):
     """Save the values that `meeting` carries, and tell everyone; return what changed.
 
-    Another time, place or link asks the other schools again; another name leaves the answers as they are.
+    Another time, place or link asks the other schools again; another name or room leaves the answers as they are.
     Raises common.editing.Overtaken if it was changed after version `seen`, and ValidationError once it has begun.
     """
     before = Meeting.objects.locked(meeting)
@@ -95,7 +95,7 @@ def change(meeting, *, seen, by):
     if not changed:
         return changed
     _refuse_unless_possible(meeting)
-    is_asked_again = asks_again(changed)
+    is_asked_again = asks_again(before, meeting)
     meeting.sequence, meeting.changed_at = before.sequence + 1, timezone.now()
     meeting.schedule_version = meeting.sequence if is_asked_again else before.schedule_version
     meeting.full_clean()
@@ -140,8 +140,11 @@ def differences(before, after):
     return changed
 
 
-def asks_again(changed):
-    """Whether the schools have to answer again after such `differences`."""
+def asks_again(before, after):
+    """Whether the schools have to answer again. They don't for another room at the same school."""
+    changed = differences(before, after)
+    if before.host_school_id and before.host_school_id == after.host_school_id:
+        changed.pop("where", None)
     return not Meeting.ASKED_AGAIN_ABOUT.isdisjoint(changed)
 
 
@@ -304,6 +307,7 @@ def _count_in(meeting, person):
 def _keep_answer(meeting, school, choice, *, by):
     """Save what `school` answers, in place of what it answered before."""
     given = {"schedule_version": meeting.schedule_version, "choice": choice, "given_by": by, "given_at": timezone.now()}
+    given["substitute"] = ""
     given["is_first"] = False  # nobody pressed an answer, so there is none to undo
     Answer.objects.bulk_create(
         [Answer(meeting=meeting, school_id=school, **given)],

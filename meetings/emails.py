@@ -5,13 +5,13 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from common import calendars, dates
-from common.facts import facts
+from common.facts import describe_changes, facts
 from common.wording import listed
 from meetings.answers.links import answer_link, reply_address
 from meetings.answers.questions import choices
 from meetings.calendars.events import event_of
-from meetings.invited import invited_to, who_runs
-from meetings.models import Followup, Meeting
+from meetings.invited import invited_to, who_may_see, who_runs
+from meetings.models import Answer, Followup, Meeting
 from meetings.schools import by_answer, rows_of
 from outbox import actions as outbox
 
@@ -29,11 +29,23 @@ def invitation(meeting, invited=None, *, to=None, by):
 def changed(meeting, changes, *, by):
     """Say what changed; after another time, place or link, the schools are asked again."""
     _send("changed", meeting, by=by, changes=changes.values())
+    _tell_deputies(f"{by} changed this meeting: {describe_changes(changes)}", meeting, by=by)
 
 
 def cancelled(meeting, *, moves_agenda=False, by):
     """Say that the meeting won’t take place, and remove it from calendars."""
     _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
+    _tell_deputies(f"{by} cancelled this meeting on {dates.moment(meeting.starts_at)}", meeting, by=by)
+
+
+def _tell_deputies(line, meeting, *, by):
+    """Email deputies and business managers who said that their school takes part. They aren't invited, but may be the
+    ones who go."""
+    said_yes = meeting.answers.exclude(choice=Answer.Choice.CANT_COME).select_related("given_by")
+    to = who_may_see(meeting, {each.given_by for each in said_yes} - set(invited_to(meeting).people))
+    if to:
+        today = timezone.localdate()
+        outbox.tell(line, to=to, about=meeting, must_act=True, day=today, expires_at=meeting.ends_at, by=by)
 
 
 def not_held(meeting, what, *, moves_agenda, by):

@@ -280,7 +280,7 @@ class Preview:
 
     @property
     def asks_again(self):
-        return actions.asks_again(self.changes)
+        return bool(self.changes) and actions.asks_again(self.before, self.meeting)
 
     @cached_property
     def counted_in(self):

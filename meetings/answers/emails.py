@@ -25,7 +25,7 @@ def undecided(question):
 
 
 def dropped_out(question):
-    """Tell the colleagues of someone who declined in their calendar: an Accept of theirs meanwhile wasn't kept."""
+    """Tell the colleagues of someone who declined, one of whom may still mean to go."""
     invited, school, meeting = invited_to(question.meeting), question.school, question.meeting
     to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
     line = f"{question.person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"

@@ -7,7 +7,7 @@ from datetime import timedelta
 from accounts.models import User
 from clusters.models import Membership, School
 from clusters.permissions.roles import roles_of
-from clusters.permissions.table import Profile
+from clusters.permissions.table import Profile, Role
 from clusters.schools.models import school_names
 from common import dates
 from meetings.answers.models import Answer
@@ -85,8 +85,10 @@ class Question:
 
     @property
     def sentence(self):
-        """ "You’re coming", where the reader said so for their only school; else "Moss Bank is coming"."""
+        """ "You’re coming", where the reader said so for their only school; else "Moss Bank is coming". A deputy
+        answers for the head teacher, who is the one listed."""
         is_theirs = self.answer.given_by_id == self.person.pk and not self.is_one_of_several
+        is_theirs = is_theirs and Role.MEMBER in roles_of(self.person).group.get(self.meeting.group_id, ())
         return self.answer.to_its_school if is_theirs else str(self.answer)
 
 

@@ -67,9 +67,9 @@ class Grid:
     def __init__(self, poll):
         ended_at = poll.meeting.booked_at if poll.meeting else poll.cancelled_at
         self.poll, self.posts = poll, members.seated_posts(poll.group, ended_at and timezone.localdate(ended_at))
-        given = {
-            (answer.date_id, answer.school_id): answer.choice for answer in PollAnswer.objects.filter(date__poll=poll)
-        }
+        answers = PollAnswer.objects.filter(date__poll=poll).order_by("given_at")
+        given = {(answer.date_id, answer.school_id): answer.choice for answer in answers}
+        self.answered_by = {answer.school_id: answer.given_by_id for answer in answers}
         self.columns = [
             Column(date, {school: given.get((date.pk, school.pk), "wait") for school in self.posts})
             for date in poll.dates.offered()
@@ -97,7 +97,11 @@ class Grid:
     def people(self):
         """{school: who answers for it}, of the schools at which someone has signed up. Only they can be waited for."""
         found = {school: [post.user for post in posts if post.has_holder] for school, posts in self.posts.items()}
-        return {school: people[0] for school, people in found.items() if people}
+        return {
+            school: next((each for each in people if each.pk == self.answered_by.get(school.pk)), people[0])
+            for school, people in found.items()
+            if people
+        }
 
     @property
     def not_joined(self):

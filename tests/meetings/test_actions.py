@@ -91,7 +91,6 @@ def test_a_closed_group_has_no_more_meetings(cast, draft):
 @pytest.mark.parametrize(
     "fields",
     [
-        {"place": "Library"},
         {"host_school": None},
         {"join_link": "https://meet.example/spring"},
         {"ends_at": datetime(2027, 1, 14, 16, tzinfo=UTC)},
@@ -436,3 +435,33 @@ def test_a_meeting_that_moves_online_says_so(cast, meeting, emails_to):
     change(meeting, by=cast.organiser, host_school=None, place="", join_link="https://meet.example/spring")
 
     assert "Where: online. Before:" in emails_to(cast.member)[-1].text
+
+
+def test_another_room_at_the_same_school_is_announced_but_leaves_the_answers(cast, meeting, emails_to):
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+
+    change(meeting, by=cast.organiser, place="Library")
+
+    assert Answer.objects.up_to_date().filter(school=cast.moss_bank).exists()
+    assert "Library" in emails_to(cast.member)[-1].text
+
+
+def test_whoever_moves_a_meeting_no_longer_sends_the_person_they_named(cast, meeting):
+    answer(meeting, cast.brook_lane, choice=Answer.Choice.SENDING, substitute="Kasia", by=cast.organiser)
+
+    change(meeting, by=cast.organiser, ends_at=meeting.ends_at + timedelta(hours=1))
+
+    assert Answer.objects.get(school=cast.brook_lane).substitute == ""
+
+
+@pytest.mark.parametrize(("choice", "number"), [(COMING, 2), (Answer.Choice.CANT_COME, 0)])
+def test_whoever_answered_without_being_invited_hears_of_changes(cast, meeting, emails_to, choice, number):
+    answer(meeting, cast.moss_bank, choice=choice, by=cast.sbm)
+
+    change(meeting, by=cast.organiser, ends_at=meeting.ends_at + timedelta(hours=1))
+    sent = [email.text for email in emails_to(cast.sbm)]
+    actions.cancel(meeting, reason="Snow", by=cast.organiser)
+    sent += [email.text for email in emails_to(cast.sbm)[len(sent) :]]
+
+    assert len(sent) == number
+    assert all(said in email for said, email in zip(["changed this meeting", "cancelled this"], sent, strict=False))

@@ -44,7 +44,7 @@ def test_an_answer_of_a_colleague_is_enough_until_the_meeting_moves(cast, meetin
     answer(meeting, cast.moss_bank, choice=Answer.Choice.COMING, by=cast.sbm)
     assert waiting(cast.member) == []
 
-    change(meeting, by=cast.organiser, place="Library")
+    change(meeting, by=cast.organiser, host_school=cast.moss_bank)
     assert waiting(cast.member) == [(meeting, cast.moss_bank)]
 
 

@@ -375,3 +375,15 @@ def test_days_away_without_a_meeting_can_be_corrected(cast, meeting, sign_in):
 
     assert "You’re not expected at any meetings on these days" in text(none)
     assert re.search(r'<input[^>]+name="first_year"[^>]+value="2026"', text(none))
+
+
+def test_a_head_who_is_coming_hears_when_a_colleague_says_that_the_school_cannot(cast, meeting, sign_in, news_to):
+    answer(meeting, cast.moss_bank, choice="coming", by=cast.member)
+    client = sign_in(cast.sbm)
+    page = client.get(meeting.get_absolute_url())
+
+    shown = [words(press(client, page, "cant_come")) for _ in range(2)]
+
+    assert ("Moss Bank can’t come" in shown[0], "You can’t come" in shown[0]) == (True, False)
+    line = f"{cast.sbm} has declined, so Moss Bank is down as not coming. If you’re going, say so"
+    assert news_to(cast.member) == [f"{meeting}: {line}"]

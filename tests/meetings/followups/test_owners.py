@@ -1,6 +1,7 @@
 """The owner of an action accepts it or passes it on, and does it or says why not."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from django.core.exceptions import ValidationError
@@ -199,8 +200,9 @@ def test_the_owner_is_told_when_an_organiser_says_that_it_is_done(cast, followup
     assert news_to(cast.member) == [f"{QUOTES}: {cast.organiser} marked this action as done"]
 
 
-def test_what_the_wrong_person_ticked_off_is_open_for_the_right_one(cast, followup):
-    actions.finish(followup, by=cast.member)
+@pytest.mark.parametrize("close", [actions.finish, partial(actions.drop, reason="Not mine")])
+def test_what_the_wrong_person_closed_is_open_for_the_right_one(cast, followup, close):
+    close(followup, by=cast.member)
     said = {"text": "Ask for two quotes", "due_on": followup.due_on, "by": cast.organiser}
 
     assert not actions.change(followup, owner=cast.member, **said).is_open

@@ -324,3 +324,13 @@ def test_a_poll_does_not_wait_for_someone_whose_account_is_closed(cast):
     User.objects.filter(posts__school=cast.moss_bank).update(is_active=False)
 
     assert cast.moss_bank not in dict(Grid(poll).waiting)
+
+
+def test_whoever_answered_for_a_school_is_named(cast, poll, answer):
+    colleagues = [cast.member, factories.post(factories.person(), cast.moss_bank).user]
+
+    for person in colleagues:
+        PollAnswer.objects.filter(school=cast.moss_bank).delete()
+        answer(cast.moss_bank, "yes", by=person)
+
+        assert Grid(poll).people[cast.moss_bank] == person
