@@ -52,7 +52,7 @@ def change(document, *, seen, by):
     if before.reach != document.reach:
         changes.append(f"for {document.get_reach_display().lower()}")
         if document.reach == Document.Reach.MEMBERS:
-            outbox.take_back_all(about=document)  # governors would read its title
+            outbox.take_back_all(about=document, but=who_is_told(document))  # governors would read its title
     _record(", ".join(changes), document, by=by)
 
 

@@ -12,7 +12,7 @@ from documents.models import Document
 REACHES = [
     (
         Document.Reach.MEMBERS,
-        Choice("Members only", "People at the member schools, organisers and governance officers"),
+        Choice("Members only", "The group’s members, their deputies and business managers, and governance officers"),
     ),
     (
         Document.Reach.GOVERNORS,

@@ -161,9 +161,10 @@ def take_back(line, *, about, reader=None):
     return removed > 0
 
 
-def take_back_all(*, about):
-    """Remove all lines about the row `about` from the summaries that haven't gone out. Its emails still go."""
-    News.objects.filter(about=label_of(about)).delete()
+def take_back_all(*, about, but=()):
+    """Remove all lines about the row `about` from the summaries that haven't gone out, except those of the users
+    `but`. Its emails still go."""
+    News.objects.filter(about=label_of(about)).exclude(reader__in=but).delete()
 
 
 def withdraw(*, about, news_url="", but=()):

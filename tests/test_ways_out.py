@@ -31,13 +31,13 @@ def to_do(user):
 def test_a_course_that_never_went_ahead_can_be_cancelled_afterwards(cast, sign_in, opened, on, now):
     course = opened(on())
     now.move_to("2027-06-01T09:00Z")
-    assert "is it going ahead?" in to_do(cast.organiser)
+    assert "did it take place?" in to_do(cast.organiser)
     client, cancel = sign_in(cast.organiser), reverse("training:cancel", args=[course.pk])
     assert cancel in client.get(course.get_absolute_url()).content.decode()
 
     send(client, cancel, reason="Nobody booked")
 
-    assert "is it going ahead?" not in to_do(cast.organiser)
+    assert "did it take place?" not in to_do(cast.organiser)
 
 
 def test_a_partnership_can_stop_charging_a_fee(cast, sign_in):

@@ -246,7 +246,7 @@ def add_session(session, *, by):
     session.save()
     _record(f"added a session of “{course}” on {dates.moment(session.starts_at)}", course, by=by)
     if course.opened_at:
-        emails.session_added(session, free_until=_free_if_replaced(session), by=by)
+        emails.session_added(session, free=_free_if_replaced(session), by=by)
         places.fill_from_waiting_list(course, by=by)
     return session
 
@@ -330,14 +330,17 @@ def _room_beside(session):
 
 
 def _free_if_replaced(session):
-    """Let the schools that have had nowhere to go since a session was cancelled cancel free for some days, now that
-    they know the new `session`. Returns the last of those days, or None."""
+    """Let the places that have had nowhere to go since a session was cancelled be cancelled free for some days, now
+    that there is the new `session`. Returns them."""
     course = session.course
-    if not course.sessions.exclude(cancelled_at=None).exists() or invoice_of(course) or not depending_on(session):
-        return None
-    free_until = max(course.free_until, last_day_to_cancel(course))
-    course.places.held().without_session().keep_free_until(free_until)
-    return free_until
+    cancelled = course.sessions.exclude(cancelled_at=None).order_by("cancelled_at").last()
+    if not cancelled or invoice_of(course) or not depending_on(session):
+        return []
+    stranded = course.places.held().without_session()
+    # The cancellation left them free until its day at least. Others had a session to choose, or reserved afterwards.
+    stranded = stranded.filter(also_free_until__gte=timezone.localdate(cancelled.starts_at))
+    stranded.keep_free_until(last_day_to_cancel(course))
+    return list(stranded.for_listing())
 
 
 def _free_if_moved(session, before):

@@ -141,6 +141,7 @@ def _open_to(user):
         "colleagues": list(
             School.objects.where(user, may=Permission.POST_VIEW).order_by().values_list("pk", flat=True)
         ),
+        "own": list(roles_of(user).jobs),
         "budgets": roles_of(user).places_with("school", WHO_MAY[Permission.INVOICE_VIEW]),
         "seated": roles_of(user).places_with("group", WHO_MAY[Permission.COURSE_VIEW] & BY_SEAT),
         "governed": roles_of(user).places_with("group", WHO_MAY[Permission.DOCUMENT_VIEW_AS_GOVERNOR]),

@@ -81,7 +81,10 @@ WITH meeting AS MATERIALIZED (
     SELECT 'Documents', 'Document', 'documents:document', id::text, 'document' || id, title, '', group_id, NULL, 0, 1,
         words
     FROM documents_document WHERE withdrawn_at IS NULL AND (
-        group_id = ANY(%(documents)s) OR reach = 'public' OR reach = 'governors' AND group_id = ANY(%(governed)s)
+        group_id = ANY(%(documents)s) OR reach = 'governors' AND group_id = ANY(%(governed)s)
+        OR reach = 'public' AND group_id = ANY(
+            %(groups)s::bigint[] || ARRAY(SELECT group_id FROM clusters_membership WHERE school_id = ANY(%(own)s))
+        )
     )
 
     UNION ALL

@@ -129,3 +129,13 @@ def test_a_new_title_at_the_same_moment_does_not_make_it_public_again(cast, cons
     assert not Document.objects.get().is_public
     press(client, refused)
     assert Document.objects.values_list("title", "reach").get() == ("Rules", "members")
+
+
+def test_members_still_hear_of_a_document_that_governors_may_no_longer_read(cast, news_to):
+    document = Document(group=cast.cluster, title="Rules", kind="constitution", reach="governors")
+    document = actions.add(document, checked(), by=cast.organiser)
+    document.reach = "members"
+
+    actions.change(document, seen=document.version, by=cast.organiser)
+
+    assert [len(news_to(reader)) for reader in (cast.member, cast.governor)] == [1, 0]

@@ -349,7 +349,7 @@ def test_a_cancelled_session_leaves_the_places_which_go_into_another(cast, cours
     actions.add_session(on(21, course=course), by=cast.organiser)
 
     choose_summary(cast.member.pk, is_wanted=False)
-    choose = "Choose a session for your places, or cancel them for free by Friday 11 December 2026"
+    choose = "Choose a session for your places, or cancel them for free by Thursday 14 January 2027"
     another = [f"New session: Thursday 21 January 2027, 9am to 4pm. {choose}"]
     assert told() == {HEAD: another, SBM: another}
 

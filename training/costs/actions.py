@@ -16,7 +16,7 @@ BOOKED, ATTENDED = SharedInvoice.Split.PLACES.value, SharedInvoice.Split.ATTENDE
 
 
 @transaction.atomic
-def share_cost(course, *, split, payer, by, **invoice):
+def share_cost(course, *, split, payer, supplier="", by, **invoice):
     """Draft the shared invoice of `course`, split by places BOOKED or ATTENDED. `payer` is the school that pays the
     provider; `invoice` has the other fields, such as `net_pence`. No school is asked to agree yet. Schools pay
     for a course that took place, even if the group has closed since.
@@ -29,7 +29,7 @@ def share_cost(course, *, split, payer, by, **invoice):
     invoice = SharedInvoice(
         group=course.group,
         title=course.title,
-        supplier=course.provider,
+        supplier=supplier or course.provider,
         split=split,
         weights_source=f"places {'attended' if split == ATTENDED else 'booked'} on {course}",
         weights_on=timezone.localdate(),
@@ -60,7 +60,7 @@ def invoice_of(course):
     return invoices.filter(credit_note__isnull=True).order_by("pk").first()
 
 
-def same_invoices(course, reference, user):
-    """Shared invoices that `user` may see with the provider of `course` and the invoice number `reference`."""
-    invoice = SharedInvoice(supplier=course.provider, invoice_reference=reference)
+def same_invoices(supplier, reference, user):
+    """Shared invoices that `user` may see of `supplier` with the invoice number `reference`."""
+    invoice = SharedInvoice(supplier=supplier, invoice_reference=reference)
     return SharedInvoice.objects.where(user, may=Permission.INVOICE_VIEW).with_invoice_of(invoice)

@@ -5,8 +5,18 @@ from django.utils import timezone
 
 from common.forms import Choice, DateField, PoundsField, VatField
 from common.validators import refuse_unlikely
+from ledger.models import SharedInvoice
 from ledger.shares.table import MOST_VAT
 from training.costs.actions import ATTENDED, BOOKED
+
+BY_ATTENDANCE = ATTENDED, Choice("By places attended", "Only people marked as having attended count")
+SPLITS_OF_EVENT = [
+    (
+        BOOKED,
+        Choice("By places booked", "Places that were cancelled, or given to someone else at the door, don’t count"),
+    ),
+    BY_ATTENDANCE,
+]
 
 
 class CostForm(forms.Form):
@@ -16,10 +26,15 @@ class CostForm(forms.Form):
         label="How is it split?",
         choices=[
             (BOOKED, Choice("By places booked", "Places cancelled too late count, unless another school took them")),
-            (ATTENDED, Choice("By places attended", "Only people marked as having attended count")),
+            BY_ATTENDANCE,
         ],
         initial=BOOKED,
         widget=forms.RadioSelect,
+    )
+    supplier = forms.CharField(
+        label="Who is paid?",
+        max_length=SharedInvoice._meta.get_field("supplier").max_length,
+        help_text="For example, the speaker or the venue",
     )
     payer = forms.ModelChoiceField(
         None,
@@ -33,6 +48,11 @@ class CostForm(forms.Form):
     def __init__(self, *args, course, **kwargs):
         super().__init__(*args, **kwargs)
         self.fields["payer"].queryset = course.schools()
+        if hasattr(course, "event"):
+            self.fields["split"].choices = SPLITS_OF_EVENT
+            self.fields["invoiced_on"].label = "Date of the event"
+        else:
+            del self.fields["supplier"]  # a course names its provider
         begins_on = course.begins_at and timezone.localdate(course.begins_at)
         self.initial = {"net_pence": course.net_pence, "vat_pence": course.vat_pence, "invoiced_on": begins_on}
 

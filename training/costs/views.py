@@ -35,18 +35,18 @@ def share_cost(request, course):
 
 
 def _parts(course, typed, user):
-    places = actions.places_by_school(course, typed["split"])
+    places, supplier = actions.places_by_school(course, typed["split"]), typed.get("supplier", course.provider)
     return {
         "title": "Check the parts",
-        "lead": f"{typed['payer']} pays {course.provider}.",
+        "lead": f"{typed['payer']} pays {supplier}.",
         "rows": [
-            ("Date of the course", dates.day(typed["invoiced_on"])),
+            ("Date", dates.day(typed["invoiced_on"])),
             *((school, count(number, "place")) for school, number in places.items()),
         ],
         "warnings": _may_still_change(course) if typed["split"] == actions.BOOKED else _not_yet_marked(course),
         "happens": ["No school is asked to agree before you have seen every share"],
         "button": "Save the invoice",
-        "same_invoice": actions.same_invoices(course, typed["invoice_reference"], user),
+        "same_invoice": actions.same_invoices(supplier, typed["invoice_reference"], user),
     }
 
 

@@ -105,11 +105,11 @@ def change(event, items, *, seen, by):
     with constraints.checked(Place):
         session.save()
     event.save()
-    programme = {item.pk: (item.at, item.detail) for item in event.items.all()}
+    programme = {item.pk: (item.at, item.title, item.detail) for item in event.items.all()}
     offered = _options(event)
     lost = _set_programme(event, items)
     new_options = [item for item in _options(event) if item not in offered]
-    moved = [item for item in items if programme.get(item.pk) != (item.at, item.detail)]
+    moved = [item for item in items if programme.get(item.pk) != (item.at, item.title, item.detail)]
     chose_moved = set(Choice.objects.filter(item__in=moved).values_list("ticket", flat=True))
     for_all = ticket_emails.without_link(changed)
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)

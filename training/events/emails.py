@@ -4,10 +4,15 @@ from outbox import actions as outbox
 
 
 def published(event, groups=None, *, by):
-    """The people of `groups`, by default all that are invited, whose jobs invite them."""
+    """The people of `groups`, by default all that are invited, whose jobs invite them. Not those whom an earlier group
+    invited."""
+    to = event.invited(groups)
+    if groups:
+        earlier = [group for group in event.course.groups if group not in groups]
+        to = to.exclude(pk__in=event.invited(earlier).order_by().values("pk"))
     outbox.send(
         "training/events/emails/published",
-        to=event.invited(groups),
+        to=to,
         about=event.course,
         by=by,
         day=event.day,

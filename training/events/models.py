@@ -202,10 +202,12 @@ class ProgrammeItem(models.Model):
     """A part of the day. People choose one of those that begin at the same time."""
 
     TIME = r"(?:12\ ?)?(?:midday|noon)|\d{1,2}(?:[:.]?\d{2})?\s?(?:[ap]m\b|[ap]\.m\b\.?)?"
+    TITLE_WITH_NUMBER = r"(?<!\d)\s+[-–—]\s+\d+(?!\d|[:.]\d\d|\s?(?:[ap]\.?m|noon|midday)\b)"
+    """In "6:30pm - 10 ways to read", 10 isn't when it ends."""
     LINE = re.compile(
-        rf"""(?P<at>{TIME})(?:\s*(?:to|[-–—])\s*(?P<until>{TIME}))?
+        rf"""(?P<at>{TIME})(?:(?!{TITLE_WITH_NUMBER})\s*(?:to|[-–—])\s*(?P<until>{TIME}))?
         [\s:,–—-]+(?P<title>[^,]+?)(?:,\s*(?P<detail>.+?))?
-        (?:\s*\((?P<capacity>\d{{1,4}})(?:\ (?:places?|people))?\))?$""",
+        (?:\s*\((?!20\d\d\))(?P<capacity>\d{{1,4}})(?:\ (?:places?|people))?\))?$""",
         re.VERBOSE | re.IGNORECASE,
     )
     """ "11am Twenty words a week, Kasia Nowak, room 4 (24 places)"."""

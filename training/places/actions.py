@@ -19,6 +19,7 @@ from clusters.models import Post, School
 from common import constraints, dates, editing
 from common.wording import count
 from training.costs.actions import invoice_of
+from training.helpers.emails import who_books
 from training.models import Course, Session
 from training.places import emails
 from training.places.models import Place, last_day_to_cancel
@@ -176,7 +177,7 @@ def hand_over(place, school, *, by):
     emails.changed_since_shared(course, f"{school} took a place over from {before.school}", by=by)
     if course.confirmed_at:
         emails.uninvite(before, why=f"your school gave the place to {school}", by=None)  # `by` needn't know who
-    else:
+    elif before.person not in who_books([before.school]):  # they get an email
         emails.own_place_changed(before, f"Your school gave your place to {school}", by=None)
 
 

@@ -11,6 +11,8 @@ from outbox import actions as outbox
 from training.costs.actions import BOOKED, invoice_of
 from training.helpers.emails import who_books
 
+NAME_TAKEN_OFF = "Your school has taken your name off your place"
+
 
 def reserved(course, school, what, *, by):
     """Whoever else books for the school, in their summary."""
@@ -69,10 +71,11 @@ def cancelled(before, what, *, still_pays, is_taken, by):
         to = [*to, *course.organisers()]
     pays = f", and still pays for it until another school takes it{course.only_if_it_costs}" if still_pays else ""
     outbox.tell(f"{school} {what}{pays}", to=to, about=course, by=by)
+    why = "your school cancelled the place" if by else f"{school} has closed"
     if course.confirmed_at:
-        uninvite(before, why="your school cancelled the place" if by else f"{school} has closed", by=by)
+        uninvite(before, why=why, by=by)
     elif before.person not in to:
-        own_place_changed(before, "Your school has cancelled your place", by=by)
+        own_place_changed(before, f"You’re no longer going: {why}", by=by)
 
 
 def own_place_changed(before, line, *, by):
@@ -137,9 +140,13 @@ def named_before_confirmation(before, places, *, by):
     goes = {place.person: place.session for place in places}
     for was in before:
         if was.person not in goes:
-            own_place_changed(was, "Your school has taken your name off your place", by=by)
+            own_place_changed(was, NAME_TAKEN_OFF, by=by)
         elif goes[was.person] != was.session:
             own_place_changed(was, f"Your session is now: {goes[was.person] or 'not chosen yet'}", by=by)
+    went = {was.person for was in before}
+    for place in places:
+        if place.person and place.person not in went:
+            outbox.take_back(NAME_TAKEN_OFF, about=place.course, reader=place.person)
 
 
 def sessions_left(before, places, *, by):

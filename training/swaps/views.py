@@ -126,7 +126,8 @@ def _terms(course, school):
     if invoice_of(course):
         return []
     if course.places.of_school(school).cancelled_late().exists():
-        return [course.terms_of_cancelling, f"{school} still pays for the place that it cancelled late, too"]
+        late = f"{school} also still pays for the place that it cancelled late{course.only_if_it_costs}"
+        return [course.terms_of_cancelling, late]
     return [course.terms_of_cancelling]
 
 

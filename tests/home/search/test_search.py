@@ -254,3 +254,11 @@ def test_a_question_without_another_subject_is_searched_as_it_was_typed(cast):
 def test_without_words_no_other_spelling_is_looked_for(cast, django_assert_num_queries):
     with django_assert_num_queries(6):
         assert Search(cast.member, "", group=cast.cluster.pk).results == []
+
+
+def test_public_documents_are_found_only_of_ones_own_groups(cast):
+    factories.document(cast.cluster, cast.organiser, title="Zebra policy", reach="public")
+    factories.document(cast.foreign_cluster, cast.outsider, title="Zebra rules", reach="public")
+
+    for reader in cast.member, cast.site_manager, cast.governor, cast.officer:
+        assert names(reader, "zebra") == [("Documents", "Zebra policy")]

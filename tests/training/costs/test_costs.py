@@ -111,7 +111,7 @@ def test_the_parts_are_checked_before_the_invoice_is_saved(cast, course, reserve
     assert saved.redirect_chain == [(invoice.get_absolute_url(), 302)]
     assert (invoice.invoice_reference, invoice.invoiced_on) == ("S-1", date(2027, 1, 14))
     assert client.get(page).url == invoice.get_absolute_url()
-    assert [list(same_invoices(course, "S-1", user)) for user in (cast.sbm, cast.outsider)] == [[invoice], []]
+    assert [list(same_invoices(course.provider, "S-1", user)) for user in (cast.sbm, cast.outsider)] == [[invoice], []]
 
 
 @pytest.mark.parametrize(("day", "is_warned"), [(11, True), (12, False)])

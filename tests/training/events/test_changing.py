@@ -2,10 +2,12 @@
 
 from clusters.people import actions as people
 from clusters.permissions.table import Job
+from outbox.models import Email
 from tests import factories
 from tests.pages import confirm, press, submit, words
 from tests.training.events.typed import PROGRAMME, publish
 from training.costs import actions as costs
+from training.events import actions
 from training.models import Event, Ticket
 from training.tickets import actions as tickets
 
@@ -109,3 +111,25 @@ def test_someone_whose_two_workshops_move_to_one_time_is_asked_to_keep_one(cast,
     client = sign_in(cast.member)
     press(client, client.get(ticket.get_absolute_url()), at_1100=event.items.get(title="Art").pk)
     assert ticket.choices.get().item.title == "Art"
+
+
+def test_whoever_is_invited_through_a_second_group_is_not_told_again(cast, emails_to):
+    event, newcomer = publish(cast.cluster, by=cast.organiser), factories.post(factories.person(), factories.school())
+    factories.membership(cast.partnership, newcomer.school)
+    Email.objects.all().delete()
+
+    actions.invite(event, [cast.partnership], by=cast.organiser)
+
+    assert [len(emails_to(person)) for person in (cast.member, newcomer.user)] == [0, 1]
+
+
+def test_the_invoice_of_an_event_names_who_is_paid(cast, sign_in):
+    event, client = publish(cast.cluster, by=cast.organiser), sign_in(cast.organiser)
+    tickets.book(event, [], by=cast.member)
+    typed = {"net_pence": "900", "supplier": "Town Hall Ltd", "payer": cast.brook_lane.pk}
+
+    checked = submit(client, "training:share_cost", event.course_id, **typed)
+    confirm(client, checked)
+
+    assert "pays Town Hall Ltd." in words(checked)
+    assert costs.invoice_of(event.course).supplier == "Town Hall Ltd"

@@ -309,3 +309,22 @@ def test_a_day_on_which_a_school_is_closed_is_checked_first(cast, plan, sign_in)
     assert "Ferndale Primary School is closed on Thursday 11 March" in text(checked)
     assert "Nobody has been told yet" in text(confirm(sign_in(cast.organiser), checked))
     assert Event.objects.get().items.count() == 5
+
+
+@pytest.mark.parametrize(
+    ("line", "title"),
+    [
+        ("9:30am - 10 ways to read", "10 ways to read"),
+        ("9:30am - 1:1 tutoring", "1:1 tutoring"),
+        ("9:30am - 11-16 curriculum", "11-16 curriculum"),
+        ("9:30am Keeping children safe (2026)", "Keeping children safe (2026)"),
+        ("9:30am - 10:15 Welcome", "Welcome"),
+        ("9:30am - 10 am Welcome", "Welcome"),
+        ("9:30am - 12 noon Welcome", "Welcome"),
+        ("9:30 - 10 Welcome", "Welcome"),
+    ],
+)
+def test_a_number_in_a_title_is_neither_a_time_nor_a_limit(plan, line, title):
+    plan(programme=line)
+
+    assert [(item.title, item.capacity) for item in Event.objects.get().items.all()] == [(title, None)]

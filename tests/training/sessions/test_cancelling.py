@@ -59,3 +59,14 @@ def test_a_further_session_gives_no_days_to_a_school_that_had_a_choice(cast, cou
     actions.add_session(on(29, course=course), by=cast.organiser)
 
     assert not fresh(place).is_free_to_cancel
+
+
+def test_a_day_to_catch_up_gives_no_days_to_a_school_that_stayed_away(cast, course, days, on, reserve, now):
+    early = actions.add_session(on(7, course=course), by=cast.organiser)
+    (place,) = reserve(cast.moss_bank)
+    actions.cancel_session(early, reason="Nobody wants it", by=cast.organiser)
+    now.move_to(days[1].ends_at)
+
+    actions.add_session(on(29, course=course), by=cast.organiser)
+
+    assert not fresh(place).is_free_to_cancel

@@ -312,7 +312,7 @@ def test_a_school_reads_what_it_would_pay_for_before_it_takes_a_place(cast, days
     page = text(sign_in(cast.organiser).get(actions.offer(ours, cast.brook_lane, by=cast.sbm).get_absolute_url()))
 
     assert "It’s too late to cancel for free" in page
-    assert f"{cast.brook_lane} still pays for the place that it cancelled late" in page
+    assert f"{cast.brook_lane} also still pays for the place that it cancelled late" in page
 
 
 @pytest.mark.parametrize(
@@ -321,7 +321,7 @@ def test_a_school_reads_what_it_would_pay_for_before_it_takes_a_place(cast, days
         ("swap", "Your session is now: Thursday 21 January 2027, 9am to 4pm"),
         ("give", "Your school gave your place to Brook Lane Primary School"),
         ("rename", "Your school has taken your name off your place"),
-        ("cancel", "Your school has cancelled your place"),
+        ("cancel", "You’re no longer going: your school cancelled the place"),
     ],
 )
 @pytest.mark.parametrize("booked_it", [True, False])
@@ -341,3 +341,11 @@ def test_whoever_booked_their_own_place_hears_of_changes_before_the_course_is_co
     steps[step]()
 
     assert news_to(cast.site_manager) == ([f"Managing safely: {line}"] if booked_it else [])
+
+
+def test_whoever_is_named_again_does_not_read_that_they_lost_their_place(cast, ours, news_to):
+    Place.objects.filter(pk=ours.pk).update(asked_by=cast.site_manager)
+
+    name(name(ours, person=None, by=cast.sbm), person=cast.site_manager, by=cast.sbm)
+
+    assert news_to(cast.site_manager) == []

@@ -230,7 +230,8 @@ def test_how_many_came_is_known_after_the_names_are_deleted(cast, event, sign_in
     ("typed", "said"),
     [
         ({"price": "£45"}, "Price: £45. Before: Free"),
-        ({"programme": PROGRAMME.replace("room 4", "room 9")}, "Something that you chose has a new time or room"),
+        ({"programme": PROGRAMME.replace("room 4", "room 9")}, "Something that you chose has changed"),
+        ({"programme": PROGRAMME.replace("Twenty words a week", "Behaviour")}, "Something that you chose has changed"),
     ],
 )
 def test_people_are_told_of_a_new_price_and_of_a_part_that_moves(cast, event, choices, sign_in, emails_to, typed, said):
