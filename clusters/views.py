@@ -203,6 +203,8 @@ def school_invitation(request, invitation):
         accept,
         title=f"Will {school} join {group}?",
         lead=f"{invitation.invited_by} invites you from {dates.day(invitation.starts_on)}. {group.purpose}",
+        about="clusters/_fee.html",
+        group=group,
         happens=[
             f"Who comes to its meetings: your {', '.join(seats)}" if seats else "Nobody attends its meetings yet",
             "The other members see who that is",

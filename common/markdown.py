@@ -58,8 +58,13 @@ def html_of(text, level=3):
 
 def escaped(text):
     """Markdown that shows plain `text` with its signs and line breaks, such as the grades “A*–C”."""
-    paragraphs = re.split(r"\n\s*\n", re.sub(r"[\\`*_\[<>&|#~=]", r"\\\g<0>", normalize_newlines(text).strip()))
-    return "\n\n".join("  \n".join(line.strip() for line in each.split("\n")) for each in paragraphs)
+    paragraphs = re.split(r"\n\s*\n", normalize_newlines(text).strip())
+    return "\n\n".join("  \n".join(map(_escaped_line, each.split("\n"))) for each in paragraphs)
+
+
+def _escaped_line(line):
+    line = re.sub(r"[\\`*_\[<>&|#~=]", r"\\\g<0>", line.strip())
+    return re.sub(r"^(\d+(?=[.)])|(?=[-+]))", r"\1\\", line)  # or it would begin a list
 
 
 def _whole_address(tag, attribute, value):

@@ -1,5 +1,6 @@
 """Why a shared invoice can't be issued or cancelled. Its page says so beforehand, and the action checks again."""
 
+from clusters import members
 from common import wording
 from ledger.models import Fund, SharedInvoice
 from ledger.parties import (
@@ -26,6 +27,10 @@ def why_not_issued(invoice, shares):
         return "Ask the schools to agree first."
     if closed := [share.school for share in missing if is_deserted(share.school)]:
         return f"{closed[0]} has closed, so nobody there can agree. Change the shared invoice, and leave it out."
+    inside = set(members.member_schools(invoice.group))
+    if outside := [share.school for share in missing if share.school not in inside]:
+        why = f"{outside[0]} isn’t in {invoice.group}, so only an answer counts"
+        return f"{why}. Wait for it to agree, or change the shared invoice and leave it out."
     return f"Wait for {wording.listed(str(share.school) for share in missing)} to agree."
 
 

@@ -195,9 +195,11 @@ class GovernorsForm(ListForm):
         people, schools = {each.user_id for each, _ in self.certificates}, {school for _, school in self.certificates}
         known, new = {_key(each): each for each in Qualification.objects.of_people(people, schools)}, {}
         for each, school in self.certificates:
-            if _key(each) not in known:
-                new.setdefault(_key(each), (_taken_over(each, school, known) or each, school))
-            elif each.renew_by and each.renew_by != known[_key(each)].renew_by:
+            on_record = known.get(_key(each))
+            if not on_record:
+                on_record = _taken_over(each, school, known)
+                new.setdefault(_key(each), (on_record or each, school))
+            if on_record and each.renew_by and each.renew_by != on_record.renew_by:
                 self.left_out.append(f"{each.holder} already has “{each}”. Its renewal date won’t change")
         self.certificates = list(new.values())
 

@@ -136,7 +136,7 @@ def dismiss(succession, *, by):
         ending = list(school.memberships.not_ended().select_related("group").order_by("pk"))
         for membership in ending:
             _end(membership, max(school.closes_on + ONE_DAY, membership.starts_on), by=by)
-        if not school.successions.not_dismissed().exists():  # while there was a link, nobody heard that it had left
+        if not school.successions.not_dismissed().exists():  # a link holds back the news that it has left
             ending = dict.fromkeys([*ending, *_ended_lately([school])])
         for membership in ending:
             emails.school_closed(membership, by=by)

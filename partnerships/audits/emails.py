@@ -40,7 +40,7 @@ def result(audit, *, by):
     line, answers = f"What is needed most: {first}", audit.answers.count()
     if answers < ENOUGH_ANSWERS:
         line = f"The audit has closed. {TOO_FEW if answers else 'No school answered'}"
-    outbox.tell(line, to=who_is_asked(audit.group), about=audit, by=by)
+    outbox.tell(line, to=[*who_is_asked(audit.group), *members.organisers(audit.group)], about=audit, by=by)
 
 
 def withdrawn(audit, *, by):

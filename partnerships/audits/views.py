@@ -129,13 +129,13 @@ def close_audit(request, audit):
     """Close an audit before its last day. One that nobody has answered is withdrawn instead."""
     answers = audit.answers.count()
     shows = ("answered" if answers else "unanswered", "A school has answered since you opened this page.")
-    if audit.is_open and not answers:
+    if not answers:
         return form_page(
             request,
             None,
             lambda _: actions.withdraw(audit, by=request.user),
             title=f"Withdraw the {str(audit).lower()}?",
-            lead="Nobody has answered yet.",
+            lead="Nobody has answered yet." if audit.is_open else "Nobody answered.",
             happens=[
                 "It’s deleted, and you can open another for that year",
                 "The schools see this in their daily summary",

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history, members
-from clusters.models import Group, School
+from clusters.models import Group, School, Succession
 from common import constraints, editing
 from common.money import pounds
 from ledger import actions as ledger
@@ -76,9 +76,17 @@ def bill_of(partnership, year):
     scheme = FeeScheme.objects.of_partnership(partnership)
     if scheme is None:
         raise ValidationError("Set what members pay first.")
-    staying = partnership.memberships.not_ended().exclude(ends_on__lte=date(year, 9, 1)).with_members()
-    joined = [membership.school for membership in staying if not membership.is_to_come]
-    joining = [each.school for each in staying if each.school not in joined and each.starts_on < date(year + 1, 9, 1)]
+    memberships = partnership.memberships.not_ended().with_members()
+    today = {each.school for each in memberships if not each.is_to_come}
+    staying = [each for each in memberships if not each.ends_on or each.ends_on > date(year, 9, 1)]
+    in_year = dict.fromkeys(
+        each.school for each in staying if not each.is_to_come or each.starts_on < date(year + 1, 9, 1)
+    )
+    joined = [school for school in in_year if school in today]  # also one that gave notice and was added again
+    joining = [school for school in in_year if school not in today]
+    former = Succession.objects.former_schools([each.pk for each in joining])
+    paid_for = {former.get(each.pk) for each in joined}  # an academy, under its old name
+    joining = [each for each in joining if each.pk not in paid_for]
     schools = [member for member in joined if not member.is_partner]
     partners = members.budget_holders_by_school([member for member in joined if member.is_partner])
     uncounted = [str(school) for school in schools if scheme.pupil_pence and school.pupils is None]

@@ -20,8 +20,15 @@ def post(notice, groups, *, by):
     constraints.save(notice)
     notice.groups.set(groups)
     _record("posted", notice, by=by)
-    until = {"day": notice.ends_on, "expires_at": notice.ends_on and dates.midnight(notice.ends_on)}
-    outbox.tell(f"News from {notice.authority}", to=members.who_is_told(*groups), about=notice, by=by, **until)
+    outbox.tell(
+        f"News from {notice.authority}",
+        to=members.who_is_told(*groups),
+        about=notice,
+        must_act=outbox.is_urgent(notice.ends_on),
+        day=notice.ends_on,
+        expires_at=notice.ends_on and dates.midnight(notice.ends_on),
+        by=by,
+    )
     return notice
 
 

@@ -33,6 +33,7 @@ class Needs:
         self.group = group
         self.schools = list(members.member_schools(group))
         audit = NeedsAudit.objects.with_result().filter(group=group, year=year).first()
+        self.has_result = audit is not None
         self.counted = audit.answer_count if audit else len(self.schools)
         self.priorities = list(group.priorities.of_year(year).in_order().select_related("measure"))
         self._found = {}

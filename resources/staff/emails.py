@@ -16,7 +16,8 @@ def asked(sharing, *, by):
     """Ask the leaders of a school, with what it would cost. The person reads that it's asked."""
     outbox.tell(f"{sharing.school} is asked", to=filter(None, [sharing.shared.person]), about=sharing.shared, by=by)
     to, months = members.budget_holders([sharing.school]), coming_months(sharing.shared, sharing)
-    _send("asked", sharing, to=to, by=by, shared=sharing.shared, sharing=sharing, months=months)
+    times = [(time, len(schools)) for time, schools in sharing.shared.times.items() if sharing in schools]
+    _send("asked", sharing, to=to, by=by, shared=sharing.shared, sharing=sharing, months=months, times=times)
 
 
 def no_longer_asked(sharing, shared, *, by):
@@ -51,8 +52,8 @@ def host_leaves(sharing, *, by):
     """The schools that join a lesson at one that has given notice, in their summary."""
     shared = sharing.shared
     if sharing.ends_on < shared.ends_on and (guests := _guests_of(sharing.school, shared, on=sharing.ends_on)):
-        line = f"{sharing.school} is leaving on {dates.day(sharing.last_day)}. You still pay for the times that you "
-        line += f"join there, so agree with {shared.employer} where they’ll be"
+        line = f"{sharing.school} is leaving on {dates.day(sharing.last_day)}. The lessons that you join there "
+        line += f"carry on, so agree with {shared.employer} where they’ll be"
         outbox.tell(line, to=members.budget_holders(guests - {shared.employer}), about=shared, must_act=True, by=by)
 
 
@@ -85,8 +86,9 @@ def away(absence, *, by, is_back=False):
         if shared.person and day:
             to = [*to, shared.person]  # who would otherwise travel there
         outbox.tell(line, to=to, about=shared, must_act=True, day=day, by=by)
-        if guests := set(members.budget_holders(_guests_during(absence))) - set(to):
-            line += "" if is_back else ". You join a lesson there then, and pay for it unless you say the same"
+        if guests := set(members.budget_holders(_guests_during(absence, is_back=is_back))) - set(to):
+            pays = "" if shared.is_free else ", and pay for it unless you say the same"
+            line += "" if is_back else f". You join a lesson there then{pays}"
             outbox.tell(line, to=guests, about=shared, must_act=True, day=day, by=by)
         return
     missed = {}
@@ -103,7 +105,7 @@ def away(absence, *, by, is_back=False):
         _send("away", absence, to=to, by=by, shared=shared, absence=absence, **context)
 
 
-def _guests_during(absence):
+def _guests_during(absence, *, is_back):
     """The other schools that join a lesson at the school that entered `absence`, on any of its days."""
     found = visits(absence.shared, absence.starts_on, absence.last_day)
     return {
@@ -112,7 +114,7 @@ def _guests_during(absence):
         for each in visit.schools
         if visit.time.place == absence.school != each.school
         and each.counts_on(visit.day)
-        and visit.takes_place_for(each)
+        and (visit.takes_place_for(each) or (is_back and visit.missed.get(each.school_id) == AWAY))
     }
 
 

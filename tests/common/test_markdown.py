@@ -1,9 +1,11 @@
 """Text in Markdown becomes the portal's own markup, whatever someone puts into it."""
 
+import html
+
 import pytest
 from django.template import engines
 
-from common.markdown import html_of
+from common.markdown import escaped, html_of
 
 
 def test_paragraphs_lists_and_links():
@@ -111,3 +113,10 @@ def test_the_filter_puts_it_on_a_page_unescaped_and_at_a_level():
 )
 def test_an_address_without_its_beginning_still_leads_there(typed, address):
     assert f'href="{address}"' in html_of(f"[here]({typed})")
+
+
+@pytest.mark.parametrize(
+    "line", ["+ 12%", "- 5%", "7. Maths", "3) Art", "--", "===", "> 90%", "a|b", "_x_ [y](z) &lt;"]
+)
+def test_escaped_text_is_shown_as_it_was_typed(line):
+    assert html_of(escaped(f"Results\n{line}")).strip() == f"<p>Results<br>\n{html.escape(line)}</p>"

@@ -168,3 +168,7 @@ def test_summer_term_begins_in_april(cast, sign_in, page, time_machine, day, ter
     time_machine.move_to(f"{day}T09:00Z")
 
     assert sign_in(cast.member).get(page).context["now"] == term
+
+
+def test_without_an_audit_the_plan_does_not_say_that_nobody_needs_a_priority(cast, sign_in, page, priority):
+    assert "top three" not in words(sign_in(cast.member).get(page))

@@ -7,7 +7,7 @@ from clusters.models import School
 from clusters.partners.actions import why_not_led
 from clusters.permissions.table import Job
 from tests import factories
-from tests.pages import queries, send, submit, text, today_in, words
+from tests.pages import press, queries, send, submit, text, today_in, words
 
 
 @pytest.fixture
@@ -235,3 +235,14 @@ def test_no_organisation_passes_for_a_member_from_another_council(cast, organise
     said = text(send(organiser, page, name="Far Away", kind="other", **today_in("starts_on")))
 
     assert "There is a school with this name" in said
+
+
+def test_an_organisation_that_gave_notice_can_be_added_again(cast, organiser):
+    college = factories.partner("West College", area=cast.ashworth)
+    factories.membership(cast.cluster, college, ends_on="2027-11-23")
+    page = organiser.get(reverse("clusters:add_partner", args=[cast.cluster.slug]))
+    assert "West College" in text(page)
+
+    added = press(organiser, page, organisation=college.pk, starts_on_year=2027)
+
+    assert "West College joins North cluster on Tuesday 23 November 2027." in words(added)

@@ -271,3 +271,11 @@ def test_pages_say_that_silence_counts_only_if_the_email_did_not_bounce(seven, s
     pages = [client.get(url) for url in (invoice.get_absolute_url(), reverse("ledger:agree", args=[share.pk]))]
 
     assert ["that counts as agreement" in text(page) for page in pages] == [counts, counts]
+
+
+def test_whoever_issues_reads_why_a_school_that_has_left_holds_it_up(seven):
+    invoice = ask(seven, {1: 100})
+    Membership.objects.filter(school=seven.schools[1]).update(ends_on=timezone.localdate())
+
+    with pytest.raises(ValidationError, match=r"School 102 isn’t in .*, so only an answer counts"):
+        actions.issue(invoice, by=seven.organiser)

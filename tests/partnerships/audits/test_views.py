@@ -187,3 +187,13 @@ def test_emptying_a_choice_that_a_colleague_has_changed_asks_what_to_keep(cast, 
     asked = press_after(client, client, url, {"choice_2": third.pk}, choice_2="")
 
     assert "Someone else changed this while you had it open" in words(asked)
+
+
+def test_an_audit_that_ran_out_unanswered_makes_room_for_another(cast, audit, run_out, lead, page, news_to):
+    actions.close(run_out(audit), by=None)
+    assert news_to(cast.lead)[-1].endswith("No school answered")
+    assert "Withdraw it, to ask again" in words(lead.get(audit.get_absolute_url()))
+
+    send(lead, page("close_audit", audit))
+
+    assert not NeedsAudit.objects.exists()

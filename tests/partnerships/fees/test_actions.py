@@ -6,7 +6,9 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 
-from clusters.models import School
+from clusters import actions as groups
+from clusters.models import School, SchoolInvitation
+from clusters.successions import actions as successions
 from common.editing import Overtaken
 from common.todo import ToDo
 from ledger import actions as ledger
@@ -17,6 +19,8 @@ from partnerships import home, years
 from partnerships.fees import actions
 from partnerships.models import Fee, FeeScheme
 from tests import factories
+from tests.closing import follows
+from tests.pages import words
 from tests.together import at_once
 
 
@@ -181,3 +185,29 @@ def test_a_fee_stays_when_another_partnership_stops_charging(cast, scheme):
 
     assert FeeScheme.objects.of_partnership(cast.partnership) == scheme
     assert FeeScheme.objects.of_partnership(other) is None
+
+
+def test_a_member_that_gave_notice_and_was_added_again_pays_next_year(cast, partnership, scheme):
+    partnership.memberships.filter(school=cast.moss_bank).update(ends_on="2027-09-01")
+    factories.membership(partnership, cast.moss_bank, "2027-09-01")
+
+    bill = actions.bill_of(partnership, 2027)
+
+    assert (bill.amounts[cast.moss_bank], bill.joining) == (25500, [])
+
+
+def test_an_academy_is_not_called_left_out_while_its_old_school_pays(cast, partnership, scheme):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closing", closes_on="2027-01-31")
+    academy = factories.school(opened_on=date(2027, 2, 1))
+    successions.confirm(follows(academy, School.objects.get(pk=cast.moss_bank.pk)), by=cast.officer)
+
+    assert [actions.bill_of(partnership, year).joining for year in (2026, 2027)] == [[], [academy]]
+
+
+def test_an_invited_school_reads_the_fee_before_it_joins(cast, partnership, scheme, sign_in):
+    head = cast.third
+    groups.put_in(partnership, [cast.ferndale], starts_on=date(2027, 1, 1), by=cast.lead)
+
+    page = sign_in(head).get(SchoolInvitation.objects.get().get_absolute_url())
+
+    assert "Its members pay a yearly fee: £150 for each school" in words(page)

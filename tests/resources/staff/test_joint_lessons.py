@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 import pytest
 
 from ledger.models import Recharge
-from resources.models import Absence
+from resources.models import Absence, WeeklyTime
 from resources.staff import actions
 
 
@@ -35,7 +35,7 @@ def test_the_guest_hears_when_the_host_calls_a_visit_off(cast, therapist, joint,
 def test_the_guest_hears_when_the_host_gives_notice(cast, therapist, joint, third, news_to):
     actions.leave(therapist.schools.get(school=cast.moss_bank), by=cast.sbm)
 
-    assert f"{cast.moss_bank} is leaving on Thursday 31 December 2026. You still pay" in news_to(third)[-1]
+    assert f"{cast.moss_bank} is leaving on Thursday 31 December 2026. The lessons" in news_to(third)[-1]
 
 
 def test_the_price_says_that_the_lesson_is_shared(cast, therapist, joint, third, emails_to, now):
@@ -58,3 +58,24 @@ def test_another_school_can_have_the_time_of_one_that_has_left(cast, therapist, 
 
     own.refresh_from_db()
     assert own.ends_on == add(cast.ferndale, starts_on=date(2027, 2, 1)).starts_on
+
+
+def test_a_time_ends_only_when_no_school_has_it_or_is_asked(cast, therapist, joint, add, third, now):
+    lesson, asked = WeeklyTime.objects.get(), add(cast.moss_bank, weekday=4)
+    now.move_to(datetime(2026, 12, 10, 10, tzinfo=UTC))
+    ends = []
+
+    for school, leader in (cast.moss_bank, cast.sbm), (cast.ferndale, third):
+        actions.leave(therapist.schools.exclude(agreed_at=None).get(school=school), by=leader)
+        ends.append([WeeklyTime.objects.get(pk=each.pk).ends_on for each in (lesson, asked)])
+
+    assert ends == [[therapist.ends_on, therapist.ends_on], [date(2027, 2, 1), therapist.ends_on]]
+
+
+def test_a_guest_that_stayed_away_too_hears_that_the_lesson_is_back_on(cast, therapist, joint, third, news_to):
+    absence = away(therapist, cast.moss_bank, 21, by=cast.sbm)
+    away(therapist, cast.ferndale, 21, by=third)
+
+    actions.come_after_all(absence, by=cast.sbm)
+
+    assert "has withdrawn this" in news_to(third)[-1]
