@@ -12,7 +12,10 @@ from documents.models import Document
 REACHES = [
     (
         Document.Reach.MEMBERS,
-        Choice("Members only", "The group’s members, their deputies and business managers, and governance officers"),
+        Choice(
+            "Members only",
+            "Members, their deputies and business managers, whoever runs the group, and governance officers",
+        ),
     ),
     (
         Document.Reach.GOVERNORS,

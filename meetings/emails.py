@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from common import calendars, dates
-from common.facts import describe_changes, facts
+from common.facts import facts
 from common.wording import listed
 from meetings.answers.links import answer_link, reply_address
 from meetings.answers.questions import choices
@@ -29,13 +29,17 @@ def invitation(meeting, invited=None, *, to=None, by):
 def changed(meeting, changes, *, by):
     """Say what changed; after another time, place or link, the schools are asked again."""
     _send("changed", meeting, by=by, changes=changes.values())
-    _tell_deputies(f"{by} changed this meeting: {describe_changes(changes)}", meeting, by=by)
+    said = [f"{by} changed this meeting", *(f"{each.label}: {each.after or 'none'}" for each in changes.values())]
+    if meeting.schedule_version == meeting.sequence:
+        said.insert(1, "Your school is asked to answer again")
+    _tell_deputies(". ".join(said), meeting, by=by)
 
 
 def cancelled(meeting, *, moves_agenda=False, by):
     """Say that the meeting won’t take place, and remove it from calendars."""
     _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
-    _tell_deputies(f"{by} cancelled this meeting on {dates.moment(meeting.starts_at)}", meeting, by=by)
+    why = f": {meeting.cancel_reason}" if meeting.cancel_reason else ""
+    _tell_deputies(f"{by} cancelled the meeting of {dates.moment(meeting.starts_at)}{why}", meeting, by=by)
 
 
 def _tell_deputies(line, meeting, *, by):

@@ -5,6 +5,7 @@ Whatever changes a session or a place locks the course first, so that what is co
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Max
 from django.utils import timezone
 
 from clusters import history
@@ -246,7 +247,7 @@ def add_session(session, *, by):
     session.save()
     _record(f"added a session of “{course}” on {dates.moment(session.starts_at)}", course, by=by)
     if course.opened_at:
-        emails.session_added(session, free=_free_if_replaced(session), by=by)
+        emails.session_added(session, free_until=_free_if_replaced(session), by=by)
         places.fill_from_waiting_list(course, by=by)
     return session
 
@@ -331,16 +332,18 @@ def _room_beside(session):
 
 def _free_if_replaced(session):
     """Let the places that have had nowhere to go since a session was cancelled be cancelled free for some days, now
-    that there is the new `session`. Returns them."""
+    that there is the new `session`. Returns the last day on which all of them can, or None."""
     course = session.course
-    cancelled = course.sessions.exclude(cancelled_at=None).order_by("cancelled_at").last()
-    if not cancelled or invoice_of(course) or not depending_on(session):
-        return []
-    stranded = course.places.held().without_session()
-    # The cancellation left them free until its day at least. Others had a session to choose, or reserved afterwards.
-    stranded = stranded.filter(also_free_until__gte=timezone.localdate(cancelled.starts_at))
-    stranded.keep_free_until(last_day_to_cancel(course))
-    return list(stranded.for_listing())
+    cancelled_at = course.sessions.aggregate(last=Max("cancelled_at"))["last"]
+    if not cancelled_at or invoice_of(course):
+        return None
+    undecided = course.places.held().without_session()
+    # Also those that are over: a school that stayed away from one with room had its chance.
+    others = course.sessions.not_cancelled().filter(starts_at__gt=cancelled_at).exclude(pk=session.pk)
+    if sum(each.room_left for each in others.with_taken()) >= undecided.count():
+        return None
+    undecided.keep_free_until(last_day_to_cancel(course))
+    return min(place.free_until for place in undecided.for_listing())
 
 
 def _free_if_moved(session, before):

@@ -114,16 +114,13 @@ def decision_due(course):
     _send("decision_due", course, course.organisers() or members.officers_of(course.group.authority), by=None)
 
 
-def session_added(session, *, free, by):
-    """Schools whose places are in no session yet, in their summary. The places `free` can be cancelled instead."""
-    line, may_cancel = f"New session: {session}. Choose a session for your places", []
-    if free:
-        may_cancel = who_books({place.school for place in free})
-        last_day = dates.day(min(place.free_until for place in free))
-        offer = f"{line}, or cancel them for free by {last_day}"
-        outbox.tell(offer, to=may_cancel, about=session.course, must_act=True, by=by)
-    others = set(_who_books_for(session.course.places.held().without_session())) - set(may_cancel)
-    outbox.tell(line, to=others, about=session.course, must_act=True, by=by)
+def session_added(session, *, free_until, by):
+    """Schools whose places are in no session yet, in their summary."""
+    to = _who_books_for(session.course.places.held().without_session())
+    line = f"New session: {session}. Choose a session for your places"
+    if free_until:
+        line += f", or cancel them for free by {dates.day(free_until)}"
+    outbox.tell(line, to=to, about=session.course, must_act=True, by=by)
 
 
 def session_changed(session, changes, *, dropped=(), free_until=None, by):

@@ -69,8 +69,8 @@ class PartnerForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.group = group
         self.known = School.objects.partners().filter(authority=group.authority_id)
-        self.staying = group.memberships.current().filter(ends_on=None).values("school")  # others can be added again
-        offered = self.known.exclude(pk__in=self.staying)
+        # One that has given notice can be added again.
+        offered = self.known.exclude(pk__in=group.memberships.current().filter(ends_on=None).values("school"))
         field = self.fields["organisation"]
         field.queryset = self.known
         field.choices = [("", field.empty_label), *((partner.pk, str(partner)) for partner in offered)]
@@ -100,7 +100,7 @@ class PartnerForm(forms.Form):
         refuse_invisible(name)
         refuse_account_numbers(name)
         refuse_name_of_school(name, School.objects.of_authority(self.group.authority))
-        if name and (found := School.objects.filter(pk__in=self.staying).called(name).first()):
+        if name and (found := members.member_schools(self.group).called(name).first()):
             raise ValidationError(f"{found} is already a member")
         refuse_name_of_school(name, members.member_schools(self.group))  # they may be of another council
         if name and self.data.get("namesake") not in self.namesakes and self.known.called(name).exists():

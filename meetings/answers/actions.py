@@ -1,5 +1,7 @@
 """Answer an invitation for a school, and undo it."""
 
+import copy
+
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
@@ -37,7 +39,7 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         raise editing.Overtaken(given)
     if at and given.pk and given.given_at > at:
         return given
-    former = (given.schedule_version, str(given))
+    former, before = (given.schedule_version, str(given)), copy.copy(given)
     is_same_again = given.may_be_undone_by(by) and given.choice == choice  # a second press, or a name added
     has_moved = given.schedule_version != meeting.schedule_version
     given.is_first = is_same_again or has_moved
@@ -54,6 +56,8 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         text = f"answered “{meeting}”: {given}"
         history.record(text, by=by, group=meeting.group, about=meeting)
         emails.answered(given, by=by)
+    if not has_moved:
+        emails.replaced(before, given)
     return given
 
 

@@ -4,7 +4,8 @@ from django.utils import timezone
 
 from common import dates
 from common.wording import cut
-from meetings.invited import invited_to, who_booked
+from meetings.answers.models import Answer
+from meetings.invited import invited_to, who_booked, who_may_see
 from outbox import actions as outbox
 
 
@@ -24,13 +25,32 @@ def undecided(question):
     _tell(f"{question.school.short_name} may come", question.meeting, by=question.person)
 
 
-def dropped_out(question):
+def replaced(before, answer):
+    """Tell a colleague whose "Coming" `answer` has overruled, and take back that the school wasn't coming."""
+    was_no, is_no = (each.choice == Answer.Choice.CANT_COME for each in (before, answer))
+    if was_no and not is_no:
+        outbox.take_back(_has_declined(before.given_by, answer.school), about=answer.meeting)
+    elif is_no and not was_no and before.given_by_id != answer.given_by_id:
+        dropped_out(answer, also=[before.given_by])
+
+
+def dropped_out(answer, *, also=()):
     """Tell the colleagues of someone who declined, one of whom may still mean to go."""
-    invited, school, meeting = invited_to(question.meeting), question.school, question.meeting
+    invited, school, meeting, by = invited_to(answer.meeting), answer.school, answer.meeting, answer.given_by
     to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
-    line = f"{question.person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
-    day = timezone.localdate(meeting.starts_at)
-    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=question.person)
+    outbox.tell(
+        _has_declined(by, school),
+        to=[*to, *who_may_see(meeting, also)],
+        about=meeting,
+        must_act=True,
+        day=timezone.localdate(meeting.starts_at),
+        expires_at=meeting.ends_at,
+        by=by,
+    )
+
+
+def _has_declined(person, school):
+    return f"{person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
 
 
 def suggested(question, starts_at):

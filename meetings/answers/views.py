@@ -18,7 +18,7 @@ from common import dates
 from common.guards import public, signed_in
 from common.pages import form_page, press
 from common.wording import count
-from meetings.answers import actions, emails
+from meetings.answers import actions
 from meetings.answers.forms import AwayForm, SubstituteForm
 from meetings.answers.links import read_link
 from meetings.answers.models import Answer
@@ -188,10 +188,7 @@ def _save(request, question):
     if request.GET.get("asked", version) != version:
         raise ValidationError(actions.MOVED_MEANWHILE)
     pressed = {"choice": request.POST.get("answer"), "is_online": "is_online" in request.POST}
-    overrules = pressed["choice"] == Answer.Choice.CANT_COME and question.has_colleague_coming()
     actions.answer(question.meeting, question.school, **pressed, by=question.person)
-    if overrules:
-        emails.dropped_out(question)
 
 
 def _details(request, question, **page):

@@ -79,11 +79,13 @@ def _keep(reply, question):
 
 
 def _answer(reply, question):
-    meeting, was_coming = question.meeting, question.answer and question.answer.choice != Answer.Choice.CANT_COME
+    meeting, before = question.meeting, question.answer
+    # A colleague's Accept wasn't kept while this person was coming, so they too may mean to go.
+    was_coming = before and before.choice != Answer.Choice.CANT_COME and before.given_by_id == question.person.pk
     try:
         given = answer(meeting, question.school, choice=CHOICES[reply.status], by=question.person, at=reply.made_at)
     except ValidationError as refusal:
         logger.info("A reply to meeting %s came too late: %s", meeting.pk, refusal.messages[0])
         return
     if was_coming and given.choice == Answer.Choice.CANT_COME:
-        emails.dropped_out(question)
+        emails.dropped_out(given)

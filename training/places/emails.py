@@ -142,11 +142,16 @@ def named_before_confirmation(before, places, *, by):
         if was.person not in goes:
             own_place_changed(was, NAME_TAKEN_OFF, by=by)
         elif goes[was.person] != was.session:
-            own_place_changed(was, f"Your session is now: {goes[was.person] or 'not chosen yet'}", by=by)
+            own_place_changed(was, _session_now(goes[was.person]), by=by)
     went = {was.person for was in before}
     for place in places:
-        if place.person and place.person not in went:
-            outbox.take_back(NAME_TAKEN_OFF, about=place.course, reader=place.person)
+        is_new = place.person and place.person not in went
+        if is_new and outbox.take_back(NAME_TAKEN_OFF, about=place.course, reader=place.person):
+            outbox.tell(_session_now(place.session), to=[place.person], about=place.course, must_act=True, by=by)
+
+
+def _session_now(session):
+    return f"Your session is now: {session or 'not chosen yet'}"
 
 
 def sessions_left(before, places, *, by):

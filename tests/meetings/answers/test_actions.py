@@ -195,3 +195,13 @@ def test_those_who_run_the_group_hear_the_answers_once_the_booker_has_left(cast,
 
     assert "Moss Bank is coming" in news_to(chair)[-1]
     assert news_to(cast.organiser) == []
+
+
+def test_whoever_was_coming_hears_of_a_colleagues_no_until_it_is_put_right(cast, meeting, news_to):
+    answer(meeting, cast.moss_bank, choice=Answer.Choice.COMING, by=cast.sbm)
+
+    answer(meeting, cast.moss_bank, choice=Answer.Choice.CANT_COME, by=cast.member)
+    assert ["is down as not coming" in line for line in news_to(cast.sbm)] == [True]
+
+    answer(meeting, cast.moss_bank, choice=Answer.Choice.COMING, by=cast.member)
+    assert news_to(cast.sbm) == []

@@ -322,6 +322,10 @@ def test_a_day_on_which_a_school_is_closed_is_checked_first(cast, plan, sign_in)
         ("9:30am - 10 am Welcome", "Welcome"),
         ("9:30am - 12 noon Welcome", "Welcome"),
         ("9:30 - 10 Welcome", "Welcome"),
+        ("9:30 - 1:1 tutoring", "1:1 tutoring"),
+        ("10am - 12, Workshops", "Workshops"),
+        ("10am - 12 - Workshops", "Workshops"),
+        ("9:30am - 1030 Welcome", "Welcome"),
     ],
 )
 def test_a_number_in_a_title_is_neither_a_time_nor_a_limit(plan, line, title):

@@ -1,6 +1,6 @@
 """Who may cancel for free when a session is cancelled, and when another replaces it."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 from django.urls import reverse
@@ -62,9 +62,9 @@ def test_a_further_session_gives_no_days_to_a_school_that_had_a_choice(cast, cou
 
 
 def test_a_day_to_catch_up_gives_no_days_to_a_school_that_stayed_away(cast, course, days, on, reserve, now):
-    early = actions.add_session(on(7, course=course), by=cast.organiser)
-    (place,) = reserve(cast.moss_bank)
-    actions.cancel_session(early, reason="Nobody wants it", by=cast.organiser)
+    (place,) = reserve(cast.moss_bank, session=days[0])
+    now.move_to(days[0].starts_at - timedelta(days=2))
+    actions.cancel_session(days[0], reason="Snow", by=cast.organiser)
     now.move_to(days[1].ends_at)
 
     actions.add_session(on(29, course=course), by=cast.organiser)

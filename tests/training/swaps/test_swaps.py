@@ -348,4 +348,4 @@ def test_whoever_is_named_again_does_not_read_that_they_lost_their_place(cast, o
 
     name(name(ours, person=None, by=cast.sbm), person=cast.site_manager, by=cast.sbm)
 
-    assert news_to(cast.site_manager) == []
+    assert news_to(cast.site_manager) == [f"Managing safely: Your session is now: {ours.session}"]
