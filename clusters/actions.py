@@ -54,10 +54,10 @@ def establish(group, *, with_schools, asked=None, by):
         requests.refuse_if_decided(asked)
     create(group, by=by)
     if asked:
-        _locked(cluster)
+        Group.objects.lock_open(cluster)
         requests.refuse_if_decided(asked)  # again, now that nobody else can decide it
         emails.group_established(group, members.who_is_told(cluster), by=by)
-    if cluster:
+    if asked or (cluster and group.state != Group.State.PROPOSED):
         requests.answer_with(group, by=by)
     if cluster and with_schools:
         put_in(group, members.member_schools(cluster).not_closed(), starts_on=timezone.localdate(), by=by)
@@ -99,9 +99,17 @@ def change(group, *, seen, by):
     history.record(f"changed the group’s {', '.join(changed)}", by=by, group=group, about=group)
     for news in _news_for_members(group, stored):
         outbox.tell(f"{by} {news}", to=members.who_is_told(group), about=group, by=by)
-    if group.matched_cluster:
+    if set(stored.seats) - set(group.seats):
+        _tell_who_has_no_seat(group, stored, by=by)
+    if group.matched_cluster and group.state != Group.State.PROPOSED:
         requests.answer_with(group, by=by)
     return group
+
+
+def _tell_who_has_no_seat(group, before, *, by):
+    gone = set(members.who_is_told(before)) - set(members.who_is_told(group))
+    line = f"{by} changed who its members are, so you’re no longer one. Now: {group.seats_in_text}"
+    outbox.tell(line, to=gone, about=group, must_act=True, by=by)
 
 
 def _news_for_members(group, before):
@@ -313,9 +321,15 @@ def withdraw(invitation, *, by):
 
 
 def _add(group, school, *, starts_on, by):
-    """Make `school` a member of `group` on the word of `by`, who may agree for it."""
-    membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
-    membership.accepted_at = timezone.now() if leads(school, by) else None
+    """Make `school` a member of `group` on the word of `by`, who may agree for it. One that was to leave on that day
+    stays instead."""
+    same = group.memberships.not_ended().filter(school=school, ends_on=starts_on, ended_with_school=False)
+    if membership := same.first():
+        membership.ends_on = None
+        outbox.tell(f"{school} is staying in the group after all", to=members.organisers(group), about=group, by=by)
+    else:
+        membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
+    membership.accepted_at = (membership.accepted_at or timezone.now()) if leads(school, by) else None
     constraints.save(membership)
     invitations = SchoolInvitation.objects.unanswered().filter(group=group, school=school)
     for invitation in invitations:

@@ -58,9 +58,10 @@ def set_term(post, *, ends_on=None, starts_on=None, category=None, by):
         history.record(text, by=by, about=post, school=post.school)
     if post.ends_on != before.ends_on:
         verb = "renewed" if is_renewed else "set"
-        text = f"{verb} the term of office of {post.user} as {post.title}, until {dates.day(post.last_day)}"
+        text = f"{verb} the term of office of {post.holder} as {post.title}, until {dates.day(post.last_day)}"
         history.record(text, by=by, about=post, school=post.school)
-        emails.term_set(post, by=by)
+        if post.accepted_at:
+            emails.term_set(post, by=by)
     return post
 
 

@@ -68,7 +68,7 @@ class LeavingForm(NoteForm):
         if post.user == by:
             self.fields["last_on"].label = "When is your last day?"
         self.fields["next_name"].label = f"Who is the next {post.job_in_text}?"
-        if post.job != Job.HEAD or any(each.is_to_come for each in Post.objects.not_ended().accepted().beside(post)):
+        if post.job != Job.HEAD or next_heads(post):
             del self.fields["next_name"], self.fields["next_email"]
         elif not by.has_perm(Permission.LEADER_INVITE, post.school):
             asks = "If you already know. Your chair of governors or the governance officer confirms it"
@@ -165,3 +165,9 @@ class LeavingForm(NoteForm):
 def _first_day_gone(last_on):
     """The first day without a post whose last day is `last_on`. One that ends today ends at once."""
     return last_on if last_on == timezone.localdate() else last_on + timedelta(days=1)
+
+
+def next_heads(post):
+    """The posts of those who will follow the head teacher of `post`, or can still accept an invitation to."""
+    others = Post.objects.not_ended().beside(post).select_related("school")
+    return [each for each in others if each.is_to_come and (each.accepted_at or not each.problem)]

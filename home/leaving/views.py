@@ -20,7 +20,7 @@ from common import dates
 from common.pages import form_page
 from common.wording import count
 from home.leaving import actions
-from home.leaving.forms import EndForm, LeavingForm, NoteForm
+from home.leaving.forms import EndForm, LeavingForm, NoteForm, next_heads
 from resources.models import SharedPerson
 
 
@@ -135,6 +135,8 @@ def _ending(post, *, by):
     last += _other_roles(post, by=by) if post.school_id else []
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
+    if post.job == Job.OFFICER:
+        last.append("Open invitations sent in this role stop working. Another officer can send them again")
     if post.school_id and _is_shared_through(post):
         last.append("The timetable shared with other schools ends too. They would have to agree a new one")
     for each in Post.objects.that_follow(post).select_related("school").order_by("pk") if post.school_id else ():
@@ -159,10 +161,14 @@ def _ending(post, *, by):
 
 
 def _who_follows(post):
-    others = Post.objects.not_ended().accepted().beside(post)
-    if not others:
-        return [f"{post.school} will have no {post.job_in_text} here until the next one accepts"]
-    return [f"{each.user} {each.news}" for each in others if each.is_to_come]
+    invited = "{} is invited to be the next one, at {}. If that’s wrong, withdraw it under “People and roles” first"
+    said = [
+        f"{each.user} {each.news}" if each.accepted_at else invited.format(each.holder, each.user.email)
+        for each in next_heads(post)
+    ]
+    if not Post.objects.not_ended().accepted().beside(post).exists():
+        said.insert(0, f"{post.school} will have no {post.job_in_text} here until the next one accepts")
+    return said
 
 
 def _other_roles(post, *, by):

@@ -312,3 +312,22 @@ def test_a_school_that_has_closed_since_it_was_invited_does_not_join(cast):
 
     assert SchoolInvitation.objects.get().problem == f"{cast.moss_bank} is closed."
     assert not SchoolInvitation.objects.open().exists()
+
+
+def test_a_school_that_is_added_from_the_day_it_was_to_leave_stays(cast, news_to):
+    own = cast.cluster.memberships.filter(school=cast.moss_bank)
+    actions.leave(own.get(), ends_on=SOON, by=cast.officer)
+
+    actions.put_in(cast.cluster, [cast.moss_bank], starts_on=SOON, by=cast.officer)
+
+    assert own.get().ends_on is None
+    assert news_to(cast.organiser)[-1] == f"North cluster: {cast.moss_bank} is staying in the group after all"
+
+
+def test_whoever_loses_their_seat_is_told(cast, news_to):
+    group = Group.objects.get(pk=cast.governors.pk)
+    group.seats = [Job.GOVERNORS_CLERK]
+
+    actions.change(group, seen=group.version, by=cast.officer)
+
+    assert ["you’re no longer one" in line for line in news_to(cast.governor)][-1:] == [True]

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from clusters.models import Post, Qualification, School, Succession
+from clusters.models import HistoryLine, Post, Qualification, School, Succession
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from clusters.successions import actions as successions
@@ -362,3 +362,13 @@ def test_of_two_last_days_none_is_chosen_unseen(cast, sign_in, page):
     assert "ends on 31 August 2027 and 31 August 2030. Delete the wrong date" in rows
     assert "Until 31 August 2029" in as_chair
     assert "Until 31 August 2030" in history
+
+
+def test_the_term_of_someone_invited_does_not_reveal_the_name_of_their_account(cast, sign_in, page, news_to):
+    factories.post(cast.outsider, cast.moss_bank, Job.GOVERNOR, accepted_at=None, name="Ann Lee")
+    client = sign_in(cast.officer)
+
+    press(client, press(client, client.get(page), text=f"{HEADINGS}\nMoss Bank,,{cast.outsider.email},,,31/8/2030,,,"))
+
+    assert HistoryLine.objects.latest("pk").text.startswith("set the term of office of Ann Lee as")
+    assert news_to(cast.outsider) == []

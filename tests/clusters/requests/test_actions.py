@@ -115,3 +115,23 @@ def test_the_history_of_the_cluster_does_not_say_why_a_request_was_declined(cast
     actions.decline(ask(), reason="Your complaint is still open", by=cast.officer)
 
     assert HistoryLine.objects.filter(group=south).latest("pk").text == "declined a governor group for South cluster"
+
+
+def test_a_request_waits_while_the_group_is_only_proposed(cast, ask, group):
+    ask()
+    group.state = Group.State.PROPOSED
+    groups.establish(group, with_schools=True, by=cast.officer)
+    assert GroupRequest.objects.waiting().exists()
+
+    group.state = Group.State.ESTABLISHED
+    groups.change(group, seen=group.version, by=cast.officer)
+
+    assert not GroupRequest.objects.waiting().exists()
+
+
+def test_a_closed_cluster_gets_no_governor_group(cast, ask, group, south):
+    asked = ask()
+    groups.close(south, reason="Merged", by=cast.officer)
+
+    with pytest.raises(ValidationError, match="was closed"):
+        groups.establish(group, with_schools=True, asked=asked, by=cast.officer)

@@ -265,3 +265,15 @@ def test_saving_twice_asks_once_for_someone_to_take_an_action(cast, action, news
         leave(post, ends_on=timezone.localdate() + timedelta(days=20), successors={}, owners={}, by=cast.officer)
 
     assert sum("Choose who does this instead" in line for line in news_to(cast.organiser)) == 1
+
+
+def test_a_second_next_head_teacher_is_not_invited_beside_the_first(cast, sign_in):
+    client, page = sign_in(cast.officer), page_of(cast.member, cast.moss_bank)
+    last = last_day(timezone.localdate() + timedelta(days=100))
+    send(client, page, **last, next_name="Nia New", next_email="nia@wrong.example")
+
+    opened = client.get(page)
+    press(client, opened, next_name="Nia New", next_email="nia@right.example")
+
+    assert "Nia New is invited to be the next one, at nia@wrong.example" in text(opened)
+    assert Post.objects.offered().filter(job=Job.HEAD).count() == 1
