@@ -90,10 +90,13 @@ class Overview:
 
     @property
     def joined(self):
-        """The ShareNow of each school that shares it only since a correction, for who sees all shares."""
+        """(ShareNow, how it stands, its kind) of each school that shares it only since a correction, for who sees all
+        shares."""
         before = {share.school for share in self.shares}
         new = [now for school, now in self.shares_now.items() if school not in before and now.takes_part]
-        return new if self.sees_all else []
+        owes = {each.payer: each.status for each in sorted(self.unpaid, key=lambda each: each.days_late)}
+        found = [(now, owes.get(now.school, "Joined later")) for now in new] if self.sees_all else []
+        return [(now, says, KINDS.get(says, "none")) for now, says in found]
 
     @property
     def net_now(self):
@@ -122,9 +125,11 @@ class Overview:
     def _standing(self, share, recharge, may_answer):
         if refund := next((each for each in self.refunds if each.debtor_school_id == share.school_id), None):
             return f"{'Still to receive' if refund.is_credit else 'To pay back'}: {refund.left}", "none"
-        if recharge and recharge.is_credit and recharge.unrecorded_pence:
-            return f"Still to receive: {recharge.left}", "none"
         owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]
+        if recharge and recharge.is_credit and recharge.unrecorded_pence:
+            credits = [each for each in self.unpaid if each.is_credit and each.debtor_school_id == share.school_id]
+            pays = f". To pay: {pounds(sum(owing))}" if owing else ""
+            return f"Still to receive: {pounds(sum(each.unrecorded_pence for each in credits))}{pays}", "none"
         if recharge and len(owing) > 1 and not recharge.days_late:
             return f"{pounds(sum(owing))} left", "none"
         if recharge:

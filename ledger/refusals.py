@@ -2,7 +2,7 @@
 
 from clusters import members
 from common import wording
-from ledger.models import Fund, SharedInvoice
+from ledger.models import Fund, Recharge, SharedInvoice
 from ledger.parties import (
     is_deserted,
     is_member,
@@ -32,6 +32,16 @@ def why_not_issued(invoice, shares):
         why = f"{outside[0]} isn’t in {invoice.group}, so only an answer counts"
         return f"{why}. Wait for it to agree, or change the shared invoice and leave it out."
     return f"Wait for {wording.listed(str(share.school) for share in missing)} to agree."
+
+
+def unconfirmed_before(invoice, recharges):
+    """A warning about each school that the `recharges` of a correction refund, though its payment may never arrive."""
+    refunded = {each.debtor for each in recharges if each.net_pence + each.vat_pence < 0}
+    if not (invoice.corrects_id and refunded):
+        return []
+    waiting = Recharge.objects.with_changes(invoice.corrects).exclude(to_confirm_pence=0).for_listing()
+    said = "A payment by {} hasn’t been confirmed yet. If it hasn’t arrived, undo it first, or it’s refunded anyway."
+    return [said.format(debtor) for debtor in dict.fromkeys(each.debtor for each in waiting) if debtor in refunded]
 
 
 def why_ask_again(invoice, shares, recharges):
@@ -81,10 +91,9 @@ def why_not_cancelled(invoice, recharges, *, by):
         return f"{_who_returns_it(paid, by)}, so that the payments can be undone."
     if schools := dict.fromkeys(str(recharge.payee) for recharge in others if not isinstance(recharge.payee, Fund)):
         is_paid = any(recharge.paid_pence for recharge in others)
-        if len(schools) > 1 and not is_paid:
-            return (
-                "Other schools would lose money by this. Ask someone at another school who manages the group’s money."
-            )
+        if len({each.payee for each in recharges if is_member(each.payee)}) > 1 and not is_paid:
+            ask = "Ask someone at another school who manages the group’s money. If there’s nobody, invite an organiser."
+            return f"Other schools would lose money by this. {ask}"
         instead = ", or to return the money so that the payments can be undone" if is_paid else ""
         return f"Ask the business manager of {wording.listed(schools)} to cancel it{instead}."
     if others or not (recharges or manages_money(invoice.group_id, by) or paid_supplier(invoice, by)):

@@ -106,7 +106,7 @@ def _weekly(booking, weeks):
     owner, free = booking.resource.owner, [each for each, why_not in weeks if not why_not]
     pence = sum(each.planned_pence or 0 for each in [booking, *free])
     label = "Both bookings" if len(free) == 1 else f"All {len(free) + 1} bookings"
-    total = [(label, f"About {pounds(pence)}")] if free and pence else []
+    total = [(label, f"About {pounds(pence)}{' without VAT' if booking.vat_percent else ''}")] if free and pence else []
     left_out = [f"Not on {dates.day(each.starts_at)}: {why_not}" for each, why_not in weeks if why_not]
     days, both = [dates.in_london(each.starts_at).date() for each in free], [booking.school, owner]
     return {
@@ -183,7 +183,9 @@ def move(request, booking):
         lead=f"Currently {booking.when}.",
         about=NEAREST,
         warnings=_if_held(booking, "The {} stays at its time. If you move that instead, the room moves with it."),
-        happens=[approves] if booking.needs_approval else [],
+        happens=[approves, "If it rejects the new time, you don’t get the old one back"]
+        if booking.needs_approval
+        else [],
         told=emails.who_is_told(booking),
         button="Move it",
         check=check,
@@ -216,12 +218,20 @@ def decide(request, booking):
         answer,
         title=f"{booking.school} asks for {booking.resource}",
         rows=_rows(booking, asked[1:]),
+        happens=_if_rejected(booking, asked),
         told=emails.who_is_told(booking),
         button="Save the answer",
         refusal=booking.why_closed or ("" if booking.is_asked else "This booking has already been approved."),
         done=f"The answer is saved. {booking.school} gets an email.",
         back=booking,
     )
+
+
+def _if_rejected(booking, asked):
+    said = ["Your answer is for the later weeks too"] if len(asked) > 1 else []
+    if booking.sequence:
+        said.append(f"{booking.school} has moved this booking. If you reject it, it doesn’t get its earlier time back")
+    return said
 
 
 @requires(Permission.BOOKING_CANCEL, on=Booking)

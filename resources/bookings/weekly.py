@@ -42,7 +42,7 @@ def _on(day, booking, start, end):
 
 def _why_not(booking, taken):
     if any(each.starts_at < booking.free_again_at and booking.starts_at < each.free_again_at for each in taken):
-        return "someone else has it"
+        return "it’s already booked"
     try:
         times.refuse_unless_open(booking)
     except ValidationError as error:

@@ -247,6 +247,7 @@ def invoice(contract):
     if not nets.total():
         return None
     parts = {school: (net, _vat_on(net, contract)) for school, net in nets.items()}
+    last_day = max(member.invoiced_until for member in due) - DAY
     total = nets.total(), sum(vat for _, vat in parts.values())
     managers = list(people_with(MONEY_MANAGERS, on=contract))
     if not managers:
@@ -254,7 +255,7 @@ def invoice(contract):
         managers = [contract.recorded_by] if is_there else members.budget_holders([contract.payer])
     shared = SharedInvoice(
         group=contract.group,
-        title=f"{cut(contract.title, 110)}, {dates.short_day(since)} to {dates.short_day(after - DAY)}",
+        title=f"{cut(contract.title, 110)}, {dates.short_day(since)} to {dates.short_day(last_day)}",
         supplier=contract.supplier,
         net_pence=total[0],
         vat_pence=total[1],

@@ -216,13 +216,14 @@ class Contract(Dated, models.Model):
 
     def year_of(self, day):
         """(first day, day after the last) of the year of the contract that `day` is in. Years count from the first day,
-        and anew from the renewal day."""
-        first = self.renews_on if self.renews_on and self.renews_on <= day else self.starts_on
+        and anew from the renewal day, unless that is the last day."""
+        renews_on = self.renews_on if self.renews_on != self.last_day else None
+        first = renews_on if renews_on and renews_on <= day else self.starts_on
         while a_year_after(first) <= day:
             first = a_year_after(first)
         ends = [a_year_after(first), self.ends_on]
-        if self.renews_on and self.renews_on > first:
-            ends.append(self.renews_on)
+        if renews_on and renews_on > first:
+            ends.append(renews_on)
         return first, min(ends)
 
 

@@ -147,6 +147,9 @@ def change_contract(request, contract):
         if new.payer != contract.payer and (follows := _what_follows_another_payer(new, contract)):
             rows.append(("Who pays the supplier", new.payer or "Each school itself"))
             happens += follows
+        if _changes_what_was_invoiced(new, contract):
+            rows.append(("Schools that were invoiced", "Their invoice stays as it is"))
+            happens.append("If that invoice now has the wrong dates, payer or VAT, change or correct it too")
         dearer = contract.members.paying_more_than(new.together_pence).starting_before(new.ends_on)
         if form.cleaned_data["lowers_prices"] and not new.is_over and dearer:
             price = pounds(new.together_pence)
@@ -169,6 +172,12 @@ def change_contract(request, contract):
         button="Save",
         back=contract,
     )
+
+
+def _changes_what_was_invoiced(contract, before):
+    has_other_terms = (contract.payer, contract.vat_percent or 0) != (before.payer, before.vat_percent or 0)
+    is_invoiced = before.members.invoiced_beyond(timezone.localdate())
+    return before.payer and (has_other_terms or contract.starts_on > before.starts_on) and is_invoiced.exists()
 
 
 def _what_follows_another_payer(contract, before):

@@ -184,7 +184,9 @@ def _offer(request, cover, person, *, then):
         happens=[
             "The first school that accepts sends someone, and continues to pay them",
             f"{cover.school} says afterwards how many hours it was{pays}",
-            "Both schools get an email. Until it starts you can still say that nobody can come after all",
+            "Both schools get an email. It has already begun, so you can’t take this back here"
+            if cover.has_begun
+            else "Both schools get an email. Until it starts you can still say that nobody can come after all",
         ],
         button="Accept",
         refusal=refusal,

@@ -6,8 +6,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from common.money import pounds
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
+from ledger.payments.actions import confirm as confirm_payment
+from ledger.payments.actions import record
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
 from tests.pages import confirm, most_joins_around_a_union, press, queries, text, words
@@ -70,7 +73,7 @@ def test_a_corrected_invoice_shows_what_each_school_shares_now(seven, sign_in, i
     shown = sign_in(seven.organiser).get(invoice.get_absolute_url())
 
     assert row_of(shown, "School 102").endswith("£125.00 was £178.58")
-    assert row_of(shown, "School 108") == "School 108 Joined later £125.00"
+    assert row_of(shown, "School 108") == "School 108 To pay £125.00"
     assert "The whole invoice, without VAT £1,000.00" in words(shown)
 
 
@@ -202,3 +205,30 @@ def test_a_reason_is_shown_back_if_a_colleagues_correction_came_first(seven, lat
 
     assert "Another correction isn’t finished yet" in refused
     assert "The supplier gave a discount" in refused
+
+
+def test_refunds_of_several_corrections_add_up_and_a_newcomer_shows_that_it_owes(seven, sign_in, late):
+    invoice, school = seven.issued(vat_pence=0), seven.schools[1]
+    payment = record(invoice.recharges.get(debtor_school=school), reference="J1", by=seven.heads[1])
+    client, refund = sign_in(seven.organiser), 0
+    for places in (2, 4):
+        change = correct(invoice, parts={**seven.parts, late: places}, reason="Joined", by=seven.organiser)
+        refund -= change.shares.get(school=school).net_pence
+        seven.issued(change)
+    confirm_payment(payment, by=seven.organiser)
+
+    shown = client.get(invoice.get_absolute_url())
+
+    assert f"Still to receive: {pounds(refund)}" in row_of(shown, "School 102")
+    assert "To pay" in row_of(shown, "School 108")
+
+
+def test_whoever_issues_a_refund_is_warned_of_a_payment_that_is_not_confirmed(seven, sign_in):
+    invoice = seven.issued(vat_pence=0)
+    record(invoice.recharges.get(debtor_school=seven.schools[1]), reference="J1", by=seven.heads[1])
+    change = correct(invoice, parts=seven.parts, totals=(100_000, 0), reason="Credit note", by=seven.organiser)
+    seven.agreed(change)
+
+    warned = words(sign_in(seven.organiser).get(page("issue", change)))
+
+    assert re.findall(r"A payment by (.+?) hasn’t been confirmed", warned) == ["School 102"]

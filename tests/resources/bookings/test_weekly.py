@@ -46,7 +46,7 @@ def test_exceptions_are_shown_before_anything_is_booked(cast, minibus, draft, si
     checked = send(client, minibus.get_absolute_url(), **typed, purpose="Trip")
 
     assert "Not on Thursday 21 January 2027: INSET" in text(checked)
-    assert "Not on Thursday 28 January 2027: someone else has it" in text(checked)
+    assert "Not on Thursday 28 January 2027: it’s already booked" in text(checked)
     assert "Thursday 4 February 2027, 10am to midday" in text(checked)
     assert "The same goes for 2 more weeks" in text(confirm(client, checked))
     assert Booking.objects.filter(purpose="Trip").count() == 3
@@ -264,13 +264,13 @@ def test_a_request_that_is_held_up_goes_only_while_a_week_is_undecided(cast, swi
 
 
 def test_a_cancelled_week_leads_to_the_later_ones_and_says_that_they_stay(cast, swimming, sign_in, emails_to):
-    client, stay = sign_in(cast.sbm), "The later weeks aren’t affected."
+    client, stay = sign_in(cast.sbm), "Some later weeks are still booked."
     second, third = Booking.objects.later_weeks(swimming)
 
     shown = text(send(client, page("cancel", swimming), reason="Ill"))
 
     assert stay in shown
     assert f'<a href="{third.get_absolute_url()}">{third.when}</a> (waiting for approval)' in shown
-    assert stay in emails_to(cast.lender)[-1].text
+    assert "The later weeks aren’t affected." in emails_to(cast.lender)[-1].text
     assert stay not in text(send(client, page("cancel", second), reason="No pool", later_too="on"))
     assert stay not in emails_to(cast.lender)[-1].text

@@ -308,3 +308,22 @@ def test_one_that_was_due_to_renew_may_not_have_ended(cast, sign_in, now):
 
     assert "Ended It was due to renew on Wednesday 1 September 2027." in shown
     assert "Ask Head teacher of Brook Lane whether it continues." in shown
+
+
+@pytest.mark.parametrize("typed", [boxes("starts_on", "1 3 2027"), {"vat_percent": "20"}])
+def test_whoever_changes_what_was_invoiced_reads_that_the_invoice_stays(cast, contract, member, sign_in, typed):
+    Contract.objects.update(payer=cast.brook_lane)
+    contract.members.update(invoiced_until=contract.ends_on)
+    client = sign_in(cast.organiser)
+
+    assert "Their invoice stays as it is" in words(
+        press(client, client.get(page("change_contract", contract)), **typed)
+    )
+
+
+def test_a_renewal_on_the_last_day_begins_no_year_of_its_own(draft):
+    contract = draft(renews_on=date(2027, 8, 31))
+
+    assert {contract.year_of(day) for day in (contract.starts_on, contract.last_day)} == {
+        (contract.starts_on, contract.ends_on)
+    }
