@@ -271,6 +271,6 @@ def test_a_cancelled_week_leads_to_the_later_ones_and_says_that_they_stay(cast, 
 
     assert stay in shown
     assert f'<a href="{third.get_absolute_url()}">{third.when}</a> (waiting for approval)' in shown
-    assert "The later weeks aren’t affected." in emails_to(cast.lender)[-1].text
+    assert stay in emails_to(cast.lender)[-1].text
     assert stay not in text(send(client, page("cancel", second), reason="No pool", later_too="on"))
     assert stay not in emails_to(cast.lender)[-1].text
