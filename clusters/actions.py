@@ -326,7 +326,8 @@ def _add(group, school, *, starts_on, by):
     same = group.memberships.not_ended().filter(school=school, ends_on=starts_on, ended_with_school=False)
     if membership := same.first():
         membership.ends_on = None
-        outbox.tell(f"{school} is staying in the group after all", to=members.organisers(group), about=group, by=by)
+        to = [*members.organisers(group), *members.leaders_of(school)]
+        outbox.tell(f"{school} is staying in the group after all", to=to, about=group, must_act=True, by=by)
     else:
         membership = Membership(group=group, school=school, starts_on=starts_on, added_at=timezone.now())
     membership.accepted_at = (membership.accepted_at or timezone.now()) if leads(school, by) else None

@@ -72,17 +72,21 @@ class Overview:
         return [each for each in recharges if self.sees_all or self.user.has_perm(Permission.RECHARGE_VIEW, each)]
 
     @cached_property
+    def _most_urgent(self):
+        """{school's id: that of its recharges which says how it stands}."""
+        unpaid = sorted(self.unpaid, key=lambda recharge: (bool(recharge.unrecorded_pence), recharge.days_late))
+        return {recharge.debtor_school_id: recharge for recharge in [*self.recharges, *unpaid]}
+
+    @cached_property
     def lines(self):
         """The shares of all schools, for who sees them, or else those of one's own."""
-        # Of a school's recharges, the last one counts: the most urgent.
-        unpaid = sorted(self.unpaid, key=lambda recharge: (bool(recharge.unrecorded_pence), recharge.days_late))
-        owed, found = {recharge.debtor_school_id: recharge for recharge in [*self.recharges, *unpaid]}, []
+        found = []
         for share in self.shares:
             is_own = self.user.has_perm(Permission.SHARE_AGREE, share)
             if not self.sees_all and not is_own:
                 continue
             may_answer = is_own and share.needs_agreement and self.invoice.is_asked and not self.invoice.why_closed
-            says, kind = self._standing(share, owed.get(share.school_id), may_answer)
+            says, kind = self._standing(share, may_answer)
             now = self.shares_now.get(share.school, share)
             costs = self._sign * cost_of(share), self._sign * cost_of(now)
             found.append(ShareLine(share, says, kind, is_own, may_answer, *costs, cost_of(now) != now.net_pence))
@@ -94,9 +98,8 @@ class Overview:
         shares."""
         before = {share.school for share in self.shares}
         new = [now for school, now in self.shares_now.items() if school not in before and now.takes_part]
-        owes = {each.payer: each.status for each in sorted(self.unpaid, key=lambda each: each.days_late)}
-        found = [(now, owes.get(now.school, "Joined later")) for now in new] if self.sees_all else []
-        return [(now, says, KINDS.get(says, "none")) for now, says in found]
+        nothing_left = "Nothing left to pay", "yes"
+        return [(now, *(self._payment(now.school) or nothing_left)) for now in new] if self.sees_all else []
 
     @property
     def net_now(self):
@@ -122,18 +125,25 @@ class Overview:
         """{school: ShareNow} if the invoice was corrected."""
         return shares_now(self.invoice) if self._issued_corrections else {}
 
-    def _standing(self, share, recharge, may_answer):
-        if refund := next((each for each in self.refunds if each.debtor_school_id == share.school_id), None):
+    def _payment(self, school):
+        """(words, kind) of what `school` has to pay or receive; None if it has no recharge."""
+        recharge = self._most_urgent.get(school.pk)
+        if refund := next((each for each in self.refunds if each.debtor_school_id == school.pk), None):
             return f"{'Still to receive' if refund.is_credit else 'To pay back'}: {refund.left}", "none"
-        owing = [each.unrecorded_pence for each in self.unpaid if each.payer == share.school and each.unrecorded_pence]
+        owing = [each.unrecorded_pence for each in self.unpaid if each.payer == school and each.unrecorded_pence]
         if recharge and recharge.is_credit and recharge.unrecorded_pence:
-            credits = [each for each in self.unpaid if each.is_credit and each.debtor_school_id == share.school_id]
+            credits = [each for each in self.unpaid if each.is_credit and each.debtor_school_id == school.pk]
             pays = f". To pay: {pounds(sum(owing))}" if owing else ""
             return f"Still to receive: {pounds(sum(each.unrecorded_pence for each in credits))}{pays}", "none"
         if recharge and len(owing) > 1 and not recharge.days_late:
             return f"{pounds(sum(owing))} left", "none"
         if recharge:
             return recharge.status, KINDS.get(recharge.status, "none")
+        return None
+
+    def _standing(self, share, may_answer):
+        if payment := self._payment(share.school):
+            return payment
         if not share.needs_agreement:
             paid = any(line.school_id == share.school_id for line in self.paid)
             if self.invoice.corrects_id and not paid:

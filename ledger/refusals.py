@@ -39,7 +39,7 @@ def unconfirmed_before(invoice, recharges):
     refunded = {each.debtor for each in recharges if each.net_pence + each.vat_pence < 0}
     if not (invoice.corrects_id and refunded):
         return []
-    waiting = Recharge.objects.with_changes(invoice.corrects).exclude(to_confirm_pence=0).for_listing()
+    waiting = Recharge.objects.with_changes(invoice.corrects).filter(to_confirm_pence__gt=0).for_listing()
     said = "A payment by {} hasn’t been confirmed yet. If it hasn’t arrived, undo it first, or it’s refunded anyway."
     return [said.format(debtor) for debtor in dict.fromkeys(each.debtor for each in waiting) if debtor in refunded]
 

@@ -367,7 +367,9 @@ class Post(Dated, models.Model):
     @property
     def holder(self):
         """The person's name. Until they accept, whoever knows an address learns no name from it."""
-        return str(self.user) if self.accepted_at or not self.name else self.name
+        if self.accepted_at:
+            return str(self.user)
+        return self.name or (self.user.email if self.user.has_joined and not self.replaces_id else str(self.user))
 
     @property
     def status(self):

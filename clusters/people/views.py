@@ -272,7 +272,7 @@ def term(request, post):
         if post.notice_at and not post.is_over
         else [],
         happens=[
-            "We’ll tell them if the day changes",
+            *(["We’ll tell them if the day changes"] if post.accepted_at else []),
             *([] if post.notice_at else [reminder]),
             "After that day they no longer see the school’s groups, unless the term is renewed in time",
             "A role in a group, such as its chair, still ends on the day they were to leave. Give it to them again"

@@ -170,4 +170,4 @@ def _first_day_gone(last_on):
 def next_heads(post):
     """The posts of those who will follow the head teacher of `post`, or can still accept an invitation to."""
     others = Post.objects.not_ended().beside(post).select_related("school")
-    return [each for each in others if each.is_to_come and (each.accepted_at or not each.problem)]
+    return [each for each in others if (each.is_to_come if each.accepted_at else not each.problem)]

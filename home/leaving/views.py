@@ -161,7 +161,7 @@ def _ending(post, *, by):
 
 
 def _who_follows(post):
-    invited = "{} is invited to be the next one, at {}. If that’s wrong, withdraw it under “People and roles” first"
+    invited = "{} is invited to be the next one, at {}. To invite someone else, that must be withdrawn first"
     said = [
         f"{each.user} {each.news}" if each.accepted_at else invited.format(each.holder, each.user.email)
         for each in next_heads(post)

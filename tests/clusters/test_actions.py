@@ -321,7 +321,8 @@ def test_a_school_that_is_added_from_the_day_it_was_to_leave_stays(cast, news_to
     actions.put_in(cast.cluster, [cast.moss_bank], starts_on=SOON, by=cast.officer)
 
     assert own.get().ends_on is None
-    assert news_to(cast.organiser)[-1] == f"North cluster: {cast.moss_bank} is staying in the group after all"
+    line = f"North cluster: {cast.moss_bank} is staying in the group after all"
+    assert news_to(cast.organiser)[-1] == news_to(cast.member)[-1] == line
 
 
 def test_whoever_loses_their_seat_is_told(cast, news_to):

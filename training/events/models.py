@@ -202,7 +202,10 @@ class ProgrammeItem(models.Model):
     """A part of the day. People choose one of those that begin at the same time."""
 
     TIME = r"(?:12\ ?)?(?:midday|noon)|\d{1,2}(?:[:.]?\d{2})?\s?(?:[ap]m\b|[ap]\.m\b\.?)?"
-    TITLE_WITH_NUMBER = r"\s*[-–—]\s+\d\d?(?::\d\b|-\d)|(?<!\d)\s+[-–—]\s+\d\d?\s(?![-–—]|[ap]\.?m\b|noon|midday)"
+    TITLE_WITH_NUMBER = (
+        r"\s*[-–—]\s+\d\d?(?::\d\b|-\w)"
+        r"|(?<!\d)\s+[-–—]\s+\d+\s(?![-–—]|[ap]\.?m\b|noon|midday)"
+    )
     """In "6:30pm - 10 ways to read" and "9:30 - 1:1 tutoring", the number isn't when it ends."""
     LINE = re.compile(
         rf"""(?P<at>{TIME})(?:(?!{TITLE_WITH_NUMBER})\s*(?:to|[-–—])\s*(?P<until>{TIME}))?

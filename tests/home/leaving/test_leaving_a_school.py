@@ -277,3 +277,11 @@ def test_a_second_next_head_teacher_is_not_invited_beside_the_first(cast, sign_i
 
     assert "Nia New is invited to be the next one, at nia@wrong.example" in text(opened)
     assert Post.objects.offered().filter(job=Job.HEAD).count() == 1
+
+
+def test_inviting_the_next_head_teacher_without_a_name_reveals_none(cast, sign_in):
+    client, page = sign_in(cast.officer), page_of(cast.member, cast.moss_bank)
+    send(client, page, **last_day(timezone.localdate() + timedelta(days=100)), next_email=cast.outsider.email)
+
+    for shown in text(client.get(page)), text(client.get(reverse("clusters:people", args=[cast.moss_bank.pk]))):
+        assert (cast.outsider.email in shown, cast.outsider.name in shown) == (True, False)

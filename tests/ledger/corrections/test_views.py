@@ -6,7 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import School
 from common.money import pounds
+from ledger.actions import ask
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.payments.actions import confirm as confirm_payment
@@ -220,7 +222,7 @@ def test_refunds_of_several_corrections_add_up_and_a_newcomer_shows_that_it_owes
     shown = client.get(invoice.get_absolute_url())
 
     assert f"Still to receive: {pounds(refund)}" in row_of(shown, "School 102")
-    assert "To pay" in row_of(shown, "School 108")
+    assert row_of(shown, "School 108") == "School 108 £277.77 left £277.77"
 
 
 def test_whoever_issues_a_refund_is_warned_of_a_payment_that_is_not_confirmed(seven, sign_in):
@@ -232,3 +234,15 @@ def test_whoever_issues_a_refund_is_warned_of_a_payment_that_is_not_confirmed(se
     warned = words(sign_in(seven.organiser).get(page("issue", change)))
 
     assert re.findall(r"A payment by (.+?) hasn’t been confirmed", warned) == ["School 102"]
+
+
+def test_an_academy_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, sign_in):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    change = correct(
+        seven.issued(vat_pence=0), parts=seven.parts, totals=(125_000, 25_200), reason="VAT", by=seven.organiser
+    )
+    ask(change, by=seven.organiser)
+
+    shown = words(sign_in(seven.heads[1]).get(change.get_absolute_url()))
+
+    assert ("Only the VAT changes: £36.00" in shown, "Agree £0.00" in shown) == (True, False)

@@ -325,7 +325,8 @@ def test_a_day_on_which_a_school_is_closed_is_checked_first(cast, plan, sign_in)
         ("9:30 - 1:1 tutoring", "1:1 tutoring"),
         ("10am - 12, Workshops", "Workshops"),
         ("10am - 12 - Workshops", "Workshops"),
-        ("9:30am - 1030 Welcome", "Welcome"),
+        ("9:30am - 2027 priorities", "2027 priorities"),
+        ("9:30am - 10-minute talks", "10-minute talks"),
     ],
 )
 def test_a_number_in_a_title_is_neither_a_time_nor_a_limit(plan, line, title):
