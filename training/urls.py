@@ -10,6 +10,7 @@ from training.feedback import views as feedback
 from training.helpers import views as helpers
 from training.places import views as places
 from training.qualifications import views as qualifications
+from training.sessions import views as sessions
 from training.swaps import views as swaps
 from training.tickets import views as tickets
 
@@ -22,15 +23,15 @@ urlpatterns = [
     path("training/<int:pk>/change/", views.change, name="change"),
     path("training/<int:pk>/confirm/", views.confirm, name="confirm"),
     path("training/<int:pk>/cancel/", views.cancel, name="cancel"),
-    path("training/<int:pk>/sessions/new/", views.add_session, name="add_session"),
+    path("training/<int:pk>/sessions/new/", sessions.add_session, name="add_session"),
     path("training/<int:pk>/names/", places.names, name="names"),
     path("training/<int:pk>/reserve/", places.reserve, name="reserve"),
     path("training/<int:pk>/take/", places.take, name="take"),
     path("training/<int:pk>/stop-waiting/", places.stop_waiting, name="stop_waiting"),
     path("training/<int:pk>/cost/", costs.share_cost, name="share_cost"),
-    path("training/sessions/<int:pk>/change/", views.change_session, name="change_session"),
-    path("training/sessions/<int:pk>/cancel/", views.cancel_session, name="cancel_session"),
-    path("training/sessions/<int:pk>/room/", views.hold_session_room, name="hold_session_room"),
+    path("training/sessions/<int:pk>/change/", sessions.change_session, name="change_session"),
+    path("training/sessions/<int:pk>/cancel/", sessions.cancel_session, name="cancel_session"),
+    path("training/sessions/<int:pk>/room/", sessions.hold_session_room, name="hold_session_room"),
     path("training/sessions/<int:pk>/attendance/", attendance.attendance, name="attendance"),
     path("training/sessions/<int:pk>/stand-in/", attendance.stand_in, name="stand_in"),
     path("training/sessions/<int:pk>/everyone/", attendance.everyone, name="everyone"),

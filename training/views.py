@@ -1,4 +1,4 @@
-"""Pages about courses and their sessions."""
+"""Pages about courses."""
 
 import copy
 
@@ -11,29 +11,24 @@ from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from clusters.schools.models import NAME_COLUMNS
-from common import dates
 from common.facts import facts
 from common.guards import signed_in
 from common.money import pounds
-from common.pages import HAS_CHANGED, checksum, form_page
+from common.pages import checksum, form_page
 from common.pagination import page_of
 from common.wording import count, listed
 from meetings.models import Decision
 from meetings.terms import closures
 from outbox.models import Email
-from resources.bookings.views import room_page
 from training import actions
-from training.costs.actions import invoice_of
-from training.costs.views import warnings_of_cancelling
+from training.costs.views import days_to_cancel, warnings_of_cancelling
 from training.emails import told_of_opening
 from training.forms import (
     CancelForm,
     ChangeCourseForm,
-    ChangeSessionForm,
     CourseForm,
-    SessionForm,
 )
-from training.models import Course, Feedback, Session, Swap
+from training.models import Course, Feedback, Swap
 from training.places.actions import HAS_BEGUN, counted, gives_time_to_cancel, takes_people
 from training.places.forms import NamesForm
 from training.places.models import Place
@@ -224,7 +219,7 @@ def change(request, course):
         check=_closed_on_deadlines,
         button="Save",
         lead=told,
-        happens=_frees_places("If the price rises", course) if course.opened_at else [],
+        happens=days_to_cancel("If the price rises", course) if course.opened_at else [],
         warnings=[CHANGES_AWARDS] if course.award and course.places.attended().exists() else [],
         refusal=course.why_closed,
         done=lambda changed: "The change is saved." if changed else "Nothing changed, so nobody is told.",
@@ -285,104 +280,4 @@ def cancel(request, course):
         refusal=course.why_closed or actions.why_not_cancelled(course),
         done="The course is cancelled.",
         back=course,
-    )
-
-
-@requires(Permission.COURSE_RUN, on=Course)
-def add_session(request, course):
-    """Add a time at which the course is given. The form starts from the place and the hours of the session before."""
-    session, initial = Session(course=course), {}
-    if last := course.sessions.for_listing().last():
-        session.host_school, session.room, session.capacity = last.host_school, last.room, last.capacity
-        initial = dict(zip(("start", "end"), (dates.in_london(at).time() for at in last.times[0]), strict=True))
-    return form_page(
-        request,
-        SessionForm(request.POST or None, instance=session, initial=initial),
-        lambda form: actions.add_session(form.instance, by=request.user),
-        title="Add a session",
-        adds="a session",
-        lead="We’ll tell schools that haven’t chosen a session yet." if course.opened_at else "Nobody is told yet.",
-        check=_closed_schools,
-        button="Add the session",
-        refusal=course.why_closed,
-        done="The session has been added.",
-        back=course,
-    )
-
-
-@requires(Permission.COURSE_RUN, on=Session)
-def change_session(request, session):
-    """Move a session or change where it is."""
-    told = (
-        "The schools with places in it are told." if session.taken else "Nobody is booked on it yet, so nobody is told."
-    )
-    return form_page(
-        request,
-        ChangeSessionForm(request.POST or None, instance=copy.copy(session)),
-        lambda form: actions.change_session(form.instance, seen=form.seen, by=request.user),
-        title="Change a session",
-        lead=f"Currently {session}, {session.where}. {told}",
-        happens=_frees_places("If the day changes", session.course) if session.taken and not session.has_begun else [],
-        check=_closed_schools,
-        button="Save the session",
-        refusal=session.why_fixed,
-        done="The session is saved.",
-        back=session.course,
-    )
-
-
-def _frees_places(when, course):
-    if invoice_of(course):
-        return []
-    return [f"{when}, schools get 3 school days to cancel for free, until their session starts"]
-
-
-def _closed_schools(form):
-    """What to check before a session is saved on a day on which schools of the group are closed."""
-    session = form.instance
-    schools = session.course.schools()
-    days = [[dates.in_london(at).date() for at in times] for times in session.times]
-    warnings = [warning for first, last in days for warning in closures.warnings(schools, first, last)]
-    return warnings and {"title": "Check the date", "lead": f"{session}.", "warnings": warnings}
-
-
-@requires(Permission.COURSE_RUN, on=Session)
-def hold_session_room(request, session):
-    """Book a room that is free when the session is."""
-    return room_page(
-        request,
-        session,
-        lambda room: actions.hold_room(session, room, by=request.user),
-        schools=session.course.schools(),
-        refusal=session.why_closed,
-    )
-
-
-@requires(Permission.COURSE_RUN, on=Session)
-def cancel_session(request, session):
-    """Cancel a session, with the reason that its schools read."""
-    or_cancel = "or cancel for free"
-    if invoice_of(session.course):
-        or_cancel = "or cancel. The cost has already been shared, so they pay unless the shared invoice is changed"
-    happens = []
-    if session.taken:
-        happens.append(f"Schools keep their places, and choose another session {or_cancel}")
-        happens.append("They get an email, and so do the people who have it in their calendar")
-    if actions.depending_on(session):
-        undecided = "Schools that haven’t chosen a session get an email, because there won’t be room for everyone"
-        happens.append(f"{undecided}. They can wait {or_cancel}")
-    return form_page(
-        request,
-        CancelForm(request.POST or None),
-        lambda form: actions.cancel_session(session, **form.cleaned_data, by=request.user),
-        title="Cancel this session?",
-        about="training/sessions/_cancel.html",
-        session=session,
-        shows=(checksum(str(session), session.where, *happens), HAS_CHANGED),
-        happens=happens or ["Nobody is told, because nobody is booked on it"],
-        button="Cancel the session",
-        stops=True,
-        refusal=session.why_closed,
-        done="The session is cancelled.",
-        back=session.course,
     )

@@ -5,6 +5,7 @@ from functools import partial
 from training import actions
 from training.models import Course
 from training.places import actions as places
+from training.sessions import actions as session_actions
 
 
 def fresh(row):
@@ -20,7 +21,7 @@ def _save(action, row, *, by, seen=None, **fields):
 
 
 change = partial(_save, actions.change)
-change_session = partial(_save, actions.change_session)
+change_session = partial(_save, session_actions.change_session)
 
 
 def name(place, *, by, seen=None, **fields):

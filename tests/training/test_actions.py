@@ -18,6 +18,7 @@ from tests.training.changing import change, change_session, fresh, name, numbers
 from training import actions, tasks
 from training.models import Course
 from training.places import actions as places
+from training.sessions import actions as session_actions
 
 CALLED = "Managing safely (North cluster)"
 HEAD, SBM = "head@mossbank.example", "sbm@mossbank.example"
@@ -214,8 +215,8 @@ def test_nothing_can_be_done_with_a_cancelled_course(cast, course, session, on):
 
     for attempt in (
         lambda: places.reserve(course, cast.moss_bank, by=cast.sbm),
-        lambda: actions.add_session(on(course=course), by=cast.organiser),
-        lambda: actions.cancel_session(session, reason="Too few", by=cast.organiser),
+        lambda: session_actions.add_session(on(course=course), by=cast.organiser),
+        lambda: session_actions.cancel_session(session, reason="Too few", by=cast.organiser),
         lambda: actions.confirm(course, by=cast.organiser),
         lambda: actions.cancel(course, reason="Too few", by=cast.organiser),
     ):
@@ -299,10 +300,10 @@ def test_a_session_that_moves_is_told_to_its_schools_and_people(cast, course, se
 def test_a_session_takes_its_room_along_and_gives_it_back(cast, course, session):
     hall = Resource(owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False)
     resources.offer(hall, groups=[cast.cluster], by=cast.lender)
-    actions.hold_room(session, hall, by=cast.lender)
+    session_actions.hold_room(session, hall, by=cast.lender)
 
     session.starts_at, session.ends_at = (each + timedelta(days=7) for each in (session.starts_at, session.ends_at))
-    actions.change_session(session, seen=session.version, by=cast.lender)
+    session_actions.change_session(session, seen=session.version, by=cast.lender)
     assert [booking.starts_at for booking in Booking.objects.live()] == [session.starts_at]
 
     actions.cancel(course, reason="Too few", by=cast.lender)
@@ -313,7 +314,7 @@ def test_a_session_names_the_room_that_it_has_and_not_one_that_it_lost(cast, ses
     library = Resource(owner=cast.brook_lane, kind="room", name="Library", needs_approval=False, closes_at="17:00")
     resources.offer(library, groups=[cast.cluster], by=cast.lender)
 
-    actions.hold_room(session, Resource.objects.get(), by=cast.lender)
+    session_actions.hold_room(session, Resource.objects.get(), by=cast.lender)
     assert fresh(session).room == "Library"
 
     change_session(session, ends_at=session.ends_at + timedelta(hours=3), by=cast.lender)
@@ -339,14 +340,14 @@ def test_a_cancelled_session_leaves_the_places_which_go_into_another(cast, cours
     actions.confirm(course, by=cast.organiser)
     told()
 
-    actions.cancel_session(session, reason="The hall is flooded", by=cast.organiser)
+    session_actions.cancel_session(session, reason="The hall is flooded", by=cast.organiser)
 
     place = fresh(place)
     assert (place.is_held, place.session, place.person) == (True, None, cast.site_manager)
     off = [f"Session cancelled: {CALLED}"]
     assert told() == {HEAD: off, SBM: off, cast.site_manager.email: [f"Please don’t come: {CALLED}"]}
 
-    actions.add_session(on(21, course=course), by=cast.organiser)
+    session_actions.add_session(on(21, course=course), by=cast.organiser)
 
     choose_summary(cast.member.pk, is_wanted=False)
     choose = "Choose a session for your places, or cancel them for free by Thursday 14 January 2027"
@@ -372,7 +373,7 @@ def test_a_session_must_be_possible(cast, course, session, on, reserve, now):
     with pytest.raises(ValidationError, match="This session has begun"):
         change_session(session, by=cast.organiser, room="Library")
     with pytest.raises(ValidationError, match="This session has begun"):
-        actions.cancel_session(session, reason="Late", by=cast.organiser)
+        session_actions.cancel_session(session, reason="Late", by=cast.organiser)
 
 
 # --- a real partnership ----------------------------------------------------------------------------

@@ -13,6 +13,7 @@ from training import actions
 from training.models import Course
 from training.places import actions as places
 from training.places.actions import reserve
+from training.sessions import actions as session_actions
 
 
 @pytest.fixture
@@ -62,7 +63,7 @@ def test_those_who_hear_late_are_offered_only_sessions_ahead(cast, sign_in, cour
     with pytest.raises(ValidationError, match=places.HAS_BEGUN):
         actions.invite(course, [south], by=cast.officer)
 
-    actions.add_session(on(21, course=course, host_school=cast.moss_bank), by=cast.officer)
+    session_actions.add_session(on(21, course=course, host_school=cast.moss_bank), by=cast.officer)
     actions.invite(course, [south], by=cast.officer)
 
     email = Email.objects.to(governor).get()

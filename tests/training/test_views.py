@@ -18,6 +18,7 @@ from training import actions
 from training.attendance.actions import record_attendance
 from training.models import Course, Session
 from training.places import actions as places
+from training.sessions import actions as session_actions
 
 page = pages_in("training")
 
@@ -209,7 +210,7 @@ def test_what_is_typed_of_a_course_is_shown_wherever_people_read_of_it(
 
     saved = send(organiser, commissioning, **typed)
     course = Course.objects.get()
-    actions.add_session(on(course=course), by=cast.organiser)
+    session_actions.add_session(on(course=course), by=cast.organiser)
     send(organiser, page("open", course))
     (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
     name(place, person=cast.site_manager, by=cast.sbm)
@@ -391,7 +392,7 @@ def test_people_named_before_the_only_session_was_added_are_invited_to_it(cast, 
     for place in (busy, *places.reserve(other, cast.moss_bank, by=cast.sbm)):
         name(place, person=cast.deputy, by=cast.sbm)
     session.course = course
-    actions.add_session(session, by=cast.organiser)
+    session_actions.add_session(session, by=cast.organiser)
 
     actions.confirm(course, by=cast.organiser)
 

@@ -33,6 +33,7 @@ from tests.training.events.typed import publish
 from training import actions as courses
 from training.costs import actions as costs
 from training.places import actions as places
+from training.sessions import actions as session_actions
 from training.tickets import actions as tickets
 
 __all__ = ["course", "draft", "minibus", "now", "on", "opened", "reserve", "session", "share"]
@@ -80,7 +81,7 @@ def test_a_school_keeps_the_last_free_day_that_it_was_promised(cast, sign_in, op
     (place,) = places.reserve(course, cast.moss_bank, session=session, by=cast.sbm)
 
     submit(sign_in(cast.organiser), "training:change", course.pk, **day_in("free_until", date(2026, 11, 1)))
-    courses.cancel_session(session, reason="Snow", by=cast.organiser)
+    session_actions.cancel_session(session, reason="Snow", by=cast.organiser)
     now.move_to(datetime(2026, 12, 11, 9, tzinfo=UTC))
 
     assert "for free until Friday 11 December" in words(sign_in(cast.sbm).get(course.get_absolute_url()))
@@ -247,7 +248,7 @@ def test_a_further_session_goes_to_the_waiting_list_first(cast, opened, on, now)
     course.maximum = 3
     courses.change(course, seen=course.version, by=cast.organiser)
 
-    courses.add_session(on(28, course=course), by=cast.organiser)
+    session_actions.add_session(on(28, course=course), by=cast.organiser)
 
     waiting.refresh_from_db()
     assert waiting.is_held

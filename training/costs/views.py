@@ -74,3 +74,10 @@ def warnings_of_cancelling(course):
     invoice = actions.invoice_of(course)
     stays = "The schools still owe their shares until someone withdraws or credits it"
     return [f"Its cost has already been shared, in shared invoice number {invoice.number}. {stays}."] if invoice else []
+
+
+def days_to_cancel(when, course):
+    """What a page says, in a list, of a change that lets schools cancel free. Nothing once the cost is shared."""
+    if actions.invoice_of(course):
+        return []
+    return [f"{when}, schools get 3 school days to cancel for free, until their session starts"]

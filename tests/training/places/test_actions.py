@@ -25,6 +25,7 @@ from training.attendance.actions import record_attendance, record_everyone
 from training.models import Course, Session
 from training.places import actions as places
 from training.places.models import Place
+from training.sessions import actions as session_actions
 from training.tasks import clear_places
 
 CALLED = "Managing safely (North cluster)"
@@ -74,7 +75,7 @@ def test_what_is_not_left_goes_on_the_waiting_list(cast, course, reserve):
 
 
 def test_of_two_sessions_the_school_chooses_one_now_or_later(cast, course, session, on, reserve):
-    second = actions.add_session(on(21, course=course), by=cast.organiser)
+    second = session_actions.add_session(on(21, course=course), by=cast.organiser)
     change_session(session, by=cast.organiser, capacity=1)
 
     with pytest.raises(ValidationError, match="has 1 place left"):
@@ -206,7 +207,7 @@ def test_the_session_follows_into_calendars(cast, course, session, on, reserve, 
     name(place, person=cast.site_manager, by=cast.sbm)
     actions.confirm(course, by=cast.organiser)
     change_session(session, by=cast.organiser, starts_at=session.starts_at + timedelta(hours=1))
-    second = actions.add_session(on(21, course=course), by=cast.organiser)
+    second = session_actions.add_session(on(21, course=course), by=cast.organiser)
     name(place, session=second, by=cast.sbm)
     name(place, session=session, by=cast.sbm)
     actions.cancel(course, reason="Too few", by=cast.organiser)
@@ -400,7 +401,7 @@ def test_a_school_whose_session_is_cancelled_can_cancel_free_for_a_while(cast, o
     soon, late = places.reserve(course, cast.moss_bank, number=2, session=second, by=cast.sbm)
     now.move_to("2027-01-15T09:00Z")
 
-    actions.cancel_session(second, reason="The trainer is ill", by=cast.organiser)
+    session_actions.cancel_session(second, reason="The trainer is ill", by=cast.organiser)
 
     assert "cancel them for free by Thursday 21 January 2027" in emails_to(cast.sbm)[-1].text
     assert not places.cancel(soon, by=cast.sbm).still_pays
@@ -523,7 +524,7 @@ def test_places_that_no_other_session_can_take_stay_free_to_cancel(cast, opened,
     places.reserve(course, cast.moss_bank, number=2, session=first, by=cast.sbm)
     places.reserve(course, cast.brook_lane, number=2, session=second, by=cast.organiser)
 
-    actions.cancel_session(first, reason="The trainer is ill", by=cast.organiser)
+    session_actions.cancel_session(first, reason="The trainer is ill", by=cast.organiser)
 
     said = emails_to(cast.sbm)[-1].text
     assert f"{advice} cancel them for free by Thursday 14 January" in said

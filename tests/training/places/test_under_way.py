@@ -8,6 +8,7 @@ from training import actions
 from training.attendance.actions import record_attendance
 from training.models import Course
 from training.places import actions as places
+from training.sessions import actions as session_actions
 
 
 @pytest.fixture
@@ -32,7 +33,7 @@ def test_a_school_waits_until_a_session_to_come_has_room(cast, course, sign_in, 
 
     second = course.sessions.latest("starts_at")
     second.capacity = 3
-    actions.change_session(second, seen=second.version, by=cast.organiser)
+    session_actions.change_session(second, seen=second.version, by=cast.organiser)
 
     assert course.places.get(school=cast.moss_bank).is_held
 

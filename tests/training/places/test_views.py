@@ -15,6 +15,7 @@ from tests.training.changing import fresh, name, numbers
 from training import actions as courses
 from training.places import actions
 from training.places.models import Place
+from training.sessions import actions as session_actions
 
 page = pages_in("training")
 
@@ -308,7 +309,7 @@ def test_a_day_that_filled_up_meanwhile_is_not_replaced_by_the_other(cast, opene
 def test_a_day_that_was_cancelled_meanwhile_is_not_replaced_by_the_other(cast, opened, on, sign_in):
     course, client = opened(on(14), on(21, capacity=1)), sign_in(cast.sbm)
     second, shown = course.sessions.get(capacity=1), client.get(page("reserve", course))
-    courses.cancel_session(second, reason="Ill", by=cast.organiser)
+    session_actions.cancel_session(second, reason="Ill", by=cast.organiser)
 
     refused = press(client, shown, number="1", session=str(second.pk))
 

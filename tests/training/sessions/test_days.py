@@ -19,6 +19,7 @@ from training.attendance.actions import record_everyone
 from training.models import Session
 from training.places import actions as places
 from training.places.schools import times_taken
+from training.sessions import actions as session_actions
 
 THREE = "Thursday 14 January, Thursday 21 January and Thursday 28 January 2027, 9am to 4pm"
 
@@ -132,7 +133,7 @@ def test_a_room_is_held_for_each_day(cast, weekly):
     hall = Resource(owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False)
     resources.offer(hall, groups=[cast.cluster], by=cast.lender)
 
-    actions.hold_room(weekly, hall, by=cast.lender)
+    session_actions.hold_room(weekly, hall, by=cast.lender)
     change_session(weekly, days=weekly.days[1:], starts_at=weekly.days[1][0], by=cast.organiser)
 
     held = Booking.objects.live().order_by("starts_at").values_list("starts_at", flat=True)
@@ -144,7 +145,7 @@ def hall(cast, weekly):
     """Brook Lane's hall, held for the three Thursdays."""
     room = Resource(owner=cast.brook_lane, kind=Resource.Kind.ROOM, name="Hall")
     room = resources.offer(room, groups=[cast.cluster], by=cast.organiser)
-    actions.hold_room(weekly, room, by=cast.organiser)
+    session_actions.hold_room(weekly, room, by=cast.organiser)
     return room
 
 
@@ -185,7 +186,7 @@ def test_a_morning_and_an_afternoon_of_one_day_each_keep_their_room(cast, weekly
 def test_whoever_loses_the_room_of_one_day_is_led_to_the_session(cast, weekly, emails_to):
     hall = Resource(owner=cast.brook_lane, kind="room", name="Hall", needs_approval=False)
     resources.offer(hall, groups=[cast.cluster], by=cast.lender)
-    actions.hold_room(weekly, hall, by=cast.member)
+    session_actions.hold_room(weekly, hall, by=cast.member)
 
     bookings.cancel(Booking.objects.latest("starts_at"), reason="Exams", by=cast.lender)
 
