@@ -275,7 +275,7 @@ def term(request, post):
             *(["We’ll tell them if the day changes"] if post.accepted_at else []),
             *([] if post.notice_at else [reminder]),
             "After that day they no longer see the school’s groups, unless the term is renewed in time",
-            "A role in a group, such as its chair, still ends on the day they were to leave. Give it to them again"
+            "Any role in a group, such as its chair, still ends on the day they were to leave. Give it to them again"
             if post.notice_at
             else "A role in a group, such as its chair, goes on until someone ends it",
         ],

@@ -27,7 +27,7 @@ def test_whoever_chose_a_workshop_keeps_it_when_two_change_places(cast, sign_in,
     submit(sign_in(cast.organiser), "training:change_event", event.pk, programme=PROGRAMME.format(11, 10))
 
     assert [(each.item.title, each.item.at.hour) for each in ticket.choices.for_listing()] == [("Phonics", 11)]
-    assert "has a new time or room" in emails_to(cast.member)[-1].text
+    assert "Something that you chose has changed" in emails_to(cast.member)[-1].text
 
 
 @pytest.mark.parametrize(("page", "field", "typed"), [("attendance", "mark", "absent"), ("results", "number", "A1")])
