@@ -57,7 +57,8 @@ def html_of(text, level=3):
 
 
 def escaped(text):
-    """Markdown that shows plain `text` with its signs and line breaks, such as the grades “A*–C”."""
+    """Markdown that shows plain `text` with its signs and line breaks, such as the grades “A*–C”. Unlike `as_typed`
+    of emails, it leaves other punctuation alone, because the result is stored and searched."""
     paragraphs = re.split(r"\n\s*\n", normalize_newlines(text).strip())
     return "\n\n".join("  \n".join(map(_escaped_line, each.split("\n"))) for each in paragraphs)
 

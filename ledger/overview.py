@@ -73,7 +73,7 @@ class Overview:
 
     @cached_property
     def _most_urgent(self):
-        """{school's id: that of its recharges which says how it stands}."""
+        """{school's id: its most urgent recharge}. The last one wins."""
         unpaid = sorted(self.unpaid, key=lambda recharge: (bool(recharge.unrecorded_pence), recharge.days_late))
         return {recharge.debtor_school_id: recharge for recharge in [*self.recharges, *unpaid]}
 

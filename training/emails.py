@@ -56,7 +56,7 @@ def price_changed(course, before, *, by):
     """Schools that still pay for a place, in their summary. An unsent line about the price `before` is taken back."""
     line = "The price of the whole course is now: {}. The place your school cancelled late still counts"
     outbox.take_back(line.format(before.expected_price), about=course)
-    to = _who_books_for(course.places.filter(still_pays=True))
+    to = _who_books_for(course.places.cancelled_late())
     outbox.tell(line.format(course.expected_price), to=to, about=course, must_act=True, by=by)
 
 
@@ -98,7 +98,7 @@ def cancelled(course, *, by):
     """The schools with places or waiting, those who run the course, and the people who were to come."""
     places = course.places.not_cancelled().for_listing()
     to = [*_who_books_for(places), *_not_invited(course, places), *course.organisers()]
-    to += _who_books_for(course.places.filter(still_pays=True))  # they were told to expect a cost
+    to += _who_books_for(course.places.cancelled_late())  # they were told to expect a cost
     group = course.group
     if group.is_closed and course.commissioned_by in members.budget_holders(members.member_schools(group)):
         to.append(course.commissioned_by)  # they no longer run it, but may have booked the trainer

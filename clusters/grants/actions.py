@@ -67,7 +67,7 @@ def end(grant, *, by):
 
 
 def _readers(grant):
-    """Not the officers who look after a governor group: they aren't in it."""
+    """The people to whom `grant` gives access. The officers who look after a governor group aren't among them."""
     return people_with({Role.MEMBER} | GROUP_ROLES, on=grant.to_group) if grant.to_group else [grant.to_person]
 
 

@@ -101,7 +101,7 @@ class PartnerForm(forms.Form):
         refuse_account_numbers(name)
         refuse_name_of_school(name, School.objects.of_authority(self.group.authority))
         found = name and members.member_schools(self.group).called(name).first()
-        if found and self.data.get("namesake") != str(found.pk):  # or one of another council couldn't be added again
+        if found and self.data.get("namesake") != str(found.pk):  # choosing that member adds it again after notice
             raise ValidationError(f"{found} is already a member")
         refuse_name_of_school(name, members.member_schools(self.group))  # they may be of another council
         if name and self.data.get("namesake") not in self.namesakes and self.known.called(name).exists():

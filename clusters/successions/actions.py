@@ -136,7 +136,7 @@ def dismiss(succession, *, by):
         ending = list(school.memberships.not_ended().select_related("group").order_by("pk"))
         for membership in ending:
             _end(membership, max(school.closes_on + ONE_DAY, membership.starts_on), by=by)
-        if not school.successions.not_dismissed().exists():  # a link holds back the news that it has left
+        if not school.successions.not_dismissed().exists():  # organisers aren't told while there is a link
             ending = dict.fromkeys([*ending, *_ended_lately([school])])
         for membership in ending:
             emails.school_closed(membership, by=by)

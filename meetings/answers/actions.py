@@ -39,7 +39,7 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         raise editing.Overtaken(given)
     if at and given.pk and given.given_at > at:
         return given
-    former, before = (given.schedule_version, str(given)), copy.copy(given)
+    before = copy.copy(given)
     is_same_again = given.may_be_undone_by(by) and given.choice == choice  # a second press, or a name added
     has_moved = given.schedule_version != meeting.schedule_version
     given.is_first = is_same_again or has_moved
@@ -51,7 +51,7 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
     given.given_by, given.given_at, given.version = by, at or timezone.now(), given.version + 1
     given.full_clean()
     given.save()
-    if former != (given.schedule_version, str(given)):
+    if has_moved or str(before) != str(given):
         # In the group's history alone: a school's is also read by its people who aren't in the group.
         text = f"answered “{meeting}”: {given}"
         history.record(text, by=by, group=meeting.group, about=meeting)

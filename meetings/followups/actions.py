@@ -44,7 +44,7 @@ def change(followup, *, text, owner=None, due_on=None, by):
     else:
         followup.first_owner = followup.passed_on_by = None
         if owner != followup.owner:
-            followup.done_at, followup.dropped_at, followup.why_dropped = None, None, ""  # someone else said so
+            followup.done_at, followup.dropped_at, followup.why_dropped = None, None, ""  # open it for the new owner
     _save(followup, text=text, owner=owner, due_on=due_on, by=by)
     if meeting.minutes.sent_at:
         _record(f"corrected an action to “{followup.in_minutes}”", followup, by=by)

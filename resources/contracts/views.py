@@ -176,8 +176,8 @@ def change_contract(request, contract):
 
 def _changes_what_was_invoiced(contract, before):
     has_other_terms = (contract.payer, contract.vat_percent or 0) != (before.payer, before.vat_percent or 0)
-    is_invoiced = before.members.invoiced_beyond(timezone.localdate())
-    return before.payer and (has_other_terms or contract.starts_on != before.starts_on) and is_invoiced.exists()
+    invoiced = before.members.invoiced_beyond(timezone.localdate())
+    return before.payer and (has_other_terms or contract.starts_on != before.starts_on) and invoiced.exists()
 
 
 def _what_follows_another_payer(contract, before):

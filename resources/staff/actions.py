@@ -160,17 +160,17 @@ def leave(sharing, *, by):
     sharing.ends_on = min(day_after_notice(), shared.ends_on)
     staying = shared.schools.filter(school=sharing.school, agreed_at__isnull=False, ends_on=None)
     staying.update(ends_on=sharing.ends_on)
-    _end_times_that_nobody_gets(shared, after=sharing)
+    _end_times_that_nobody_gets(shared, sharing)
     _record(f"stops sharing someone after {dates.day(sharing.last_day)}", shared, sharing.school, by=by)
     emails.answered(sharing, f"is leaving on {dates.day(sharing.last_day)}", must_act=True, by=by)
     emails.host_leaves(sharing, by=by)
 
 
-def _end_times_that_nobody_gets(shared, *, after):
-    """Free them for other schools once the notice of `after`, the last school to leave them, is over."""
-    wanted = shared.schools.filter(ends_on=None)
-    times = WeeklyTime.objects.filter(shared=shared, schools__school=after.school).exclude(schools__in=wanted)
-    times.filter(starts_on__lt=after.ends_on, ends_on__gt=after.ends_on).update(ends_on=after.ends_on)
+def _end_times_that_nobody_gets(shared, leaving):
+    """End the times that only the `leaving` school still had, so that another school can have them."""
+    staying, ends_on = shared.schools.filter(ends_on=None), leaving.ends_on
+    times = WeeklyTime.objects.filter(shared=shared, schools__school=leaving.school).exclude(schools__in=staying)
+    times.filter(starts_on__lt=ends_on, ends_on__gt=ends_on).update(ends_on=ends_on)
 
 
 @transaction.atomic

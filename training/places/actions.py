@@ -19,7 +19,6 @@ from clusters.models import Post, School
 from common import constraints, dates, editing
 from common.wording import count
 from training.costs.actions import invoice_of
-from training.helpers.emails import who_books
 from training.models import Course, Session
 from training.places import emails
 from training.places.models import Place, last_day_to_cancel
@@ -175,10 +174,7 @@ def hand_over(place, school, *, by):
     place.save()
     _record(f"took a place on “{course}” over from {before.school}", course, school, by=by)
     emails.changed_since_shared(course, f"{school} took a place over from {before.school}", by=by)
-    if course.confirmed_at:
-        emails.uninvite(before, why=f"your school gave the place to {school}", by=None)  # `by` needn't know who
-    elif before.person not in who_books([before.school]):  # they get an email
-        emails.own_place_changed(before, f"Your school gave your place to {school}", by=None)
+    emails.handed_over(before, school)
 
 
 @transaction.atomic
@@ -267,7 +263,7 @@ def fill_from_waiting_list(course, *, given_back=None, by):
         place.reserved_at, place.version = timezone.now(), place.version + 1
         if given_back and place.school and place.school == given_back.school:
             place.also_free_until = given_back.also_free_until
-        elif not course.places.of_school(place.school).filter(still_pays=True).exists():
+        elif not course.places.of_school(place.school).cancelled_late().exists():
             place.also_free_until = last_day
         place.save()
         _record(f"moved {place.school} up from the waiting list of “{course}”", course, place.school, by=None)
@@ -370,7 +366,7 @@ def _only_session(course, number):
 def _stop_charging(course, taken):
     """For each of the places `taken`, one that was cancelled too late is no longer paid for: the same school's, or else
     the one that was cancelled first."""
-    late = list(course.places.filter(still_pays=True).order_by("cancelled_at", "pk")) if taken else []
+    late = list(course.places.cancelled_late().order_by("cancelled_at", "pk")) if taken else []
     for place in taken:
         place.instead_of = next((each for each in late if each.school_id == place.school_id), None)
         late = [each for each in late if each != place.instead_of]

@@ -31,7 +31,7 @@ def late_places_cost_more(course):
     """Schools that still pay for a place that they cancelled, in their summary, once a day."""
     line = "It’s below its minimum after more cancellations, "
     line += "so the place your school cancelled late may cost more than planned"
-    schools = {place.school for place in course.places.filter(still_pays=True).by_school()}
+    schools = {place.school for place in course.places.cancelled_late().by_school()}
     outbox.take_back(line, about=course)
     outbox.tell(line, to=who_books(schools), about=course, must_act=True)
 
@@ -75,10 +75,18 @@ def cancelled(before, what, *, still_pays, is_taken, by):
     if course.confirmed_at:
         uninvite(before, why=why, by=by)
     elif before.person not in to:
-        own_place_changed(before, f"You’re no longer going: {why}", by=by)
+        _own_place_changed(before, f"You’re no longer going: {why}", by=by)
 
 
-def own_place_changed(before, line, *, by):
+def handed_over(before, school):
+    """Whoever was to take the place that `school` has now. There is no sender, who would see to whom it went."""
+    if before.course.confirmed_at:
+        uninvite(before, why=f"your school gave the place to {school}", by=None)
+    elif before.person not in who_books([before.school]):  # they get the email about the swap
+        _own_place_changed(before, f"Your school gave your place to {school}", by=None)
+
+
+def _own_place_changed(before, line, *, by):
     """Whoever booked the place `before` for themselves, in their summary. Others hear of their place only once the
     course is confirmed."""
     if before.person_id and before.person_id == before.asked_by_id and who_asked([before]):
@@ -140,9 +148,9 @@ def named_before_confirmation(before, places, *, by):
     goes = {place.person: place.session for place in places}
     for was in before:
         if was.person not in goes:
-            own_place_changed(was, NAME_TAKEN_OFF, by=by)
+            _own_place_changed(was, NAME_TAKEN_OFF, by=by)
         elif goes[was.person] != was.session:
-            own_place_changed(was, _session_now(goes[was.person]), by=by)
+            _own_place_changed(was, _session_now(goes[was.person]), by=by)
     went = {was.person for was in before}
     for place in places:
         is_new = place.person and place.person not in went
