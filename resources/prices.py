@@ -74,12 +74,6 @@ class Priced(models.Model):
         vat = (net * (self.vat_percent or 0) / 100).quantize(Decimal(1), ROUND_HALF_UP)
         return int(net), int(vat)
 
-    def estimate(self, quantity):
-        """The price with what `quantity` comes to, unless that is None: "£12 an hour: about £24.00"."""
-        if self.is_free or quantity is None:
-            return self.price
-        return f"{self.price}: about {self.cost_in_text(quantity)}"
-
     def cost_in_text(self, quantity):
         """ "£24.00 plus £4.80 VAT"."""
         net, vat = map(pounds, self.cost_of(quantity))

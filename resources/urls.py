@@ -33,6 +33,7 @@ urlpatterns = [
     path("cover/<int:pk>/withdraw/", cover.withdraw_cover, name="withdraw_cover"),
     path("cover/<int:pk>/cancel/", cover.cancel_cover, name="cancel_cover"),
     path("cover/<int:pk>/hours/", cover.confirm_cover, name="confirm_cover"),
+    path("cover/<int:pk>/carry-on/", cover.carry_on_cover, name="carry_on_cover"),
     path("groups/<slug:slug>/supply/", supply.supply, name="supply"),
     path("groups/<slug:slug>/supply/new/", supply.ask_supply_person, name="ask_supply_person"),
     path("supply/<int:pk>/", supply.supply_person, name="supply_person"),

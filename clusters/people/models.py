@@ -232,6 +232,8 @@ class PostQuerySet(DatedQuerySet, ScopedQuerySet):
         today = timezone.localdate()
         soon = self.filter(job__in=GOVERNORS, ends_on__gt=today, ends_on__lte=today + TERM_NOTICE)
         soon = soon.exclude(school__closes_on__lt=F("ends_on"))  # nobody is elected again there
+        same = Post.objects.accepted().filter(user=OuterRef("user"), school=OuterRef("school"), job=OuterRef("job"))
+        soon = soon.exclude(Exists(same.filter(starts_on=OuterRef("ends_on"))))  # they have been elected again
         return soon.filter(Q(term_told_on=None) | ~Q(term_told_on=F("ends_on"))).accepted()
 
 

@@ -127,6 +127,8 @@ FIND = """, found AS (
     FROM open
     WHERE (%(group)s = 0 OR group_id = %(group)s) AND (
         %(query)s = '' OR words @@ to_tsquery('english', %(query)s)
+        OR kind <> 'Papers' AND strpos(title || text, '/') > 0
+            AND to_tsvector('english', translate(title || ' ' || text, '/', ' ')) @@ to_tsquery('english', %(query)s)
         OR %(letters)s <> '' AND title ~ ('[[:<:]]' || %(letters)s || '[[:>:]]')
     )
     ORDER BY one, likeness DESC
@@ -142,7 +144,8 @@ SELECT kind, number, %(only)s IN ('', kind) AND place <= %(show)s, state, page, 
 FROM placed WHERE place_in_kind = 1 OR place <= %(show)s ORDER BY place
 """
 """Follows OPEN: how many rows of each kind match, and what the list says of the first. Without words, all of them do; a
-`group` of 0 means any. Two `letters` are also looked for in titles, because PostgreSQL takes "IT" for "it"."""
+`group` of 0 means any. Two `letters` are also looked for in titles, because PostgreSQL takes "IT" for "it". It takes
+"English/maths" for one word, so text with a slash is read again, unless it's a paper, which may be long."""
 
 TITLES = """
 SELECT title FROM open WHERE word_similarity(%(typed)s, title) > 0.3

@@ -2,6 +2,7 @@
 
 from collections import Counter
 
+from django.db.models import Q
 from django.template.defaultfilters import pluralize
 
 from common.money import pounds
@@ -104,12 +105,16 @@ def route_between(debtor, creditor):
 
 
 def earlier_of(recharges):
-    """{recharge: the one between the same two that it credits or corrects} of those `recharges` that do so."""
+    """{recharge: the one between the same two that it credits or corrects} of those `recharges` that do so. For a
+    school that a correction added, that is its first."""
     of = {each: each.invoice.cancels_id or each.invoice.corrects_id for each in recharges}
-    rows = Recharge.objects.filter(invoice__in=set(of.values()) - {None}).select_related("invoice", *PARTIES)
-    found = {(each.invoice_id, each.debtor, each.creditor): each for each in rows}
-    keys = {each: (invoice, each.debtor, each.creditor) for each, invoice in of.items()}
-    return {each: found[key] for each, key in keys.items() if key in found}
+    ids, found = set(of.values()) - {None}, {}
+    rows = Recharge.objects.any_of(Q(invoice__in=ids), Q(invoice__corrects__in=ids, invoice__credit_note=None))
+    for each in rows.select_related("invoice", *PARTIES).order_by("pk"):
+        for invoice in (each.invoice_id, each.invoice.corrects_id):
+            found.setdefault((invoice, each.debtor, each.creditor), each)
+    earlier = {each: found.get((invoice, each.debtor, each.creditor)) for each, invoice in of.items() if invoice}
+    return {each: first for each, first in earlier.items() if first and first.pk < each.pk}
 
 
 def next_steps(recharges, school):

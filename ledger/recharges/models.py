@@ -45,6 +45,12 @@ class RechargeQuerySet(ScopedQuerySet):
         """Those of `invoices`, of their corrections, and of the credits that cancelled these."""
         return self.any_of(*(Q(**{f"{path}__in": invoices}) for path in TO_INVOICE))
 
+    def refunding(self, recharge):
+        """The unpaid credits of later corrections, which give back part of what was paid for `recharge`."""
+        same_two = {party: getattr(recharge, f"{party}_id") for party in PARTIES}
+        original = recharge.invoice.corrects_id or recharge.invoice_id
+        return self.filter(invoice__corrects=original, pk__gt=recharge.pk, left_pence__lt=0, **same_two)
+
     def unpaid_invoices(self):
         """The ids of the invoices of which any of these is unpaid, by itself or as a small amount in a later recharge,
         and of the invoices that those change."""

@@ -65,7 +65,7 @@ class Grid:
     """The answers of all schools that are in the poll's group today, or were when it ended. Four queries."""
 
     def __init__(self, poll):
-        ended_at = poll.meeting.booked_at if poll.meeting else poll.cancelled_at
+        self.ended_at = ended_at = poll.meeting.booked_at if poll.meeting else poll.cancelled_at
         self.poll, self.posts = poll, members.seated_posts(poll.group, ended_at and timezone.localdate(ended_at))
         answers = PollAnswer.objects.filter(date__poll=poll).order_by("given_at")
         given = {(answer.date_id, answer.school_id): answer.choice for answer in answers}
@@ -110,9 +110,15 @@ class Grid:
             (school, members.why_nobody(posts)) for school, posts in self.posts.items() if school not in self.people
         ]
 
+    @cached_property
+    def asked(self):
+        """The Columns that need an answer: not that of a suggested date which passed while the poll was open."""
+        until = min(filter(None, [timezone.now(), self.poll.closes_at, self.ended_at]))
+        return [column for column in self.columns if column.date.starts_at >= until]
+
     def left(self, school):
         """How many dates `school` hasn't answered yet."""
-        return sum(column.answers[school] == "wait" for column in self.columns)
+        return sum(column.answers[school] == "wait" for column in self.asked)
 
     @property
     def waiting(self):

@@ -28,7 +28,7 @@ class Question:
 
     @cached_property
     def slots(self):
-        return [Slot(column, self.school, column == self._best) for column in self.grid.columns]
+        return [Slot(column, self.school, column == self._best) for column in self.grid.asked]
 
     @property
     def _best(self):

@@ -144,6 +144,9 @@ def change_contract(request, contract):
             if contract.members.invoiced_beyond(new.ends_on).exists():
                 happens.append("Schools were invoiced for longer. If the supplier refunds it, correct that invoice")
             happens += [OWES_LESS.format(each.school) for each in contract.leavers_owing_beyond(new.ends_on)]
+        if new.starts_on < contract.starts_on and contract.members.exists():
+            rows.append(("First day", f"{dates.day(new.starts_on)}, instead of {dates.day(contract.starts_on)}"))
+            happens.append("Schools that have joined keep their own first days, and owe nothing for the days before")
         if new.payer != contract.payer and (follows := _what_follows_another_payer(new, contract)):
             rows.append(("Who pays the supplier", new.payer or "Each school itself"))
             happens += follows

@@ -85,6 +85,11 @@ def ends_early(cover, *, by):
     _send("ends_early", cover, to=who_is_told(cover), by=by)
 
 
+def carries_on(cover, *, by):
+    """The same people: it hasn't ended early after all."""
+    _send("carries_on", cover, to=who_is_told(cover), by=by, may_repeat=True)
+
+
 def cancelled(cover, *, is_still_needed, by):
     """Say that nobody is needed any more or, if someone `is_still_needed`, only that the request has ended. Schools
     that were only asked get no link: they can't open the request if it ends because the group closes."""

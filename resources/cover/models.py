@@ -383,6 +383,11 @@ class CoverRequest(Used):
         return "" if self.is_over or may_end_early else f"You can confirm the hours from {dates.moment(self.ends_at)}."
 
     @property
+    def is_said_to_be_over(self):
+        """Whether one school says that it has ended early, and the other hasn't confirmed that."""
+        return bool(self.stated_for_id) and not (self.agreed_at or self.is_over)
+
+    @property
     def status(self):
         """(words, kind), as the tag `state` takes them."""
         if self.cancelled_at:

@@ -24,6 +24,7 @@ from resources.cover.links import read_link
 from resources.forms import ReasonForm
 from resources.models import CoverRequest, SupplyPerson, Work
 from resources.schools import groups_of_other_schools, own_schools
+from resources.uses.actions import carry_on
 from resources.uses.views import used_page
 
 
@@ -243,6 +244,24 @@ def cancel_cover(request, cover):
 def confirm_cover(request, cover):
     """Say how many hours the person worked, or confirm what the other school said."""
     return used_page(request, cover, title="How long was the cover?", rows=_rows(cover))
+
+
+@requires(Permission.USE_AGREE, on=CoverRequest)
+def carry_on_cover(request, cover):
+    """Say that it hasn't ended early after all."""
+    return form_page(
+        request,
+        None,
+        lambda _: carry_on(cover, by=request.user),
+        title="Is the cover carrying on?",
+        rows=_rows(cover),
+        happens=["The hours that were entered are removed. You agree the hours once it’s over"],
+        told=emails.who_is_told(cover),
+        button="Yes, it’s carrying on",
+        refusal="" if cover.is_said_to_be_over else "Nobody is waiting to hear whether this cover has ended early.",
+        done="The cover is carrying on.",
+        back=cover,
+    )
 
 
 def _rows(cover):

@@ -20,6 +20,7 @@ from resources.uses.models import first_of_month
 
 MOST_PENCE = 1_000_000_00
 """For one booking or cover. Far larger sums wouldn't fit on the month's recharge."""
+TWO_SCHOOLS = "The head teachers and business managers of the two schools agree this."
 CFR_CODES = {
     "caretaker": CfrCode.PREMISES_STAFF,
     "teacher": CfrCode.SUPPLY_TEACHERS,
@@ -42,7 +43,7 @@ def state(row, *, quantity, by):
     if row.why_not_used:
         raise ValidationError(row.why_not_used)
     if not row.sides_of(by):
-        raise ValidationError("The head teachers and business managers of the two schools agree this.")
+        raise ValidationError(TWO_SCHOOLS)
     if row.cost_of(quantity)[0] > MOST_PENCE:
         raise ValidationError(f"That would cost more than {pounds(MOST_PENCE)}. Check the number", code="quantity")
     emails.stop_asking(row)
@@ -63,6 +64,24 @@ def state(row, *, quantity, by):
     else:
         emails.stated(row, school, by=by)
     return row
+
+
+@transaction.atomic
+def carry_on(cover, *, by):
+    """Say for either school that `cover` hasn't ended early after all, and tell those who heard that it had. Raises
+    ValidationError if both have agreed that, and once its last day is over."""
+    cover = CoverRequest.objects.locked(cover)
+    if not cover.stated_for_id:
+        return  # a second press
+    if not cover.sides_of(by):
+        raise ValidationError(TWO_SCHOOLS)
+    if not cover.is_said_to_be_over:
+        raise ValidationError("This cover has already ended.")
+    cover.used_quantity = cover.stated_by = cover.stated_for = None
+    constraints.save(cover)
+    for each in (cover.school, cover.lender):
+        history.record(f"said that the cover is carrying on: {cover}", by=by, school=each, about=cover)
+    cover_emails.carries_on(cover, by=by)
 
 
 def side_of(user, row):

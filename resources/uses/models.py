@@ -106,6 +106,12 @@ class Used(Priced):
             return f"{pounds(net)} by journal (no VAT)"
         return self.cost_in_text(quantity)
 
+    def estimate(self, quantity):
+        """The price with what `quantity` comes to, unless that is None: "£12 an hour: about £24.00"."""
+        if self.is_free or quantity is None:
+            return self.price
+        return f"{self.price}: about {self.to_pay_for(quantity)}"
+
     @property
     def used_amount(self):
         return amount(self.used_quantity, self.rate_unit or "hour")

@@ -60,7 +60,7 @@ def used_page(request, row, *, title, rows):
         lambda form: actions.state(row, **form.cleaned_data, by=request.user),
         title=title,
         lead=f"{other} says it was {row.used_amount}. That comes to {row.used_cost}." if answers else "",
-        shows=(row.used_amount if row.stated_for else "nothing", "Someone has entered another figure since. Check it."),
+        shows=(row.used_amount if row.stated_for else "nothing", "Someone has changed the figure since. Check it."),
         rows=rows,
         warnings=warnings,
         happens=happens,

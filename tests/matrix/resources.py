@@ -30,6 +30,7 @@ resources:booking         in   -   -    -   yes -   yes  yes  yes -     -    -  
 resources:calendar        in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   -    -     -   -
 resources:cancel          in   -   -    -   yes -   yes  yes  yes -     -    -    -     -    -     -   -
 resources:cancel_cover    in   -   -    -   yes no  yes  no   no  no    no   no   no    -    -     -   no
+resources:carry_on_cover  in   -   -    -   yes no  yes  yes  yes no    no   no   no    -    -     -   no
 resources:change          in   -   -    -   no  no  no   yes  yes no    no   no   no    -    -     -   -
 resources:change_contract in   -   -    -   no  -   no   no   yes no    -    yes  -     -    no    -   -
 resources:confirm_cover   in   -   -    -   yes no  yes  yes  yes no    no   no   no    -    -     -   no
@@ -152,6 +153,7 @@ def stage(cast):
     absence = therapist.absences.create(school=cast.brook_lane, said_by=cast.organiser, **period)
     staff = ("shared_person", "add_weekly_time", "ask_to_share", "change_price", "stop_sharing", "be_away")
     covers = ("cover_request", "offer_cover", "withdraw_cover", "cancel_cover", "confirm_cover", "widen_cover")
+    covers += ("carry_on_cover",)
     pages = (
         contracts
         | {"answer_cover": answer_link(cover, cast.member).split("/")[-2]}

@@ -164,3 +164,12 @@ def test_renewing_on_a_page_left_open_keeps_the_type_that_a_colleague_chose(cast
 
     post.refresh_from_db()
     assert (post.category, post.last_day) == ("staff", date(2030, 8, 31))
+
+
+def test_nobody_is_asked_to_renew_a_term_that_the_next_one_follows(cast, post):
+    ends(post, 30)
+    factories.post(cast.governor, cast.moss_bank, post.job, starts_on=in_days(30))
+
+    tasks.tell_of_terms()
+
+    assert not Email.objects.exists()

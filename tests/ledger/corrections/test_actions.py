@@ -12,6 +12,7 @@ from ledger.funds.actions import enter
 from ledger.models import PaymentTerms, Recharge, SharedInvoice
 from ledger.payment_terms.actions import set_terms
 from ledger.payments.actions import confirm, record
+from ledger.recharges.calculation import earlier_of
 from tests import factories
 
 
@@ -352,3 +353,10 @@ def test_nothing_is_left_of_a_paid_invoice_once_its_corrections_are_cancelled(se
     one.cancel(down, by=seven.heads[1])
 
     assert one.left == []
+
+
+def test_a_credit_for_a_school_that_was_added_later_corrects_its_first_recharge(seven, invoice, late, changed):
+    added = changed(invoice, {**seven.parts, late: 2}).recharges.get(debtor_school=late)
+    credit = changed(invoice, {**seven.parts, late: 1}).recharges.get(debtor_school=late)
+
+    assert earlier_of([added, credit]) == {credit: added}

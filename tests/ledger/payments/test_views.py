@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from clusters.permissions.table import Job
 from ledger import actions
+from ledger.corrections.actions import correct
 from ledger.payments.actions import record, undo, why_not_confirmed_by
 from tests import factories
 from tests.closing import LATER, converts
@@ -85,7 +86,7 @@ def test_queries_of_a_payment(seven, sign_in, recharges):
     recharge, client = invoice.recharges.get(debtor_school=seven.schools[1]), sign_in(seven.heads[1])
 
     pages = [recharge.get_absolute_url(), page("pay", recharge), page("undo_payment", payments[recharge])]
-    assert [queries(client, url) for url in pages] == [7, 3, 4]
+    assert [queries(client, url) for url in pages] == [7, 3, 5]
     assert queries(sign_in(seven.heads[0]), reverse("ledger:to_confirm")) == 4
 
 
@@ -246,3 +247,17 @@ def test_whoever_confirms_a_payment_that_was_undone_meanwhile_is_told(seven, sig
     answer = sign_in(seven.heads[0]).post(reverse("ledger:to_confirm"), sent, follow=True)
 
     assert f"{said}Someone has confirmed or undone 1 payment that you ticked." in words(answer)
+
+
+def test_whoever_undoes_a_payment_reads_that_the_refund_of_a_correction_stays(seven, sign_in):
+    invoice = seven.issued(vat_pence=0)
+    payment = seven.pay(invoice.recharges.get(debtor_school=seven.schools[1]))
+    client = sign_in(seven.heads[1])
+    assert "refund" not in words(client.get(page("undo_payment", payment)))
+    less = correct(invoice, parts=seven.parts, totals=(118_000, 0), reason="Discount", by=seven.organiser)
+    refund = seven.issued(less).recharges.get(debtor_school=seven.schools[1])
+
+    shown = words(client.get(page("undo_payment", payment)))
+
+    assert f"School 101 still has to refund £10.00 for a correction (recharge {refund.reference})" in shown
+    assert shown.count("still has to refund") == 1

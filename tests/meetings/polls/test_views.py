@@ -7,6 +7,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from accounts.models import User
 from clusters.permissions.table import Job
 from meetings import tasks
 from meetings.actions import schedule
@@ -346,3 +347,15 @@ def test_nobody_is_reminded_once_all_have_answered(cast, poll, answer, sign_in):
     assert "nobody left to remind" in text(client.post(page("remind_poll", poll), follow=True))
     meeting = actions.choose(poll.dates.offered()[0], by=cast.organiser)
     assert "nobody left to remind" in text(client.post(page("remind", meeting), follow=True))
+
+
+def test_nobody_is_asked_about_a_suggested_date_once_it_has_passed(cast, client, poll, link, answer, time_machine):
+    answer(cast.moss_bank, "yes", "no", "yes", by=cast.member)
+    soon = actions.suggest(poll, cast.brook_lane, starts_at=timezone.now() + timedelta(days=2), by=cast.organiser)
+    actions.offer(soon, by=cast.organiser)
+    assert "1 date left" in text(client.get(link))
+
+    time_machine.move_to(soon.ends_at)
+
+    assert "has answered every date. Thank you" in text(client.get(link))
+    assert not home.waiting_for(User.objects.get(pk=cast.member.pk))

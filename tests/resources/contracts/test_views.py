@@ -327,3 +327,11 @@ def test_a_renewal_on_the_last_day_begins_no_year_of_its_own(draft):
     assert {contract.year_of(day) for day in (contract.starts_on, contract.last_day)} == {
         (contract.starts_on, contract.ends_on)
     }
+
+
+def test_whoever_brings_the_first_day_forward_reads_that_schools_keep_theirs(cast, contract, member, sign_in):
+    client = sign_in(cast.organiser)
+
+    asked = press(client, client.get(page("change_contract", contract)), starts_on_month=8)
+
+    assert "Schools that have joined keep their own first days" in words(asked)

@@ -1,8 +1,11 @@
 """The pages on which two schools agree what was used, and where the monthly recharge is shown."""
 
+import re
 from datetime import UTC, datetime
+from decimal import Decimal
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts.models import User
@@ -114,7 +117,7 @@ def test_an_odometer_reading_is_checked_and_a_correction_is_not_overwritten(cast
 
     refused = press(ours, opened)
 
-    assert "Someone has entered another figure since" in text(refused)
+    assert "Someone has changed the figure since" in text(refused)
     assert "says it was 42 miles. That comes to £18.90" in text(refused)
     assert Booking.objects.get().used_quantity == 42
 
@@ -173,7 +176,9 @@ def test_a_school_is_asked_to_confirm_vat_only_if_it_pays_it(cast, covered, sign
 
     send(sign_in(cast.lender), page("confirm_cover", covered), quantity="2")
 
-    assert f"That comes to {cost}" in text(sign_in(cast.sbm).get(covered.get_absolute_url()))
+    shown = text(sign_in(cast.sbm).get(covered.get_absolute_url()))
+    assert f"That comes to {cost}" in shown
+    assert re.search(r"about £[\d.]+ (by journal|plus)", shown)[1] in cost
     assert f"2 hours for {cost}" in news_to(cast.sbm)[-1]
 
 
@@ -192,3 +197,42 @@ def test_a_lender_is_warned_that_nobody_at_a_deserted_school_can_confirm_a_new_f
     saved = text(send(client, page("used", used), quantity="2"))
     assert warning in saved
     assert "is asked to confirm" not in saved
+
+
+@pytest.fixture
+def said_to_be_over(cast, need, site_manager, now):
+    """Cover for a fortnight, which the school that asked says has ended on its second day."""
+    asked = cover.ask(need(ends_at=at(29, 15)), by=cast.sbm)
+    cover.accept(asked, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    now.move_to(at(15, 16))
+    return actions.state(asked, quantity=Decimal(12), by=cast.sbm)
+
+
+@pytest.mark.parametrize("who", ["sbm", "lender"])
+def test_either_school_says_that_cover_hasnt_ended_after_all(cast, said_to_be_over, site_manager, sign_in, told, who):
+    client, url = sign_in(getattr(cast, who)), page("carry_on_cover", said_to_be_over)
+    assert url in text(client.get(said_to_be_over.get_absolute_url()))
+
+    shown = text(press(client, client.get(url)))
+
+    assert "The cover is carrying on." in shown
+    assert url not in shown
+    assert told()[site_manager.email][-1].startswith("Cover is carrying on")
+    assert "was it 12 hours?" not in text(sign_in(cast.lender).get("/to-do/"))
+
+
+def test_cover_that_is_carrying_on_is_not_ended_from_a_page_that_was_open(cast, said_to_be_over, sign_in):
+    client = sign_in(cast.lender)
+    opened = client.get(page("confirm_cover", said_to_be_over))
+    actions.carry_on(said_to_be_over, by=cast.sbm)
+
+    press(client, opened)
+
+    assert not CoverRequest.objects.get().stated_for
+
+
+def test_cover_that_both_schools_ended_cannot_carry_on(cast, said_to_be_over):
+    actions.state(said_to_be_over, quantity=Decimal(12), by=cast.lender)
+
+    with pytest.raises(ValidationError, match="already ended"):
+        actions.carry_on(said_to_be_over, by=cast.sbm)
