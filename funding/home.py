@@ -6,6 +6,7 @@ from django.urls import reverse
 
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import MONEY_MANAGERS, WHO_MAY, Permission
+from common import dates
 from common.money import pounds
 from common.todo import AT_MOST, ToDo, soonest
 from common.wording import count
@@ -76,14 +77,20 @@ def _to_answer(user, requests):
 
 
 def _to_plan(user):
-    """Money for which schools can't ask yet, and panels whose meeting was cancelled."""
+    """Money for which schools can't ask yet, panels whose meeting was cancelled, and those that left a request
+    undecided."""
     groups = roles_of(user).places_with("group", WHO_MAY[Permission.FUNDING_RUN])
     for budget in Budget.objects.not_ended().without_panel(groups) if groups else ():
         url = reverse("funding:plan_rounds", args=[budget.pk])
         yield ToDo("Plan when the panel meets", str(budget), "Plan", url, about=budget.group)
-    for panel in Round.objects.without_a_day(groups) if groups else ():
-        url = reverse("funding:change_round", args=[panel.pk])
-        yield ToDo("Choose a new day for the panel", str(panel.budget), "Choose", url, about=panel.budget.group)
+    for panel in Round.objects.unfinished(groups) if groups else ():
+        budget = panel.budget
+        if panel.meeting and panel.meeting.cancelled_at:
+            url = reverse("funding:change_round", args=[panel.pk])
+            yield ToDo("Choose a new day for the panel", str(budget), "Choose", url, about=budget.group)
+        else:
+            text = f"Record what the panel of {dates.short_day(panel.meets_on)} decided"
+            yield ToDo(text, str(budget), "Record", budget.get_absolute_url(), about=budget.group)
 
 
 def _to_pay(user):

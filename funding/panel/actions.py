@@ -213,6 +213,9 @@ def check_award(request, seats, *, outcome, pence, seen):
     pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
         raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
+    if outcome == outcomes.PART and pence < (paid := request.instalments.paid_pence()):
+        problem = f"{pounds(paid)} has already been paid. To award less than that, cancel the payment first"
+        raise ValidationError({"pence": problem})
     if pence:
         _refuse_without_votes(request, seats)
     return pence

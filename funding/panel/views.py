@@ -60,6 +60,7 @@ def request(request, asks):
         "deciding_votes": [] if is_open else counted,
         "average": average_score(counted),
         "runs": runs,
+        "is_on_panel": is_on_panel,
         "records": runs and sees_votes,
         "votes": [(seat.member.school, seat.shape) for seat in seats],
         "tally": dict(count_votes(seats) if is_open else count_of_decision(asks)),
@@ -107,14 +108,20 @@ def decide(request, asks):
             send_back(asks, question=said["reason"], by=request.user)
         else:
             actions.decide(asks, **said, by=request.user)
-        following = asks.round and asks.round.requests.undecided().for_listing().first()
-        return following or asks.budget
+        waiting = asks.round.requests.undecided().for_listing() if asks.round else []
+        return next((each for each in waiting if not why_not_decided_by(request.user, each)), asks.budget)
 
     def check(form):
         pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
+        said = form.cleaned_data
+        if said["outcome"] == asks.Outcome.NO and (paid := asks.instalments.paid_pence()):
+            happens = [
+                "Nothing more is paid, but they keep this. To take it back, cancel the payment before you decide"
+            ]
+            rows = [("Already paid", pounds(paid))]
+            return {"title": "Check before you say no", "rows": rows, "happens": happens} | (names or {})
         if not pence:
             return names
-        said = form.cleaned_data
         actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])
         rows = [("They asked for", pounds(asks.asked_pence)), ("You award", pounds(pence))]
         return {"title": "Check the amount", "rows": rows} | (names or {})
@@ -138,8 +145,9 @@ def decide(request, asks):
 
 
 def _what_was_decided(asks):
-    asks.refresh_from_db(fields=["awarded_pence", "decided_at"])
-    saved = f"{pounds(asks.awarded_pence)} is awarded" if asks.decided_at and asks.awarded_pence else "Saved"
+    asks.refresh_from_db(fields=["awarded_pence", "decided_at", "outcome"])
+    is_yes = asks.outcome in (asks.Outcome.ALL, asks.Outcome.PART)
+    saved = f"{pounds(asks.awarded_pence)} is awarded" if is_yes and asks.awarded_pence else "Saved"
     told = asks.by_schools if asks.decided_at else asks.school.short_name
     return f"{saved}. {told} will get an email."
 

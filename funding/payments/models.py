@@ -1,7 +1,7 @@
 """What is paid to which school, and when."""
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import Q, Sum
 from django.utils import timezone
 
 from common.money import pounds
@@ -19,6 +19,10 @@ class InstalmentQuerySet(models.QuerySet):
     def due(self):
         """Those that should be paid by now."""
         return self.unpaid().filter(due_on__lte=timezone.localdate())
+
+    def paid_pence(self):
+        """The sum of those that are paid or being paid."""
+        return self.aggregate(paid=Sum("pence", filter=~unpaid(), default=0))["paid"]
 
     def of_budget(self, budget):
         return self.filter(request__budget=budget)

@@ -136,7 +136,7 @@ class RequestForm(forms.ModelForm):
         if kind != FundingRequest.Kind.SEVERAL:
             hidden["pupils"] = None
         if kind == FundingRequest.Kind.ADVICE:
-            hidden["own_share_pence"] = 0
+            hidden |= {"own_share_pence": 0, "is_urgent": False}
         for name in hidden:
             self.errors.pop(name, None)
         cleaned |= hidden

@@ -82,8 +82,11 @@ class FundingRequestQuerySet(ScopedQuerySet):
         return self.filter(awarded_pence__gt=0)
 
     def to_read(self, user, budgets):
-        """Undecided ones of `budgets` about which `user`, of the panel, has neither voted nor declared an interest."""
-        rows = self.undecided().filter(budget__in=budgets).exclude(votes__person=user)
+        """Undecided ones of `budgets` about which `user`, of the panel, has neither voted nor declared an interest. A
+        vote doesn't settle an urgent one."""
+        votes = Vote.objects.filter(request=OuterRef("pk"), person=user)
+        rows = self.undecided().filter(Q(round=None) | ~Exists(votes), budget__in=budgets)
+        rows = rows.exclude(Exists(votes.exclude(interest="")))
         own = list(roles_of(user).jobs)
         rows = rows.exclude(school__in=own).exclude(partners__in=own)
         return rows.select_related("round__meeting").order_by("round__panel_on", "position", "sent_at", "pk")

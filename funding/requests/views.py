@@ -30,6 +30,7 @@ class Preview:
     request: FundingRequest
     lines: list
     terms: list
+    is_urgent: bool
 
     @property
     def per_term(self):
@@ -124,9 +125,9 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
     form.is_valid()
     if not saves:
         form.errors.clear()
-    preview = Preview(
-        form.instance, form.new_lines if data else lines, terms_from(budget.group.authority, _day(budget), 3)
-    )
+    is_urgent = "is_urgent" in form.fields and (form.cleaned_data if data else form.initial).get("is_urgent", False)
+    terms = terms_from(budget.group.authority, _day(budget, is_urgent=is_urgent), 3)
+    preview = Preview(form.instance, form.new_lines if data else lines, terms, is_urgent)
 
     def act(form):
         return actions.save(
@@ -134,7 +135,7 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
             lines=form.new_lines,
             partners=form.cleaned_data["partners"],
             sends=not is_draft,
-            is_urgent=form.cleaned_data.get("is_urgent", False),
+            is_urgent=is_urgent,
             seen=seen,
             by=request.user,
         )
@@ -154,9 +155,9 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
     )
 
 
-def _day(budget):
+def _day(budget, *, is_urgent):
     """From which day a new award would be paid."""
-    following = budget.rounds.open().first()
+    following = None if is_urgent else budget.rounds.open().first()
     return max(following.panel_on if following else timezone.localdate(), budget.first_day)
 
 

@@ -48,10 +48,12 @@ class RoundQuerySet(ScopedQuerySet):
     def not_told_today(self):
         return self.filter(Q(told_at=None) | Q(told_at__date__lt=timezone.localdate()))
 
-    def without_a_day(self, groups):
-        """Those of open `groups` whose meeting was cancelled, with requests that wait for them."""
-        rows = self.filter(budget__group__in=groups, budget__group__closed_at=None, meeting__cancelled_at__isnull=False)
-        return rows.with_undecided().filter(has_undecided=True).select_related("budget__group").order_by("pk")
+    def unfinished(self, groups):
+        """Those of open `groups` whose meeting was cancelled or whose day has passed, with requests that still wait."""
+        is_off = Q(meeting__cancelled_at__isnull=False) | Q(day__lt=timezone.localdate())
+        rows = self.alias(day=MEETS_ON).filter(is_off, budget__group__in=groups, budget__group__closed_at=None)
+        rows = rows.with_undecided().filter(has_undecided=True)
+        return rows.select_related("budget__group", "meeting").order_by("pk")
 
     def for_listing(self):
         return self.select_related("meeting").order_by(MEETS_ON, "pk")
@@ -114,6 +116,11 @@ class Round(models.Model):
     def needs_a_day(self):
         """Whether its meeting was called off. Needs `meeting`."""
         return bool(self.meeting and self.meeting.was_called_off)
+
+    @property
+    def has_passed(self):
+        """Needs `meeting`."""
+        return self.meets_on < timezone.localdate()
 
     @property
     def day_in_words(self):

@@ -1,12 +1,16 @@
 """What waits for people of groups that award money, and that nobody else's page looks for it."""
 
+from datetime import timedelta
+
 import pytest
 import time_machine
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from clusters.permissions.roles import roles_of
+from common import dates
 from funding.home import waiting_for
+from funding.panel import actions as panel
 from funding.requests.actions import send_back
 from tests import factories
 from tests.closing import converts
@@ -68,3 +72,26 @@ def test_someone_whose_school_doesnt_follow_the_closed_one_can_pay_it(money, cas
     converts(cast.moss_bank, by=cast.officer)
 
     assert "Pay £1,000.00 to schools" in words(sign_in(cast.organiser).get("/"))
+
+
+def test_an_urgent_request_waits_for_a_decision_after_a_vote_but_not_after_an_interest(money, cast):
+    money.sits(cast.third, cast.ferndale, awards_reserve=True)
+    request = money.request(50_000, is_urgent=True)
+    roles_of(cast.third)
+
+    panel.vote(request, person=cast.third, is_for=True, by=cast.third)
+    assert said(cast.third) == ["Decide an urgent request"]
+
+    panel.declare(request, person=cast.third, interest="I know the family", by=cast.third)
+    assert said(cast.third) == []
+
+
+def test_a_request_that_the_panel_left_undecided_is_not_forgotten(money, cast, sign_in):
+    request = money.request()
+    day = request.round.panel_on
+    roles_of(cast.organiser)
+    assert said(cast.organiser) == []
+
+    with time_machine.travel(day + timedelta(days=1)):
+        assert said(cast.organiser) == [f"Record what the panel of {dates.short_day(day)} decided"]
+        assert "No decision has been recorded yet" in words(sign_in(cast.member).get(request.get_absolute_url()))

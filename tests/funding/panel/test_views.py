@@ -13,6 +13,7 @@ from funding.panel.forms import PanelForm
 from funding.payments.actions import move, pay
 from funding.requests.actions import save, send_back
 from funding.results import actions as results
+from ledger import actions as ledger
 from tests import factories
 from tests.leaving import person_leaves
 from tests.pages import confirm, hidden, pages_in, press, queries, send, submit, text, words
@@ -384,3 +385,51 @@ def test_the_panel_is_told_that_a_request_was_sent_back_but_reads_no_draft(money
     assert "This request has been sent back to Moss Bank for more detail." in shown
     assert "Buy tablets" not in shown
     assert client.get(at("request", money.draft())).status_code == 404
+
+
+@pytest.fixture
+def paid_by_mistake(money, cast):
+    """£1,000 was awarded and paid. The request is now decided again."""
+    request = money.award(money.request(), by=cast.of_cluster.chair)
+    pay(money.budget, by=cast.organiser)
+    results.disagree(request, text="That’s the wrong sum", by=cast.member)
+    return results.answer(Disagreement.objects.get(), text="Sorry", is_decided_again=True, by=cast.organiser)
+
+
+def test_less_than_was_paid_is_awarded_only_once_the_payment_is_cancelled(money, cast, paid_by_mistake):
+    less = {"outcome": "part", "pence": 40_000, "by": cast.of_cluster.chair}
+    with pytest.raises(ValidationError, match=r"£1,000.00 has already been paid"):
+        money.award(paid_by_mistake, **less)
+
+    ledger.cancel(paid_by_mistake.instalments.get().invoice, reason="Wrong sum", by=cast.organiser)
+
+    assert money.award(paid_by_mistake, **less).instalments.get().pence == 40_000
+
+
+def test_whoever_says_no_after_a_payment_reads_that_the_school_keeps_it(cast, paid_by_mistake, sign_in):
+    client = sign_in(cast.of_cluster.chair)
+
+    asked = client.post(at("decide", paid_by_mistake), {"outcome": "no", "reason": "It was a mistake"})
+    done = press(client, asked, step="save")
+
+    assert "Already paid £1,000.00" in words(asked)
+    assert FundingRequest.objects.get().outcome == "no"
+    assert "is awarded" not in words(done)
+
+
+def test_the_next_request_to_open_is_one_that_the_reader_can_decide(money, cast, sign_in):
+    money.request(school=cast.brook_lane, by=cast.organiser)
+    second, third = money.request(title="Second"), money.request(title="Third")
+
+    sent = sign_in(cast.organiser).post(at("decide", second), {"outcome": "no", "reason": "Not this year"})
+
+    assert sent.url == third.get_absolute_url()
+
+
+def test_the_panel_reads_the_question_that_it_sent_a_request_back_with(money, cast, sign_in):
+    request = money.request()
+    FundingRequest.objects.update(panel_asks="Why two therapists?")
+
+    shown = [words(sign_in(each).get(at("request", request))) for each in (cast.organiser, cast.member, cast.third)]
+
+    assert ["Why two therapists?" in page for page in shown] == [True, True, False]

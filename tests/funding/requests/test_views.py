@@ -205,3 +205,18 @@ def test_those_who_heard_of_a_request_hear_that_it_is_withdrawn(money, cast, sig
 
     heard = told()
     assert heard[chair.email] == heard[decider.email] == ["Moss Bank withdrew a request"]
+
+
+def test_a_request_that_cant_wait_is_not_said_to_need_a_panel(money, cast, sign_in):
+    money.budget.rounds.all().delete()
+
+    shown = words(sign_in(cast.member).post(at("ask", money.budget), TYPED | {"step": "look", "is_urgent": "on"}))
+
+    assert "From the reserve, without a panel" in shown
+    assert "No panel is planned yet" not in shown
+
+
+def test_a_request_for_advice_goes_to_the_panel_even_if_it_was_urgent_before(money, cast, sign_in):
+    sign_in(cast.member).post(at("ask", money.budget), TYPED | {"kind": "advice", "is_urgent": "on"})
+
+    assert FundingRequest.objects.get().round
