@@ -169,6 +169,8 @@ class Plan:
     """Memberships of those that are in it on that day."""
     waiting: list[School] = field(default_factory=list)
     """Those that were invited before and have not answered."""
+    asked: list[SchoolInvitation] = field(default_factory=list)
+    """The last invitations of those that are `new` or `invited`, if they are open or were declined."""
 
     @property
     def button(self):
@@ -193,17 +195,21 @@ def plan(group, schools, *, starts_on, by):
     schools = list(dict.fromkeys(schools))
     memberships = Membership.objects.filter(group=group, school__in=schools).for_listing()
     already = list(memberships.filter(Q(ends_on=None) | Q(ends_on__gt=starts_on)))
-    invitations = SchoolInvitation.objects.open().filter(group=group, school__in=schools)
-    found, waiting = Plan(starts_on, already=already), set(invitations.values_list("school", flat=True))
+    invitations = SchoolInvitation.objects.filter(group=group, school__in=schools).for_listing()
+    found, latest = Plan(starts_on, already=already), {each.school: each for each in invitations.reverse()}
     staffed = members.with_people([school for school in schools if school.is_partner])
     members_by_then = {membership.school_id for membership in already}
     for school in schools:
         if school.pk in members_by_then:
             continue
+        last = latest.get(school)
+        is_open = last and not last.problem
         if _may_agree(school, staffed, by=by):
             found.new.append(school)
         else:
-            (found.waiting if school.pk in waiting else found.invited).append(school)
+            (found.waiting if is_open else found.invited).append(school)
+        if last and (last.declined_at or is_open) and school not in found.waiting:
+            found.asked.append(last)
     return found
 
 
@@ -231,6 +237,9 @@ def put_in(group, schools, *, starts_on, by):
         raise ValidationError(f"A closed school can’t be put in a group. Leave out: {', '.join(closed)}.")
     for school in planned.new:
         _add(group, school, starts_on=starts_on, by=by)
+    for invitation in planned.asked:
+        if invitation.school in planned.new:
+            emails.school_added_instead(invitation, starts_on, by=by)
     _invite(group, planned.invited, starts_on=starts_on, by=by)
     return planned
 
@@ -301,7 +310,8 @@ def decline(invitation, *, by):
     if reason := why_not_answered(invitation, by=by):
         raise ValidationError(reason)
     _answer(invitation, "declined_at", by=by)
-    history.record(f"declined the invitation of {invitation.school}", by=by, group=group, about=invitation)
+    text = f"declined the invitation of {invitation.school} to {group}"
+    history.record(text, by=by, group=group, school=invitation.school, about=invitation)
     emails.school_declined(invitation, by=by)
 
 

@@ -4,7 +4,7 @@ from clusters import leaving, members
 from clusters.models import Post
 from clusters.permissions.people import who_can_open
 from clusters.permissions.scope import follow
-from clusters.permissions.table import Permission
+from clusters.permissions.table import Job, Permission
 from common import dates
 from common.wording import listed
 from outbox import actions as outbox
@@ -69,13 +69,27 @@ def school_without_head_invited(invitation, *, by):
 
 
 def school_accepted(invitation, *, by):
-    """Whoever invited the school hears that it joins."""
+    """Whoever invited the school hears that it joins, and so does its head teacher if someone else accepted."""
     outbox.tell(f"{invitation.school} is joining", to=_who_invited(invitation), about=invitation.group, by=by)
+    _tell_heads(f"{by} accepted this invitation for your school", invitation, by=by)
 
 
 def school_declined(invitation, *, by):
-    """Whoever invited the school hears that it won't join."""
+    """Whoever invited the school hears that it won't join, and so does its head teacher if someone else said that."""
     outbox.tell(f"{invitation.school} won’t join", to=_who_invited(invitation), about=invitation.group, by=by)
+    _tell_heads(f"{by} declined this invitation for your school", invitation, by=by)
+
+
+def school_added_instead(invitation, starts_on, *, by):
+    """Its head teacher, who hasn't accepted `invitation`, would otherwise think that the school isn't in the group."""
+    line = f"{by} added {invitation.school} to this group from {dates.day(starts_on)}. It can leave on any day"
+    _tell_heads(line, invitation, about=invitation.group, by=by)
+
+
+def _tell_heads(line, invitation, *, about=None, by):
+    school = invitation.school
+    heads = members.holders_of([Job.HEAD], [school])[school.pk]
+    outbox.tell(line, to=heads, about=about or invitation, must_act=True, by=by)
 
 
 def _who_invited(invitation):

@@ -23,7 +23,9 @@ from common import dates
 from common.money import short_pounds
 from common.pages import form_page
 from common.pagination import newest_first
+from common.wording import listed
 
+TO_JOIN_EARLIER = "For a school to join earlier, remove it on the group’s page, then add it again"
 STILL_AWARDS = (
     "Before you turn off “Money to award”, decide all requests and pay all awards. Afterwards they’re on nobody’s list "
     "of things to do"
@@ -124,6 +126,10 @@ def put_in(request, group):
 def _check(group, form, by):
     """What the page says before schools are added. Raises ValidationError if there is nothing to do."""
     plan = actions.plan(group, **form.settled, by=by)
+    later = [each for each in plan.already if each.is_to_come and each.starts_on > plan.starts_on]
+    joining = [f"{each.school} joins on {dates.day(each.starts_on)}" for each in later]
+    if not plan.button and joining:
+        raise ValidationError(f"{'. '.join(joining)}. {TO_JOIN_EARLIER}.")
     if not plan.button:
         raise ValidationError("These schools are already in the group, or have been invited.")
     seated = members.seated_posts(group, max(plan.starts_on, timezone.localdate()), schools=plan.new)
@@ -141,16 +147,21 @@ def _check(group, form, by):
         "New members of the group": people,
         "Invited": plan.invited,
         "Already invited": plan.waiting,
-        "Already in the group": [membership.school for membership in plan.already],
+        "Declined last time": [each.school for each in plan.asked if each.declined_at],
+        "Already in the group": [each.school for each in plan.already if each not in later],
+        "Joining later": joining,
         "Left out": form.left_out,
     }
     happens = []
     if plan.invited:
         happens.append("Invited schools join once their head teacher or their council’s governance officer accepts")
     if plan.new:
-        happens.append(
-            "Nobody at the schools that join is told now. They are invited to the group’s meetings from then on"
-        )
+        told = "Nobody at the schools that join is told now"
+        if asked := [str(each.school) for each in plan.asked if each.school in plan.new]:
+            told = f"We tell only the head teachers who were invited before, at {listed(asked)}"
+        happens.append(f"{told}. Schools that join are invited to the group’s meetings from then on")
+    if joining:
+        happens.append(TO_JOIN_EARLIER)
     if governors := getattr(group, "governor_group", None):
         happens.append(f"This doesn’t add them to {governors}. Do that on its own page")
     return {
@@ -213,7 +224,7 @@ def school_invitation(request, invitation):
             f"{school} can leave on any day",
             f"You can answer until {dates.day(invitation.last_day)}",
         ],
-        refusal=actions.why_not_answered(invitation, by=request.user),
+        refusal=_why_not_answered(invitation, request.user),
         button="Accept",
         instead=(
             "Decline",
@@ -223,3 +234,12 @@ def school_invitation(request, invitation):
         done=f"{school} is joining {group}.",
         back="home",
     )
+
+
+def _why_not_answered(invitation, user):
+    """An officer may have added the school since, whatever became of its invitation."""
+    group, school = invitation.group, invitation.school
+    came_to_nothing = invitation.problem and not (invitation.accepted_at or group.is_closed)
+    if came_to_nothing and (membership := group.memberships.not_ended().of_school(school).first()):
+        return f"{school} has been added to {group}, from {dates.day(membership.starts_on)}."
+    return group.why_closed or actions.why_not_answered(invitation, by=user)

@@ -17,11 +17,15 @@ from outbox import actions as outbox
 
 
 @transaction.atomic
-def invite_all(invitations, *, by):
-    """Invite everyone, or nobody. Each of `invitations` is what `people.actions.offer` takes."""
+def invite_all(invitations, *, to_resend=(), by):
+    """Invite everyone, or nobody. Each of `invitations` is what `people.actions.offer` takes. `to_resend` has the posts
+    of those who were invited before, by (place, job, email)."""
     for each in invitations:
         try:
-            people.offer(**each, by=by)
+            if (key := (each["place"], each["job"], each["email"])) in to_resend:
+                people.resend(to_resend[key], by=by)
+            else:
+                people.offer(**each, by=by)
         except ValidationError as refusal:
             raise ValidationError(f"{each['name'] or each['email']}: {refusal.messages[0]}") from refusal
     return len(invitations)

@@ -9,6 +9,7 @@ from accounts.models import User
 from clusters.forms import LEAVE_OUT
 from clusters.lists.forms import ListForm, list_says
 from clusters.lists.people import role_in
+from clusters.members import why_not_in_force
 from clusters.models import Post
 from clusters.people.forms import NameField
 from clusters.permissions.table import BOARD, SOLE, Job, job_name
@@ -78,6 +79,22 @@ class InvitationsForm(ListForm):
         fitting = BOARD if role == Job.GOVERNOR else {role}
         return sorted({each["name"] for each in self.invitations if each["name"] and each["job"] not in fitting})
 
+    def _sort_out(self, found, posts):
+        """Split `found`, {(school, job, email): name}, into `invitations` and those who have one of `posts` already.
+        An invitation that can no longer be accepted is among the first, and its post is in `to_resend`."""
+        taken = {(post.school, post.job, post.user.email): post for post in posts}
+        self.invitations, self.known, self.to_resend = [], [], {}
+        for key, name in found.items():
+            (school, job, email), post = key, taken.get(key)
+            if post and not post.accepted_at and (post.has_expired or why_not_in_force(post)):
+                self.to_resend[key] = post
+            if not post or key in self.to_resend:
+                self.invitations.append({"place": school, "job": job, "email": email, "name": name})
+            elif post.accepted_at and name and post.user.name and not has_last_name(post.user, name):
+                self.same_address.append(f"{post.user} signs in with {email}, so {name} is left out")
+            else:
+                self.known.append(name or email)
+
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
         schools where it is `filled` by someone else, and who else is `invited` to it. `same_address` has a sentence
@@ -96,15 +113,10 @@ class InvitationsForm(ListForm):
             else:
                 found[key] = name or found.get(key, "")
         posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
-        taken = set(posts.values_list("school", "job", "user__email"))
-        self.known = [name or email for (school, job, email), name in found.items() if (school.pk, job, email) in taken]
-        self.invitations = [
-            {"place": school, "job": job, "email": email, "name": name}
-            for (school, job, email), name in found.items()
-            if (school.pk, job, email) not in taken
-        ]
+        posts = list(posts.select_related("school", "user", "offered_by").order_by("pk"))
+        self._sort_out(found, posts)
         sole = Counter((each["place"], each["job"]) for each in self.invitations if each["job"] in SOLE)
-        others = [post for post in posts.select_related("school", "user") if (post.school, post.job) in sole]
+        others = [post for post in posts if (post.school, post.job) in sole and post not in self.to_resend.values()]
         self.filled = sorted({str(post.school) for post in others if post.accepted_at})
         self.invited = sorted(f"{post.user.email} ({post.school})" for post in others if not post.accepted_at)
         emails = {each["email"] for each in self.invitations}
@@ -112,7 +124,8 @@ class InvitationsForm(ListForm):
         self.doubled = sorted({str(school) for (school, _), times in sole.items() if times > 1})
         if not self.invitations and not self.errors:
             known = "Everyone in the list has already joined or been invited. Invite them again on their school’s page"
-            self.add_error(None, "Nobody is left to invite. Check what each column is" if self.left_out else known)
+            if self.left_out or self.known or not self.same_address:
+                self.add_error(None, "Nobody is left to invite. Check what each column is" if self.left_out else known)
             for sentence in self.same_address:
                 self.add_error(None, sentence)
         return cleaned

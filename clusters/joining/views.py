@@ -20,7 +20,7 @@ def invite_all(request, authority):
     return form_page(
         request,
         InvitationsForm(request.POST or None, request.FILES or None, authority=authority),
-        lambda form: actions.invite_all(form.invitations, by=request.user),
+        lambda form: actions.invite_all(form.invitations, to_resend=form.to_resend, by=request.user),
         title="Invite head teachers and others",
         lead=f"For schools of {authority}. You’ll see who gets an email before anything is sent.",
         check=_check,

@@ -20,6 +20,9 @@ PERSON = settings.AUTH_USER_MODEL
 
 
 class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
+    def of_school(self, school):
+        return self.filter(school=school)
+
     def of_schools(self):
         """Without those of partners."""
         return self.filter(school__kind=School.Kind.SCHOOL)

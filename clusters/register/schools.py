@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Subquery
 from django.utils import timezone
 from pyproj import Transformer
 
-from clusters import history
+from clusters import history, members
 from clusters.models import LocalAuthority, Membership, ReorganisationPart, School, Succession
 from clusters.register import rows
 from clusters.register.files import WrongFile
@@ -221,6 +221,9 @@ class SchoolImport:
             return
         self.report.count("asked")
         text = f"{school} belongs to {school.authority} here. Its governance officers are asked whether it moves"
+        if not members.officers_of(school.authority):
+            text = f"{school} belongs to {school.authority} here, which has no officer to agree that it moves"
+            text += ". Ask whoever runs the portal"
         self.report.add("note", text, **self._place(school))
         self.held_elsewhere.append(school)
 

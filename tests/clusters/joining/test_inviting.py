@@ -10,6 +10,7 @@ from django.utils import timezone
 from openpyxl import Workbook
 
 from accounts import actions as accounts
+from accounts.models import User
 from clusters.joining import actions
 from clusters.models import Group, Post, School
 from clusters.people import actions as people
@@ -147,11 +148,12 @@ def test_an_old_list_is_noticed_where_someone_else_is_head_teacher(cast, page, s
 
 
 def test_who_has_joined_or_is_invited_gets_no_second_email(cast, schools, page, sign_in):
+    User.objects.filter(pk=cast.member.pk).update(name="Jo Bell")
     client = sign_in(cast.officer)
-    pasted = f"{cast.moss_bank.urn}\tThe head\t{cast.member.email}\nAbbey Road\tA. Tate\thead@abbeyroad.example"
+    pasted = f"{cast.moss_bank.urn}\tMrs Bell\t{cast.member.email}\nAbbey Road\tA. Tate\thead@abbeyroad.example"
 
     checked = press(client, client.get(page), text=pasted)
-    assert "The head has already joined or been invited" in text(checked)
+    assert "Mrs Bell has already joined or been invited" in text(checked)
     press(client, checked)
     again = press(client, client.get(page), text=pasted)
 
@@ -375,3 +377,26 @@ def test_the_second_person_at_one_address_is_named_as_left_out(cast, schools, pa
 
     assert "Send 1 invitation?" in checked
     assert "Bob Roy has the same address as Ann Lee, so is left out" in checked
+
+
+def test_a_list_sends_an_invitation_again_once_it_has_expired(cast, schools, page, sign_in, time_machine):
+    row = "Abbey Road\tA. Tate\thead@abbeyroad.example"
+    post = people.offer(place=schools[0], job=Job.HEAD, email="head@abbeyroad.example", name="A. Tate", by=cast.officer)
+    time_machine.move_to(timezone.now() + timedelta(days=40))
+    client = sign_in(cast.officer)
+
+    checked = press(client, client.get(page), text=row)
+    press(client, checked)
+
+    assert "An invitation to the same role" not in text(checked)
+    assert Post.objects.offered().get(school=schools[0]) == post
+    assert not Post.objects.get(pk=post.pk).has_expired
+
+
+def test_a_new_head_at_the_old_heads_address_is_not_said_to_have_joined(cast, page, sign_in):
+    client = sign_in(cast.officer)
+
+    shown = text(press(client, client.get(page), text=f"Moss Bank\tNina New\t{cast.member.email}"))
+
+    assert f"{cast.member} signs in with {cast.member.email}, so Nina New is left out" in shown
+    assert "already joined" not in shown

@@ -4,13 +4,15 @@ from datetime import timedelta
 
 import pytest
 import time_machine
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters.models import School, Transfer
+from clusters import tasks
+from clusters.models import ImportRun, School, Transfer
 from clusters.transfers import actions
 from outbox.models import Email
-from tests import factories
+from tests import factories, register_files
 from tests.pages import press, send, submit, text
 
 
@@ -94,3 +96,14 @@ def test_a_transfer_that_expired_yesterday_is_asked_again(cast):
         assert "A newer register file asks again" in Transfer.objects.get().problem
         actions.ask([cast.moss_bank], to=cast.elsewhere, by=cast.outsider)
         assert not Transfer.objects.latest("pk").problem
+
+
+def test_nobody_is_said_to_be_asked_at_a_council_without_an_officer(cast, sign_in):
+    school, client = factories.school(area=factories.authority("803", "Third")), sign_in(cast.officer)
+    rows = register_files.written([register_files.school(school.urn, school.name)])
+    send(client, f"/area/{cast.ashworth.code}/register/", file=SimpleUploadedFile("edubasealldata20261101.csv", rows))
+    run = ImportRun.objects.get()
+
+    tasks.read_file(run.pk)
+
+    assert "which has no officer to agree that it moves" in text(client.get(run.get_absolute_url()))
