@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.db import models
-from django.db.models import Min, Q, Subquery
+from django.db.models import Exists, Min, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -26,8 +26,12 @@ class EmailQuerySet(OutgoingQuerySet):
         return self.filter(sender=user)
 
     def failed(self):
-        """Those that did not arrive and are still worth sending."""
-        return self.filter(state=Email.State.FAILED, expires_at__gt=timezone.now())
+        """Those that did not arrive and are still worth sending: the same hasn't gone to a new address since."""
+        same = Email.objects.filter(
+            about=OuterRef("about"), recipient=OuterRef("recipient"), subject=OuterRef("subject")
+        )
+        sent_again = same.filter(state=Email.State.SENT, pk__gt=OuterRef("pk")).exclude(address=OuterRef("address"))
+        return self.filter(~Exists(sent_again), state=Email.State.FAILED, expires_at__gt=timezone.now())
 
     def urgent(self):
         """Those that are worth sending for less than an hour, such as a code to sign in with."""

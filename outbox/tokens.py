@@ -10,14 +10,14 @@ def token_for(person, what, *, purpose):
     return f"{person.pk}:{signing.dumps(what, salt=_salt(person, purpose))}"
 
 
-def read_token(token, *, purpose):
+def read_token(token, *, purpose, max_age=None):
     """(the person, the list) of such a token. Raises `django.core.signing.BadSignature` if it doesn't work (any
     more)."""
     number, _, signed = token.partition(":")
     person = get_user_model().objects.filter(pk=number).first() if number.isdecimal() else None
     if person is None:
         raise signing.BadSignature
-    return person, signing.loads(signed, salt=_salt(person, purpose))
+    return person, signing.loads(signed, salt=_salt(person, purpose), max_age=max_age)
 
 
 def is_signed_by(signer, token):

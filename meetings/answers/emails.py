@@ -26,27 +26,26 @@ def undecided(question):
 
 
 def replaced(before, answer):
-    """Tell a colleague whose "Coming" `answer` has overruled, and take back that the school wasn't coming."""
+    """Tell the school's other people if `answer` says that it isn't coming after all: an Accept in their calendar isn't
+    kept while a colleague is coming. The other way round, take that back."""
     was_no, is_no = (each.choice == Answer.Choice.CANT_COME for each in (before, answer))
     if was_no and not is_no:
         outbox.take_back(_has_declined(before.given_by, answer.school), about=answer.meeting)
-    elif is_no and not was_no and before.given_by_id != answer.given_by_id:
-        dropped_out(answer, also=[before.given_by])
+    elif is_no and not was_no:
+        invited, by = invited_to(answer.meeting), answer.given_by
+        to = [person for person in invited.people if answer.school in invited.schools_of.get(person.pk, [])]
+        _say_not_coming(answer, by, to=[*to, *who_may_see(answer.meeting, [before.given_by])], by=by)
 
 
-def dropped_out(answer, *, also=()):
-    """Tell the colleagues of someone who declined, one of whom may still mean to go."""
-    invited, school, meeting, by = invited_to(answer.meeting), answer.school, answer.meeting, answer.given_by
-    to = [person for person in invited.people if school in invited.schools_of.get(person.pk, [])]
-    outbox.tell(
-        _has_declined(by, school),
-        to=[*to, *who_may_see(meeting, also)],
-        about=meeting,
-        must_act=True,
-        day=timezone.localdate(meeting.starts_at),
-        expires_at=meeting.ends_at,
-        by=by,
-    )
+def declined_from(answer, address):
+    """Tell someone that another `address`, to which they may have forwarded the invitation, declined in their name."""
+    _say_not_coming(answer, address, to=[answer.given_by], by=None)
+
+
+def _say_not_coming(answer, who, *, to, by):
+    meeting, line = answer.meeting, _has_declined(who, answer.school)
+    day = timezone.localdate(meeting.starts_at)
+    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=by)
 
 
 def _has_declined(person, school):
@@ -70,6 +69,18 @@ def answered_from(question, address, status):
     """Tell them that another address has answered for a school that sends someone."""
     line = f"{address} {'accepted' if status == 'ACCEPTED' else 'may come'} for {question.school.short_name}"
     _tell_once(line, question)
+
+
+def other_replied(meeting, person, *, cannot_come, note):
+    """Tell them what someone who answers for no school said in their calendar."""
+    apologies = f"{person} can’t come"
+    outbox.take_back(apologies, about=meeting)
+    if cannot_come:
+        _tell(apologies, meeting, by=person)
+    if note:
+        line = f"{person} wrote: “{cut(note, 300)}”"
+        outbox.take_back(line, about=meeting)
+        _tell(line, meeting, by=person)
 
 
 def _tell_once(line, question):

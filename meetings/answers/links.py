@@ -45,11 +45,17 @@ def reply_address(meeting, person):
 def read_reply_address(text):
     """The Questions that a reply to such an address answers, one for each school of its person; none if we never wrote
     the address, or if they no longer answer for a school."""
+    person, meeting = owner_of_reply_address(text)
+    return _questions(person, meeting) if person else []
+
+
+def owner_of_reply_address(text):
+    """(the person, the id of the meeting) of such an address; (None, None) if we never wrote it."""
     found = REPLY_TOKEN.search(text)
     person = found and User.objects.filter(pk=found[2]).first()
     keys = [settings.SECRET_KEY, *settings.SECRET_KEY_FALLBACKS]
     is_ours = person and any(compare_digest(found[3].lower(), _signature(found[1], person, key)) for key in keys)
-    return _questions(person, found[1]) if is_ours else []
+    return (person, found[1]) if is_ours else (None, None)
 
 
 def _signature(meeting, person, key=None):

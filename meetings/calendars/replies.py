@@ -11,9 +11,11 @@ from common import separate
 from meetings import actions
 from meetings.answers import emails
 from meetings.answers.actions import answer
-from meetings.answers.links import read_reply_address
+from meetings.answers.links import owner_of_reply_address, read_reply_address
 from meetings.answers.models import Answer
 from meetings.calendars import incoming
+from meetings.invited import invited_to
+from meetings.models import Meeting
 from outbox import actions as outbox
 from outbox import bounces
 
@@ -36,9 +38,12 @@ def take(content):
         outbox.record_bounce(found)
     elif found:
         reply = replace(found, made_at=min(found.made_at, timezone.now()))
-        for question in read_reply_address(reply.sent_to):
+        questions = read_reply_address(reply.sent_to)
+        for question in questions:
             if str(question.meeting.uid) == reply.uid and question.meeting.is_open:
                 _keep(reply, question)
+        if not questions:
+            _pass_on(reply)
 
 
 def _read(content):
@@ -53,15 +58,24 @@ def _read(content):
     return separate.call(read, b"", seconds=MOST_SECONDS)
 
 
+def _pass_on(reply):
+    """Someone who answers for no school, such as the clerk, can send apologies or a note."""
+    person, pk = owner_of_reply_address(reply.sent_to)
+    meeting = Meeting.objects.for_guard().filter(pk=pk).first() if person else None
+    if meeting and str(meeting.uid) == reply.uid and meeting.is_open and person in invited_to(meeting).others:
+        is_current = reply.sequence >= meeting.schedule_version
+        emails.other_replied(meeting, person, cannot_come=is_current and reply.status == "DECLINED", note=reply.comment)
+
+
 def _keep(reply, question):
     """Answer for one school of whoever replied."""
     given, meeting = question.answer, question.meeting
     other_address = "" if reply.attendee == question.person.email else reply.attendee[:100]
+    if reply.comment:
+        emails.commented(question, reply.comment, address=other_address)
     if reply.sequence < meeting.schedule_version:
         actions.ask_again(meeting, question.person)
         return
-    if reply.comment:
-        emails.commented(question, reply.comment, address=other_address)
     if reply.suggests:
         emails.suggested(question, reply.suggests)
         if reply.status != "DECLINED":
@@ -75,17 +89,16 @@ def _keep(reply, question):
     elif reply.status == "TENTATIVE" and not (given and given.given_at >= reply.made_at):
         emails.undecided(question)
     elif reply.status in CHOICES:
-        _answer(reply, question)
+        _answer(reply, question, other_address)
 
 
-def _answer(reply, question):
+def _answer(reply, question, other_address):
     meeting, before = question.meeting, question.answer
-    # A colleague's Accept wasn't kept while this person was coming, so they too may mean to go.
-    was_coming = before and before.choice != Answer.Choice.CANT_COME and before.given_by_id == question.person.pk
+    was_coming = before and before.choice != Answer.Choice.CANT_COME
     try:
         given = answer(meeting, question.school, choice=CHOICES[reply.status], by=question.person, at=reply.made_at)
     except ValidationError as refusal:
         logger.info("A reply to meeting %s came too late: %s", meeting.pk, refusal.messages[0])
         return
-    if was_coming and given.choice == Answer.Choice.CANT_COME:
-        emails.dropped_out(given)
+    if other_address and was_coming and given.choice == Answer.Choice.CANT_COME:
+        emails.declined_from(given, other_address)

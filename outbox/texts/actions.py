@@ -19,6 +19,7 @@ from outbox.texts.models import Mobile, Text
 from outbox.tokens import read_token, token_for
 
 MORNING, EVENING = 7, 21
+TIME_TO_CONFIRM = timedelta(days=3)
 TRIES_A_DAY, MOST_A_DAY = 5, 20
 IS_IT_YOURS = "outbox.mobile"
 
@@ -73,7 +74,7 @@ def choose(number, *, by):
 def mobile_of(token):
     """The Mobile to which the link with this `token` was texted; None if it no longer works."""
     try:
-        user, number = read_token(token, purpose=IS_IT_YOURS)
+        user, number = read_token(token, purpose=IS_IT_YOURS, max_age=TIME_TO_CONFIRM)
     except signing.BadSignature:
         return None
     return Mobile.objects.filter(user=user, number=number).first()

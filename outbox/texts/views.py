@@ -31,7 +31,11 @@ def mobile(request):
         lambda form: actions.choose(**form.cleaned_data, by=request.user),
         title="Texts to your phone",
         lead="We text you only when something needs an answer within a day, such as cover for tomorrow.",
-        happens=["We’ll text you a link now. Open it to confirm your number", "Nobody else sees your number"],
+        happens=[
+            "We’ll text you a link now. Open it within 3 days to confirm your number",
+            *([f"If you enter another number, texts to {chosen} stop now"] if chosen and chosen.confirmed_at else []),
+            "Nobody else sees your number",
+        ],
         button="Text me the link",
         instead=("Stop the texts", lambda _: actions.stop(by=request.user), "You won’t get any more texts.")
         if chosen
@@ -53,6 +57,9 @@ def confirm_mobile(request, token):
         lambda _: actions.confirm(mobile),
         title=f"Get texts at {mobile}?" if mobile else "This link no longer works",
         lead="Only when something needs an answer within a day. You can stop them in your account." if mobile else "",
+        happens=["If you didn’t ask for this, close this page. You won’t get any more texts"]
+        if mobile and not mobile.confirmed_at
+        else [],
         button="Yes, text me",
         refusal="" if mobile else "Enter your number again in your account.",
         done=f"You’ll now get texts at {mobile}.",

@@ -59,7 +59,7 @@ def test_an_email_that_comes_back_is_shown_to_whoever_caused_it(sent, cast, sign
     officer = sign_in(cast.officer)
     page = text(officer.get(reverse("outbox:sent")))
     assert "The address isn’t accepting emails." in page
-    assert "Ask them to check their email address" in page
+    assert "another way, and ask them to check their email address" in page
     officer.post(reverse("outbox:send_again", args=[sent.pk]))
     sent.refresh_from_db()
     assert sent.state == Email.State.FAILED, "Its links are gone, so a copy would help nobody."

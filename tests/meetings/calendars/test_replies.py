@@ -13,15 +13,18 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.utils import timezone
 
+from clusters.permissions.table import Job
 from meetings import actions, tasks
 from meetings.answers.actions import answer
 from meetings.calendars import incoming, replies
 from meetings.models import Answer
 from meetings.series import actions as series
-from outbox.models import Hold, News
+from outbox.delivery import deliver
+from outbox.models import Email, Hold, News
 from tests import factories, imap_server, token_server
 from tests.meetings.calendars.replying import ENDLESS_ZONE, EXCHANGE, GOOGLE, OUTLOOK_ZONE
 from tests.meetings.changing import change, move
+from tests.outbox.test_bounces import REPORT
 
 COMING, SENDING, CANT_COME = Answer.Choice
 WEEK = timedelta(weeks=1)
@@ -496,3 +499,68 @@ def test_a_reply_outlasts_a_new_secret_key_only_as_a_fallback(cast, meeting, pre
     replies.take(pressed(cast.member))
 
     assert given() == answers
+
+
+def with_note(reply, note):
+    """A reply from Exchange with what someone typed."""
+    return reply.replace(b"en-GB:\\n", b"en-GB:" + note)
+
+
+def test_the_organiser_hears_that_the_clerk_declined_and_why(cast, draft, pressed, news_to):
+    clerk = factories.person()
+    factories.post(clerk, cast.cluster, Job.CLERK)
+    meeting = actions.schedule(draft(), by=cast.organiser)
+    note = f"{meeting}: {clerk} wrote: “In hospital”"
+    declined = with_note(pressed(clerk, "DECLINED", program=EXCHANGE), b"In hospital")
+
+    replies.take(declined)
+    replies.take(declined)
+    assert news_to(cast.organiser) == [f"{meeting}: {clerk} can’t come", note]
+
+    replies.take(pressed(clerk))
+    assert news_to(cast.organiser) == [note]
+
+
+def test_a_note_with_a_reply_to_the_old_time_still_reaches_the_organiser(cast, meeting, pressed, emails_to, news_to):
+    emails_to(cast.member)
+    move(meeting, by=cast.organiser)
+
+    replies.take(
+        with_note(pressed(cast.member, "DECLINED", program=EXCHANGE, sender=cast.member.email), b"Off all week")
+    )
+
+    assert given() == {}
+    assert f"{meeting}: Moss Bank wrote: “Off all week”" in news_to(cast.organiser)
+
+
+def test_whoever_forwarded_an_invitation_hears_that_it_was_declined_in_their_name(cast, meeting, pressed, news_to):
+    replies.take(pressed(cast.member, sender=cast.member.email, ago=5))
+
+    replies.take(pressed(cast.member, "DECLINED", sender="senco@mossbank.example"))
+
+    assert "senco@mossbank.example has declined, so Moss Bank is down as not coming" in news_to(cast.member)[-1]
+
+
+def test_a_colleague_whose_accept_was_not_kept_hears_of_a_no_on_the_portal(cast, draft, pressed, news_to):
+    colleague = factories.person()
+    factories.post(colleague, cast.moss_bank)
+    meeting = actions.schedule(draft(), by=cast.organiser)
+    replies.take(pressed(cast.member, sender=cast.member.email, ago=5))
+    replies.take(pressed(colleague, sender=colleague.email))
+
+    answer(meeting, cast.moss_bank, choice=CANT_COME, by=cast.member)
+
+    assert news_to(colleague)[-1].endswith("If you’re going, say so")
+
+
+def test_a_bounced_invitation_is_forgotten_once_it_has_gone_to_a_new_address(cast, meeting):
+    deliver()
+    replies.take(REPORT.format(email=Email.objects.get(recipient=cast.member), action="failed").encode())
+    assert Email.objects.failed().count() == 1
+    cast.member.email, cast.member.email_changed_at = "new@mossbank.example", timezone.now()
+    cast.member.save()
+
+    actions.invite_newcomers(meeting)
+    deliver()
+
+    assert not Email.objects.failed()

@@ -250,3 +250,13 @@ def test_of_two_numbers_that_are_entered_at_once_the_later_one_stays(reader):
 
     assert Mobile.objects.get().number == "+447700900456"
     assert list(Text.objects.order_by("pk").values_list("state", flat=True)) == ["withdrawn", "queued"]
+
+
+def test_the_link_that_confirms_a_number_works_for_three_days(reader, taken, client):
+    texts.choose("+447700900123", by=reader)
+    delivery.deliver_texts()
+    link = taken[-1]["personalisation"]["text"].split()[-1]
+    assert "If you didn’t ask for this, close this page" in text(client.get(link))
+
+    with time_machine.travel(timezone.now() + timedelta(days=3, minutes=1)):
+        assert "This link no longer works" in text(client.get(link))
