@@ -12,6 +12,7 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.utils import timezone
 
+from accounts import organisations
 from accounts.models import Invitation, User
 from outbox.models import Email, label_of
 
@@ -100,6 +101,8 @@ def correct_address(user, email):
     the earlier one stop working."""
     user = _locked(user.pk)
     Email.objects.filter(address=user.email, recipient=None).withdraw()
+    if User.objects.normalize_email(email) != user.email:
+        organisations.disconnect(user, user.email)
     user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()

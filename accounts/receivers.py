@@ -50,8 +50,10 @@ def count_passwords_anew(sender, *, request, user, **kwargs):
 
 
 @receiver(email_changed)
-def note_new_address(user, **kwargs):
+def note_new_address(user, from_email_address, **kwargs):
     """Links and calendar entries were signed for the earlier address, so meetings ahead invite the person again."""
+    if from_email_address:
+        organisations.disconnect(user, from_email_address.email)
     user.email_changed_at = timezone.now()
     user.save(update_fields=["email_changed_at"])
 

@@ -3,20 +3,47 @@
 import logging
 
 from allauth.account.decorators import reauthentication_required
-from allauth.account.views import EmailView, logout
+from allauth.account.views import EmailView, confirm_login_code, logout
 from allauth.mfa.adapter import get_adapter
+from allauth.mfa.base.views import authenticate
 from allauth.socialaccount.providers.openid_connect import views as openid_connect
 from django.conf import settings as portal
+from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.middleware.csrf import rotate_token
-from django.shortcuts import render
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.http import urlencode
 
 from accounts import organisations
 from accounts.forms import NameForm
 from common.guards import public, signed_in
+from common.links import LONGEST_LINK
 from common.pages import form_page
 
 logger = logging.getLogger(__name__)
+
+
+@public
+def sign_in_code(request):
+    """Enter the code from an email, with allauth."""
+    return _say_if_too_late(request, confirm_login_code(request))
+
+
+@public
+def second_step(request):
+    """Enter the code from an app or a recovery code, with allauth."""
+    return _say_if_too_late(request, authenticate(request))
+
+
+def _say_if_too_late(request, response):
+    """Once the time to sign in has run out, allauth shows the first page again without saying why."""
+    first_pages = (reverse("account_login"), reverse("account_request_login_code"))
+    if request.method == "POST" and response.get("Location") in first_pages and not messages.get_messages(request):
+        messages.warning(request, "That code no longer works. Please start again.")
+        if wanted := request.POST.get("next", "")[:LONGEST_LINK]:
+            return redirect(f"{response['Location']}?{urlencode({'next': wanted})}")
+    return response
 
 
 @public

@@ -7,7 +7,9 @@ from django.urls import include, path, re_path
 from accounts.views import (
     back_from_organisation,
     email,
+    second_step,
     sign_in_at_organisation,
+    sign_in_code,
     sign_out,
     sign_out_at_organisation,
 )
@@ -27,6 +29,8 @@ urlpatterns = [
     path("metrics", monitoring.metrics, name="metrics"),
     path("", include("home.urls")),
     path("account/email/", email, name="account_email"),
+    path("account/login/code/confirm/", sign_in_code, name="account_confirm_login_code"),
+    path("account/2fa/authenticate/", second_step, name="mfa_authenticate"),
     path("account/logout/", sign_out, name="account_logout"),
     path("account/oidc/<provider_id>/login/", sign_in_at_organisation, name="openid_connect_login"),
     path("account/oidc/<provider_id>/login/callback/", back_from_organisation, name="openid_connect_callback"),

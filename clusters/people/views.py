@@ -313,6 +313,7 @@ def join(request):
     def accept(form):
         user = actions.join(opened, **form.cleaned_data)
         del request.session[OPENED]
+        attempts.forget(request, "password", user.email)  # they may have tried to sign in before they joined
         login = LoginForm({"login": user.email, "password": form.cleaned_data["password"]}, request=request)
         login.full_clean()
         grant = Grant.objects.for_guard().labelled(opened.about).first()

@@ -3,6 +3,7 @@
 from django.shortcuts import get_object_or_404, render
 
 from clusters import members
+from clusters.interests.models import DECLARE
 from clusters.models import Group, HistoryLine, School, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission, job_rank
@@ -35,6 +36,7 @@ def school(request, pk):
         context["posts"] = posts = _posts_at(school)
         own = [post for post in posts if post.user == request.user and post.is_held]
         context["is_own"], context["is_governor"] = bool(own), any(post.has_term for post in own)
+        context["declares"] = any(post.job in DECLARE for post in own)
         context["is_without_head"] = members.is_without_head(posts)
     if request.user.has_perm(Permission.SCHOOL_SEE_HISTORY, school):
         context["past"] = [each for each in memberships if each not in groups and each.ends_on != each.starts_on]

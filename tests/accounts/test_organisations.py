@@ -18,10 +18,12 @@ from oidc_provider_mock import User as Account
 from oidc_provider_mock import run_server_in_thread
 
 from accounts import actions, organisations
+from accounts import actions as accounts
 from accounts.models import User
 from clusters.people import actions as people
 from clusters.permissions.table import Job
 from tests import factories
+from tests.accounts.test_signing_in import code_in_the_email
 from tests.clusters.permissions.test_two_step import code
 from tests.pages import confirm_by_code, text
 from tests.ports import free_port
@@ -326,3 +328,37 @@ def test_whoever_used_their_own_app_may_move_it_to_a_new_phone(client, head, pro
 @pytest.mark.parametrize("page", ["login", "login/callback"])
 def test_an_organisation_with_a_null_character_in_its_name_is_not_found(client, db, page):
     assert client.get(f"/account/oidc/coun%00cil/{page}/").status_code == 404
+
+
+def change_own_address(client, head, address):
+    client.post("/account/email/", {"email": address, "action_add": ""})
+    client.post("/account/confirm-email/", {"code": code_in_the_email()})
+
+
+def let_support_change_it(client, head, address):
+    accounts.correct_address(head, address)
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+@pytest.mark.parametrize("change", [change_own_address, let_support_change_it])
+def test_whoever_inherits_an_account_at_the_organisation_does_not_get_into_ours(client, head, provider, change):
+    provider(email=head.email, **VOUCHED_FOR)
+    press(client)
+    change(client, head, "ann@faraway.example")
+    successor = Client()
+
+    press(successor)
+
+    assert type(head).objects.get(pk=head.pk).email == "ann@faraway.example"
+    assert successor.get("/account/settings/").status_code == 302
+
+
+def test_an_account_that_already_has_the_new_address_stays_connected(client, head, provider):
+    provider(email=head.email, **VOUCHED_FOR)
+    press(client)
+    provider(email="renamed@mossbank.example", **VOUCHED_FOR)
+    press(Client())
+
+    accounts.correct_address(head, "renamed@mossbank.example")
+
+    assert SocialAccount.objects.get().user == head

@@ -478,3 +478,23 @@ def test_a_code_by_email_is_for_one_browser_and_three_tries(client, head, wrong,
 
     assert not is_signed_in(elsewhere)
     assert is_signed_in(client) == signs_in
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+def test_a_code_that_comes_too_late_is_explained(client, head):
+    page = client.post("/account/login/code/", {"login": head.email}).url
+
+    with time_machine.travel(timezone.now() + timedelta(minutes=11)):
+        shown = client.post(page, {"code": code_in_the_email(), "next": "/emails/"}, follow=True)
+
+    assert "That code no longer works. Please start again." in text(shown)
+    assert hidden(shown)["next"] == "/emails/"
+    assert not is_signed_in(client)
+
+
+def test_a_second_step_that_comes_too_late_is_explained(client, head):
+    TOTP.activate(head, generate_totp_secret())
+    page = sign_in_by_password(client).url
+
+    with time_machine.travel(timezone.now() + timedelta(minutes=16)):
+        assert "That code no longer works" in text(client.post(page, {"code": "12345678"}, follow=True))

@@ -16,6 +16,8 @@ PAGES = table(
     """
                                   anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 accessibility                     yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
+account_confirm_login_code        in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
+mfa_authenticate                  in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 account_email                     in   no  no   no  no  no  no   no   no  no    no   no   no    no   no    no  no
 account_logout                    yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 clusters:open_invitation          yes  yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes

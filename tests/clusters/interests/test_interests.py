@@ -231,3 +231,9 @@ def test_whoever_declares_before_the_summary_goes_is_not_asked_in_it(cast, news_
     actions.declare([], by=cast.governor)
 
     assert (len(news_to(cast.governor)), len(news_to(other))) == (0, 1)
+
+
+def test_a_head_teacher_finds_where_to_declare_interests(cast, sign_in):
+    school = cast.moss_bank.get_absolute_url()
+
+    assert [PAGE in text(sign_in(each).get(school)) for each in (cast.member, cast.sbm)] == [True, False]

@@ -219,3 +219,13 @@ def test_the_link_makes_no_account_once_the_role_has_ended(cast, client, time_ma
     assert "is no longer open" in text(shown)
     with pytest.raises(ValidationError, match="is no longer open"):
         posts.join(post.user.invitations.latest("pk"), **JOINING)
+
+
+def test_someone_who_tried_to_sign_in_before_they_joined_can_still_join(client, link):
+    for _ in range(11):
+        client.post("/account/login/", {"login": "new@moss.example", "password": "a guess"})
+    client.get(link)
+
+    client.post(OPENED, JOINING)
+
+    assert client.get("/account/settings/").status_code == 200
