@@ -18,6 +18,8 @@ from ledger.recharges.models import PARTIES
 SALT = "ledger.payments.matches"
 NEAR = timedelta(days=14)
 """How far the date that someone typed for a payment may be from the bank's."""
+CATCHING_UP = timedelta(days=62)
+"""How much later it may be if they left it at the day on which they recorded it."""
 ORDINARY = {"academy", "and", "catholic", "ce", "church", "cofe", "college", "community", "england", "federation"}
 ORDINARY |= {"first", "high", "infant", "infants", "junior", "nursery", "of", "primary", "rc", "school", "the"}
 """Words that a bank may leave out of a school's name."""
@@ -49,7 +51,7 @@ class Match:
 def payments_near(lines, recharges):
     """The payments of `recharges` that are recorded for about the time of `lines`."""
     days = [line.day for line in lines]
-    near = Payment.objects.not_undone().filter(paid_on__range=(min(days) - NEAR, max(days) + NEAR))
+    near = Payment.objects.not_undone().filter(paid_on__range=(min(days) - NEAR, max(days) + CATCHING_UP))
     return near.filter(recharge__in=recharges).select_related("recharge").order_by("paid_on", "pk")
 
 
@@ -108,7 +110,8 @@ def _why_again(line, recharge, payments, *, is_named, own):
             continue  # a refund isn't the payment that it gives back
         is_between_same = _parties(payment.recharge, own) == _parties(recharge, own)
         is_alike = payment.recharge == recharge or (not is_named and is_between_same)
-        if is_alike and abs(payment.paid_on - line.day) <= NEAR:
+        latest = CATCHING_UP if payment.paid_on == timezone.localdate(payment.recorded_at) else NEAR
+        if is_alike and -NEAR <= payment.paid_on - line.day <= latest:
             return f"The same amount is already recorded as paid on {dates.short_day(payment.paid_on)}"
     return ""
 
@@ -142,6 +145,7 @@ class _Open:
         self.others = {recharge: recharge.payee if recharge.payer in own else recharge.payer for recharge in recharges}
         self.names = {recharge: set(words_of(plain_name_of(other))) for recharge, other in self.others.items()}
         schools = {*neighbours, *filter(is_member, self.others.values())} - own  # one that owes may have left its group
+        self.own_names = [set(words_of(school.plain_name)) for school in own]
         self.neighbours = {school: set(words_of(school.plain_name)) for school in schools}
 
     def by_reference(self, line, pence):
@@ -167,8 +171,13 @@ class _Open:
             fits = (_fit(name, words) for school, name in self.neighbours.items() if school != self.others[recharge])
             if _differ(words, self.names[recharge]) or any(fit >= _fit(self.names[recharge], words) for fit in fits):
                 return "It may be from another school of that name"
-            if line.pence < 0 and not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
-                return "Money went out, but this school is to pay"
+            if any(_fit(name, words) and self.names[recharge] & words <= name for name in self.own_names):
+                return "It may only name your own school"
+            if not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
+                if line.pence < 0:
+                    return "Money went out, but this school is to pay"
+                if self.own and is_member(recharge.payee):
+                    return "Money came in, but this is owed to another school"
         return ""
 
     def by_amount(self, line, pence):

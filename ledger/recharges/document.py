@@ -114,6 +114,9 @@ def _how_to_pay(recharge):
         finance = FinanceSettings.of_school(recharge.creditor)
         is_to_pay = recharge.payable_pence > 0 and recharge.left_pence > 0
         pay_to = finance.pay_to or (f"Ask {recharge.creditor} how to pay." if is_to_pay else "")
+        if recharge.left_pence < 0 and is_member(debtor := recharge.debtor):
+            details = FinanceSettings.of_school(debtor).pay_to
+            pay_to = f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."
         return [pay_to, f"VAT registration number: {number}" if (number := _vat_number(recharge)) else ""]
     if recharge.payable_pence < 0 or (recharge.invoice.cancels_id and not recharge.left_pence):
         return []

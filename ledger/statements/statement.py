@@ -40,6 +40,11 @@ class Year:
         return self.ends_on - timedelta(days=31) <= timezone.localdate()
 
     @property
+    def is_being_closed(self):
+        """Whether its last month has begun, and schools may still be working on its accounts."""
+        return self.has_reached_last_month and timezone.localdate() < self.ends_on + timedelta(days=61)
+
+    @property
     def key(self):
         """ "2026-04", in addresses and names of files."""
         return f"{self.starts_on:%Y-%m}"

@@ -13,7 +13,7 @@ from ledger.actions import cancel
 from ledger.models import Payment, Recharge
 from ledger.payments.actions import confirm, record, undo
 from ledger.payments.bank_file import BankLine
-from ledger.payments.matching import match
+from ledger.payments.matching import match, payments_near
 from tests.ledger.pages import of
 from tests.pages import most_joins_around_a_union, press, queries, text, words
 
@@ -345,3 +345,40 @@ def test_money_that_came_in_is_not_taken_for_a_refund_by_the_fund(seven, sign_in
     shown = words(sign_in(steward).post(reverse("ledger:match"), {"file": file}))
 
     assert "Money came in, but the fund owes this" in shown
+
+
+def doubts(recharges, said, **known):
+    """What is said of a line of £178.58 that came in on 14 January."""
+    return [each.doubt for each in match([BankLine(date(2026, 1, 14), 178_58, said, said)], recharges, **known)]
+
+
+def test_a_payment_recorded_weeks_late_without_its_date_does_not_pay_a_second_recharge(seven, recharges):
+    with time_machine.travel("2026-01-06T12:00Z"):
+        second = seven.issued().recharges.for_listing().get(debtor_school=seven.schools[1])
+    with time_machine.travel("2026-02-05T12:00Z"):
+        record(recharges[0], reference="BACS", by=seven.heads[1])
+    payments = payments_near([BankLine(date(2026, 1, 14), 178_58, "", "")], Recharge.objects.all())
+    second.left_pence = 178_58
+
+    found = doubts([second], "ST AIDANS PRIM", own=seven.schools[:1], payments=payments)
+
+    assert found == ["The same amount is already recorded as paid on 5 February 2026"]
+
+
+@pytest.mark.parametrize(
+    ("own_name", "said", "doubt"),
+    [
+        ("St Aidan’s Road School", "HALL HIRE ST AIDANS ROAD SCHOOL", "It may only name your own school"),
+        ("St Aidan’s Junior School", "ST AIDANS PRIMARY", ""),
+    ],
+)
+def test_the_name_of_ones_own_account_is_not_taken_for_a_neighbours(seven, recharges, own_name, said, doubt):
+    seven.schools[0].name = own_name
+
+    assert doubts(recharges, said, own=seven.schools[:1]) == [doubt]
+
+
+def test_money_that_came_in_at_one_school_is_not_taken_to_pay_another(seven, recharges):
+    assert doubts(recharges, "ST AIDANS PRIM", own=seven.schools[6:]) == [
+        "Money came in, but this is owed to another school"
+    ]

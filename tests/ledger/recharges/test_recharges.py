@@ -522,3 +522,19 @@ def test_small_amounts_cannot_wait_while_the_group_has_decided_nothing(seven, si
     refused = words(press(client, client.get(page("terms", seven.cluster)), small_up_to_pence="5"))
 
     assert ("Record that in the minutes, or enter 0" in refused, "Choose the decision" in refused) == (True, False)
+
+
+def test_a_credit_note_says_where_the_refund_goes(seven, sign_in):
+    School.objects.filter(pk=seven.schools[1].pk).update(type="Academy converter")
+    for school, account in zip(seven.schools, ["11-11-11", "22-22-22"], strict=False):
+        FinanceSettings.objects.create(school=school, pay_to=account)
+    seven.schools[1].refresh_from_db()
+    invoice = seven.issued()
+    seven.pay(invoice.recharges.get(debtor_school=seven.schools[1]))
+    credit = actions.cancel(invoice, reason="Twice", by=seven.organiser).recharges.get(debtor_school=seven.schools[1])
+
+    pdf = sign_in(seven.heads[0]).get(page("recharge_pdf", credit)).content
+
+    paper = " ".join(PdfReader(io.BytesIO(pdf)).pages[0].extract_text().split())
+    assert "Pay the refund to School 102: 22-22-22" in paper
+    assert "11-11-11" not in paper

@@ -313,3 +313,11 @@ def test_the_year_of_a_partner_and_whether_vat_costs_it_anything(db, kind, month
 
     assert years(partner, date(2026, 11, 23))[0].starts_on == date(2026, month, 1)
     assert cost_of(Share(school=partner, net_pence=10_000, vat_pence=2_000)) == pence
+
+
+@pytest.mark.parametrize(("day", "is_said"), [("2027-02-15", False), ("2027-04-06", True), ("2027-07-01", False)])
+def test_at_the_year_end_the_statement_says_what_is_not_on_it_yet(seven, sign_in, day, is_said):
+    with time_machine.travel(f"{day}T12:00Z"):
+        shown = words(sign_in(seven.heads[1]).get(page("statement", seven.schools[1]), {"year": "2026-04"}))
+
+    assert ("8 April at the earliest for shared staff" in shown) == is_said
