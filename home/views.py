@@ -66,10 +66,22 @@ def closed_days(request, school):
         lead="Anyone booking a meeting on one of these days gets a warning. School holidays come from the council.",
         happens=[STAFF_ARE_TOLD] if SharedPerson.objects.coming_to(school).exists() else [],
         button="Save",
-        check=lambda form: _booked_by_others(school, **form.cleaned_data),
+        check=lambda form: _check_closed_days(school, form),
         done=lambda new: f"The closed days are saved. {person.still_on(new, school, request.user)}".strip(),
         back=school,
     )
+
+
+def _check_closed_days(school, form):
+    """A school that enters its terms here would be closed for all of them, and wouldn't be charged for shared staff."""
+    page = _booked_by_others(school, **form.cleaned_data)
+    if doubtful := form.like_terms():
+        return (page or {"lead": "", "button": "Yes, we’re closed then"}) | {
+            "title": f"Is {school} closed on these days?",
+            "warnings": [f"Closed: {each}" for each in doubtful]
+            + ["List only days when you’re closed, not your terms"],
+        }
+    return page
 
 
 def _booked_by_others(school, closed, before):

@@ -20,7 +20,7 @@ def warnings(meeting, invited, *, by, closed=None):
     """Sentences for the person `by`, who books or moves `meeting`. `closed`: as for closures.warnings."""
     starts_at = dates.in_london(meeting.starts_at)
     closed = closures.warnings(invited.posts, starts_at.date(), closed=closed)
-    about_time = [*closed, *_about_the_time(starts_at), *_about_clashes(meeting, invited, by)]
+    about_time = [*closed, *about_the_time(starts_at), *_about_clashes(meeting, invited, by)]
     return [*about_time, *about_the_host(meeting, invited)]
 
 
@@ -31,7 +31,8 @@ def about_the_host(meeting, invited):
         yield f"Nobody at {host} gets an invitation yet. Please ask them whether you can meet there."
 
 
-def _about_the_time(starts_at):
+def about_the_time(starts_at):
+    """A sentence if `starts_at`, in London time, is an unusual hour for a meeting."""
     if starts_at.hour not in USUAL_HOURS:
         yield f"The meeting starts at {dates.clock(starts_at)}. Check that this is the time you mean."
 

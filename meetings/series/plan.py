@@ -35,6 +35,8 @@ class Plan:
         self.notes += closures.beyond_terms(schools, days, known)
         if days and not terms:
             self.notes.append("We don’t have the term dates, so some of these may be in the holidays. Please check.")
+        if days:
+            self.notes += clashes.about_the_time(self.meetings[0].starts_at)
         self.notes += clashes.of_series(self.meetings, schools)
         self.notes += [
             f"{meeting.host_school} will have left the group by {dates.near_day(day)}."

@@ -21,6 +21,7 @@ from outbox import actions as outbox
 
 IN_HOLIDAYS = "The term dates have changed, so this is now in the holidays"
 MAYBE_IN_HOLIDAYS = "The term dates have changed, so this may now be in the holidays"
+TWO_YEARS = timedelta(days=730)
 NOT_CHARGED_YET = timedelta(days=40)
 """A month of shared staff is charged a week after it ends."""
 
@@ -31,6 +32,7 @@ def set_terms(authority, terms, *, by):
     come, or days that aren't charged yet, those who plan for the schools are told."""
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
     new, gone = changes(authority, terms)
+    holidays = _holidays_ahead(authority)
     for term in gone:
         term.delete()
     for term in new:
@@ -38,14 +40,19 @@ def set_terms(authority, terms, *, by):
         term.full_clean()
         term.save()
     if new or gone:
-        _tell_of_changes(authority, changed_days(new, gone), by=by)
+        closed, opened = changed = changed_days(new, gone)
+        if line := _line_about(changed, authority):
+            leaders = members.budget_holders(authority.schools.open())
+            outbox.tell(line, to=leaders, about=authority, url=reverse("dates"), by=by)
+        # Meetings may have been booked before their year had any terms.
+        _tell_of_meetings(authority, closed | (_holidays_ahead(authority) - holidays), opened, by=by)
         told = "; ".join([*map(str, new), *(f"no {term}" for term in gone)])
         history.record(f"changed the term dates: {told}", by=by, authority=authority)
 
 
 def changed_days(new, gone, *, back=NOT_CHARGED_YET):
     """(days that were in term and no longer are, those that now are) if the terms `new` replace those `gone`, from as
-    far `back` as that. A school year that had no terms is left out: nobody has relied on it."""
+    far `back` as that. A school year that had no terms is left out."""
     years, first = {term.school_year for term in gone}, timezone.localdate() - back
     was, now = (
         {day for term in terms if term.school_year in years for day in weekdays(*term.days) if day >= first}
@@ -67,11 +74,13 @@ def _line_about(changed, authority):
     return said and f"The term dates have changed: {said}. Check bookings and shared staff on those days"
 
 
-def _tell_of_changes(authority, changed, *, by):
-    (closed, opened), line = changed, _line_about(changed, authority)
-    if not line:
-        return
-    outbox.tell(line, to=members.budget_holders(authority.schools.open()), about=authority, url=reverse("dates"), by=by)
+def _holidays_ahead(authority):
+    today = timezone.localdate()
+    return set(holidays_of([authority.pk], today, today + TWO_YEARS)[authority.pk])
+
+
+def _tell_of_meetings(authority, closed, opened, *, by):
+    """Tell those who run meetings on the days that are now `closed`, and take that back for those `opened`."""
     meetings, unknown = Meeting.objects.open().filter(starts_at__date__in=closed | opened), _unknown(closed, authority)
     for meeting in {*meetings.filter(group__authority=authority), *meetings.filter(host_school__authority=authority)}:
         day = timezone.localdate(meeting.starts_at)

@@ -1,5 +1,7 @@
 """Term dates and closed days, each as text that can be changed."""
 
+import re
+
 from django import forms
 from django.core.exceptions import ValidationError
 from django.utils import timezone
@@ -8,13 +10,14 @@ from common import dates, separate
 from common.school_days import next_weekday
 from meetings.terms.calendar_file import events_in
 from meetings.terms.closures import Closure, in_a_row
-from meetings.terms.reading import ELEVEN_WEEKS, TermDates, closed_days_in
+from meetings.terms.reading import ELEVEN_WEEKS, THREE_WEEKS, TermDates, closed_days_in
 
 MOST_BYTES = 1_000_000
 MOST_SECONDS = 20
 LONGEST_TEXT = 100_000
 """Enough characters for over a thousand events."""
 MOST_TERMS = 100
+SOUNDS_OPEN = re.compile(r"(?<!half[ -])(?<!mid[ -])\bterm\b|\b(?:re-?)?open|\breturn", re.IGNORECASE)
 MOST_YEARS_AHEAD = 5
 UNREADABLE = "This isn’t a calendar file that we can read. Choose another that ends in .ics, or paste the dates"
 
@@ -119,6 +122,12 @@ class ClosedDaysForm(forms.Form):
         for name in ("before", "closed"):
             cleaned[name] = {day: why for day, why in cleaned[name].items() if day >= today}
         return cleaned
+
+    def like_terms(self):
+        """The new Closures that are so long, or have such a reason, that the school may be open then."""
+        closed, before = self.cleaned_data["closed"], self.cleaned_data["before"]
+        new = in_a_row({day: why for day, why in closed.items() if day not in before})
+        return [each for each in new if each.last - each.first > THREE_WEEKS or SOUNDS_OPEN.search(each.why)]
 
 
 def _in_short_parts(closures):

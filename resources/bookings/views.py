@@ -125,6 +125,7 @@ def room_page(request, thing, act, *, schools, refusal):
     has = f"{held.resource} is currently booked for it. That booking will be cancelled." if held else ""
     priced = next((room for room in free if room.rate_pence), None)
     payers = rooms.payers(priced, thing, schools=schools, by=request.user)[:1] if priced else []
+    days = [timezone.localdate(start) for start, _ in thing.times]
     return form_page(
         request,
         RoomForm(request.POST or None, rooms=free),
@@ -138,6 +139,7 @@ def room_page(request, thing, act, *, schools, refusal):
             "If a meeting moves to another school, the schools answer again",
         ],
         shows=(checksum(thing.when, has, *((room.pk, room.price, room.vat_percent) for room in free)), HAS_CHANGED),
+        check=lambda form: closures.page_to_check([form.cleaned_data["room"].owner], *days),
         button="Book the room",
         refusal=refusal or ("" if free else "No room that you can book is free then. Ask the host school for one."),
         done="The room is booked, or we’ve asked its school to approve it.",

@@ -2,6 +2,7 @@
 
 from datetime import date
 
+import pytest
 from django.urls import reverse
 
 from common.school_days import weekdays
@@ -76,3 +77,18 @@ def test_closed_days_can_be_changed_after_a_closure_of_twelve_weeks(cast, sign_i
 
     assert "Check the years" not in words(saved)
     assert cast.moss_bank.closed_days.count() == 61
+
+
+@pytest.mark.parametrize(
+    "typed", ["Spring 1: 5 January to 12 February 2027", "Term starts 5 January", "Open 15 to 19 February"]
+)
+def test_a_school_is_asked_before_its_terms_are_saved_as_closed_days(cast, sign_in, typed):
+    client = sign_in(cast.sbm)
+
+    asked = send(client, reverse("closed_days", args=[cast.moss_bank.pk]), closed=f"{typed}\n1 to 4 June half term")
+
+    assert "List only days when you’re closed, not your terms" in text(asked)
+    assert words(asked).count("Closed: ") == 1
+    assert not cast.moss_bank.closed_days.exists()
+    confirm(client, asked)
+    assert cast.moss_bank.closed_days.exists()

@@ -18,7 +18,7 @@ from resources.models import Booking, Resource
 from resources.tasks import withdraw_from_closed_schools
 from tests import factories
 from tests.closing import LATER, converts
-from tests.pages import press, send, text, words
+from tests.pages import confirm, press, send, text, words
 
 
 @pytest.fixture
@@ -357,3 +357,17 @@ def test_a_meeting_keeps_the_room_that_a_school_held_before_it_closed(cast):
         withdraw_from_closed_schools()
 
     assert Booking.objects.live().get().school == cast.moss_bank
+
+
+def test_a_meeting_does_not_move_to_a_closed_school_without_a_warning(cast, sign_in, meeting):
+    cast.moss_bank.closed_days.create(day="2027-01-14", reason="INSET")
+    library = Resource(owner=cast.moss_bank, kind="room", name="Library", needs_approval=False)
+    resources.offer(library, groups=[cast.cluster], by=cast.sbm)
+    client = sign_in(cast.organiser)
+
+    warned = hold(client, meeting, library)
+    assert "Moss Bank Primary School is closed on Thursday 14 January: INSET." in text(warned)
+    assert not Booking.objects.exists()
+
+    confirm(client, warned)
+    assert Booking.objects.get().resource == library

@@ -240,3 +240,12 @@ def test_a_school_that_is_leaving_takes_no_turn_afterwards(cast, sign_in):
     assert not Meeting.objects.filter(host_school=cast.moss_bank, starts_at__year=2027)
     always = submit(client, "meetings:book_series", cast.cluster.slug, **typed | {"host": str(cast.moss_bank.pk)})
     assert "Moss Bank Primary School will have left the group by" in words(always)
+
+
+def test_a_series_in_the_night_is_queried(cast, terms, sign_in):
+    client = sign_in(cast.organiser)
+    typed = {"title": "Heads", "which": "2", "weekday": "1", "each": HALF_TERM, "start": "1:30am", "end": "3pm"}
+
+    page = press(client, client.get(reverse("meetings:book_series", args=[cast.cluster.slug])), **typed, host="turns")
+
+    assert "starts at 1:30am. Check that this is the time you mean" in text(page)

@@ -133,3 +133,13 @@ def test_the_email_that_a_host_is_closed_expires_with_the_meeting(cast, emails_t
     email = emails_to(cast.organiser)[-1]
     assert email.expires_at == meeting.ends_at
     assert f"{cast.moss_bank} is now closed on Tuesday 24 November" in email.body
+
+
+def test_whoever_booked_a_meeting_before_there_were_terms_hears_that_it_is_in_the_holidays(cast, news_to):
+    for day in ("2027-02-09", "2027-02-16"):
+        factories.meeting(cast.cluster, cast.organiser, cast.moss_bank, day=day, title=day)
+
+    actions.set_terms(cast.ashworth, read("4 January to 12 February 2027\n22 February to 25 March"), by=cast.officer)
+
+    assert news_to(cast.organiser) == [f"2027-02-16: {actions.IN_HOLIDAYS}"]
+    assert news_to(cast.sbm) == []
