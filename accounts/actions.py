@@ -102,13 +102,33 @@ def correct_address(user, email):
     user = _locked(user.pk)
     Email.objects.filter(address=user.email, recipient=None).withdraw()
     if User.objects.normalize_email(email) != user.email:
-        organisations.disconnect(user, user.email)
+        give_up_address(user, user.email)
     user.email, user.email_changed_at = User.objects.normalize_email(email), timezone.now()
     user.save(update_fields=["email", "email_changed_at"])
     user.emailaddress_set.all().delete()
     if user.has_joined:
         EmailAddress.objects.create(user=user, email=user.email, verified=True, primary=True)
     sign_out_everywhere(user)
+
+
+@transaction.atomic
+def give_up_address(user, address, *, session_key=None):
+    """Disconnect the organisations' accounts that have `address`, which `user` no longer has: one such as head@ may
+    pass to their successor. If the organisation only renamed it, their next sign-in there connects it again.
+
+    Their sessions end, except that with `session_key`. If such an account was their only second factor, their password
+    stops working, or whoever stole it could set up another."""
+    accounts = [each for each in user.socialaccount_set.all() if organisations.address_at(each).lower() == address]
+    if not accounts:
+        return
+    had_second_factor = organisations.has_second_factor(user)
+    for account in accounts:
+        account.delete()
+    if had_second_factor and not (organisations.has_second_factor(user) or user.authenticator_set.exists()):
+        user.set_unusable_password()
+        user.save(update_fields=["password"])
+    for session in UserSession.objects.filter(user=user).exclude(session_key=session_key):
+        session.end()
 
 
 @transaction.atomic

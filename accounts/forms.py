@@ -4,11 +4,13 @@ from allauth.account.adapter import get_adapter
 from allauth.account.forms import RequestLoginCodeForm, ResetPasswordForm
 from allauth.mfa.totp.forms import ActivateTOTPForm
 from allauth.mfa.webauthn.forms import AddWebAuthnForm
+from allauth.socialaccount import forms as social_forms
 from django import forms
 from django.contrib.auth.password_validation import validate_password
 
 from accounts import attempts
 from accounts.models import User
+from accounts.organisations import address_at
 from common.forms import OWN_NAME
 from common.validators import refuse_invisible, refuse_links
 
@@ -114,3 +116,11 @@ class CodeForm(LimitedEmails, RequestLoginCodeForm):
 
 class ResetForm(LimitedEmails, ResetPasswordForm):
     """Asks for a link to choose another password."""
+
+
+class DisconnectForm(social_forms.DisconnectForm):
+    """Names each account by its address. allauth gives them all the name of their owner here."""
+
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        self.fields["account"].label_from_instance = lambda account: address_at(account) or str(account)

@@ -51,10 +51,7 @@ def has_second_factor(user):
     return any(has_confirmed_two_steps(SocialLogin(account=account)) for account in accounts)
 
 
-def disconnect(user, address):
-    """Disconnect the accounts that have `address`, which `user` has given up: one such as head@ may pass to their
-    successor. If the organisation only renamed it, their next sign-in there connects it again."""
-    for account in user.socialaccount_set.all():
-        claims = claims_of(SocialLogin(account=account))
-        if address.lower() in {str(claims.get(name, "")).lower() for name in ("email", "preferred_username")}:
-            account.delete()
+def address_at(account):
+    """The address that a connected `account` had when it was last used, even if nobody vouches for it."""
+    claims = claims_of(SocialLogin(account=account))
+    return str(claims.get("email") or claims.get("preferred_username", ""))

@@ -9,7 +9,7 @@ from django.dispatch import receiver
 from django.middleware.csrf import rotate_token
 from django.utils import timezone
 
-from accounts import attempts, organisations
+from accounts import actions, attempts, organisations
 from accounts.adapter import log_refusal
 
 TWO_STEP_SET_UP = "two_step_set_up"
@@ -50,10 +50,10 @@ def count_passwords_anew(sender, *, request, user, **kwargs):
 
 
 @receiver(email_changed)
-def note_new_address(user, from_email_address, **kwargs):
+def note_new_address(request, user, from_email_address, **kwargs):
     """Links and calendar entries were signed for the earlier address, so meetings ahead invite the person again."""
     if from_email_address:
-        organisations.disconnect(user, from_email_address.email)
+        actions.give_up_address(user, from_email_address.email.lower(), session_key=request.session.session_key)
     user.email_changed_at = timezone.now()
     user.save(update_fields=["email_changed_at"])
 

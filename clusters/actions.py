@@ -166,11 +166,36 @@ class Plan:
     invited: list[School] = field(default_factory=list)
     """The others, whose own side is asked first."""
     already: list[Membership] = field(default_factory=list)
-    """Memberships of those that are in it on that day."""
+    """Memberships of those that are in it on that day, or join later."""
     waiting: list[School] = field(default_factory=list)
     """Those that were invited before and have not answered."""
     asked: list[SchoolInvitation] = field(default_factory=list)
     """The last invitations of those that are `new` or `invited`, if they are open or were declined."""
+
+    @property
+    def declined(self):
+        """The schools among those `new` or `invited` that declined their last invitation."""
+        return [each.school for each in self.asked if each.declined_at]
+
+    @property
+    def members(self):
+        """The schools of `already` that aren't among those `joining_later`."""
+        return [each.school for each in self.already if not self._is_later(each)]
+
+    @property
+    def joining_later(self):
+        """A sentence for each school that was already added from a later day."""
+        return [f"{each.school} joins on {dates.day(each.starts_on)}" for each in self.already if self._is_later(each)]
+
+    def _is_later(self, membership):
+        return membership.is_to_come and membership.starts_on > self.starts_on
+
+    @property
+    def why_nothing_changes(self):
+        """For a plan without a `button`."""
+        if self.joining_later:
+            return f"{'. '.join(self.joining_later)}. For a school to join earlier, remove it and add it again."
+        return "These schools are already members, or have been invited."
 
     @property
     def button(self):

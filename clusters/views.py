@@ -23,9 +23,7 @@ from common import dates
 from common.money import short_pounds
 from common.pages import form_page
 from common.pagination import newest_first
-from common.wording import listed
 
-TO_JOIN_EARLIER = "For a school to join earlier, remove it on the group’s page, then add it again"
 STILL_AWARDS = (
     "Before you turn off “Money to award”, decide all requests and pay all awards. Afterwards they’re on nobody’s list "
     "of things to do"
@@ -126,12 +124,8 @@ def put_in(request, group):
 def _check(group, form, by):
     """What the page says before schools are added. Raises ValidationError if there is nothing to do."""
     plan = actions.plan(group, **form.settled, by=by)
-    later = [each for each in plan.already if each.is_to_come and each.starts_on > plan.starts_on]
-    joining = [f"{each.school} joins on {dates.day(each.starts_on)}" for each in later]
-    if not plan.button and joining:
-        raise ValidationError(f"{'. '.join(joining)}. {TO_JOIN_EARLIER}.")
     if not plan.button:
-        raise ValidationError("These schools are already in the group, or have been invited.")
+        raise ValidationError(plan.why_nothing_changes)
     seated = members.seated_posts(group, max(plan.starts_on, timezone.localdate()), schools=plan.new)
     people = [f"{post.holder}, {post.job_in_text}" for posts in seated.values() for post in posts]
     new = School.objects.with_clusters().in_bulk([school.pk for school in plan.new]) if group.is_cluster else {}
@@ -147,9 +141,9 @@ def _check(group, form, by):
         "New members of the group": people,
         "Invited": plan.invited,
         "Already invited": plan.waiting,
-        "Declined last time": [each.school for each in plan.asked if each.declined_at],
-        "Already in the group": [each.school for each in plan.already if each not in later],
-        "Joining later": joining,
+        "Declined last time": plan.declined,
+        "Already in the group": plan.members,
+        "Already joining later": plan.joining_later,
         "Left out": form.left_out,
     }
     happens = []
@@ -157,11 +151,9 @@ def _check(group, form, by):
         happens.append("Invited schools join once their head teacher or their council’s governance officer accepts")
     if plan.new:
         told = "Nobody at the schools that join is told now"
-        if asked := [str(each.school) for each in plan.asked if each.school in plan.new]:
-            told = f"We tell only the head teachers who were invited before, at {listed(asked)}"
+        if any(each.school in plan.new for each in plan.asked):
+            told = "A head teacher is told only if their school was invited before"
         happens.append(f"{told}. Schools that join are invited to the group’s meetings from then on")
-    if joining:
-        happens.append(TO_JOIN_EARLIER)
     if governors := getattr(group, "governor_group", None):
         happens.append(f"This doesn’t add them to {governors}. Do that on its own page")
     return {

@@ -89,8 +89,8 @@ def _to_plan(user):
             url = reverse("funding:change_round", args=[panel.pk])
             yield ToDo("Choose a new day for the panel", str(budget), "Choose", url, about=budget.group)
         else:
-            text = f"Record what the panel of {dates.short_day(panel.meets_on)} decided"
-            yield ToDo(text, str(budget), "Record", budget.get_absolute_url(), about=budget.group)
+            text = f"The panel of {dates.short_day(panel.meets_on)} left a request undecided"
+            yield ToDo(text, str(budget), "Open", budget.get_absolute_url(), about=budget.group)
 
 
 def _to_pay(user):

@@ -170,13 +170,15 @@ def add_schools(request, partnership):
     def check(form):
         plan = groups.plan(partnership, **form.settled, by=request.user)
         if not plan.button:
-            raise ValidationError("These schools are already members, or have been invited.")
+            raise ValidationError(plan.why_nothing_changes)
         heads = actions.who_is_told(plan.new)
         rows = [
             (f"Members from {dates.day(plan.starts_on)}", plan.new),
             ("Invited", plan.invited),
             ("Already invited", plan.waiting),
-            ("Already members", [membership.school for membership in plan.already]),
+            ("Declined last time", plan.declined),
+            ("Already members", plan.members),
+            ("Already joining later", plan.joining_later),
             ("Left out", form.left_out),
         ]
         told = [head for school in plan.new for head in heads[school.pk]]

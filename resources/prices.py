@@ -65,8 +65,12 @@ class Priced(models.Model):
         """ "£12 an hour plus 20% VAT", or "No charge"."""
         if self.is_free:
             return "No charge"
-        vat = f" plus {self.vat_percent}% VAT" if self.vat_percent else ""
-        return f"{short_pounds(self.rate_pence)} {self.get_rate_unit_display()}{vat}"
+        return f"{self.net_price} plus {self.vat_percent}% VAT" if self.vat_percent else self.net_price
+
+    @property
+    def net_price(self):
+        """ "£12 an hour", if it isn't free."""
+        return f"{short_pounds(self.rate_pence)} {self.get_rate_unit_display()}"
 
     def cost_of(self, quantity):
         """(net, VAT) in pence for a Decimal `quantity` of the unit, each rounded half up."""

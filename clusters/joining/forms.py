@@ -86,14 +86,13 @@ class InvitationsForm(ListForm):
         self.invitations, self.known, self.to_resend = [], [], {}
         for key, name in found.items():
             (school, job, email), post = key, taken.get(key)
-            if post and not post.accepted_at and (post.has_expired or why_not_in_force(post)):
-                self.to_resend[key] = post
-            if not post or key in self.to_resend:
-                self.invitations.append({"place": school, "job": job, "email": email, "name": name})
-            elif post.accepted_at and name and post.user.name and not has_last_name(post.user, name):
-                self.same_address.append(f"{post.user} signs in with {email}, so {name} is left out")
-            else:
+            if post and (other := _someone_else(post, name)):
+                self.same_address.append(other)
+            elif post and not _needs_sending_again(post):
                 self.known.append(name or email)
+            else:
+                self.invitations.append({"place": school, "job": job, "email": email, "name": name})
+                self.to_resend |= {key: post} if post else {}
 
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
@@ -113,7 +112,7 @@ class InvitationsForm(ListForm):
             else:
                 found[key] = name or found.get(key, "")
         posts = Post.objects.not_ended().filter(school__in=[school for school, *_ in found])
-        posts = list(posts.select_related("school", "user", "offered_by").order_by("pk"))
+        posts = list(posts.select_related("school", "user").prefetch_related("offered_by").order_by("pk"))
         self._sort_out(found, posts)
         sole = Counter((each["place"], each["job"]) for each in self.invitations if each["job"] in SOLE)
         others = [post for post in posts if (post.school, post.job) in sole and post not in self.to_resend.values()]
@@ -129,3 +128,19 @@ class InvitationsForm(ListForm):
             for sentence in self.same_address:
                 self.add_error(None, sentence)
         return cleaned
+
+
+def _someone_else(post, name):
+    """A sentence if `post` is that of someone other than `name`, as when head@ has passed on; otherwise empty."""
+    holder, email = post.user if post.accepted_at else post, post.user.email
+    if not (name and holder.name) or has_last_name(holder, name):
+        return ""
+    if post.accepted_at:
+        return f"{holder.name} signs in with {email}, so {name} is left out"
+    return f"{holder.name} was invited at {email}, so {name} is left out. Withdraw that on the school’s page first"
+
+
+def _needs_sending_again(post):
+    """Whether its invitation can no longer be accepted, although a new one could."""
+    is_closed = post.user.has_joined and not post.user.is_active
+    return not (post.accepted_at or is_closed) and (post.has_expired or bool(why_not_in_force(post)))

@@ -26,7 +26,7 @@ COUNTED = {
     "changed": "Changed",
     "closed": "Closed",
     "unchanged": "Unchanged",
-    "asked": "Held by another authority, which is asked",
+    "asked": "Held by another authority, which must agree",
     "skipped": "Skipped",
     "missing": "Not in this file",
 }

@@ -54,6 +54,8 @@ class SchoolImport:
         planned = LocalAuthority.objects.only_planned().filter(parts__in=ReorganisationPart.objects.to_come())
         self.planned = set(planned.values_list("code", flat=True))
         """The codes of councils that another one only plans. They may be those of councils that haven't joined yet."""
+        self.has_officers = {}
+        """{id of another authority: whether anyone there can be asked for a school}."""
         self.lines = {}
         """{URN: number of its line} of the rows that could be used."""
         self.codes = set()
@@ -221,7 +223,9 @@ class SchoolImport:
             return
         self.report.count("asked")
         text = f"{school} belongs to {school.authority} here. Its governance officers are asked whether it moves"
-        if not members.officers_of(school.authority):
+        if school.authority_id not in self.has_officers:
+            self.has_officers[school.authority_id] = bool(members.officers_of(school.authority))
+        if not self.has_officers[school.authority_id]:
             text = f"{school} belongs to {school.authority} here, which has no officer to agree that it moves"
             text += ". Ask whoever runs the portal"
         self.report.add("note", text, **self._place(school))

@@ -19,6 +19,10 @@ from ledger.funds.actions import NOT_ENOUGH, left_in
 from outbox import actions as outbox
 
 SENT_BACK = "This request has just been sent back to the school."
+TO_AWARD_LESS = (
+    "To award less than that, whoever manages the group’s money must first cancel that payment. "
+    "It may be to other schools too, which are then paid again"
+)
 
 # --- who is on the panel -------------------------------------------------------------------------------
 
@@ -213,9 +217,8 @@ def check_award(request, seats, *, outcome, pence, seen):
     pence = {outcomes.ALL: request.asked_pence, outcomes.PART: pence or 0}.get(outcome, 0)
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
         raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
-    if outcome == outcomes.PART and pence < (paid := request.instalments.paid_pence()):
-        problem = f"{pounds(paid)} has already been paid. To award less than that, cancel the payment first"
-        raise ValidationError({"pence": problem})
+    if pence and pence < (paid := request.instalments.paid_pence()):
+        raise ValidationError(f"{pounds(paid)} is already paid or being paid. {TO_AWARD_LESS}.")
     if pence:
         _refuse_without_votes(request, seats)
     return pence

@@ -115,11 +115,9 @@ def decide(request, asks):
         pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
         said = form.cleaned_data
         if said["outcome"] == asks.Outcome.NO and (paid := asks.instalments.paid_pence()):
-            happens = [
-                "Nothing more is paid, but they keep this. To take it back, cancel the payment before you decide"
-            ]
-            rows = [("Already paid", pounds(paid))]
-            return {"title": "Check before you say no", "rows": rows, "happens": happens} | (names or {})
+            keeps = "Nothing more is awarded, but this stays theirs, even if the payment is cancelled afterwards"
+            page = {"title": "Check before you say no", "rows": [("Paid or being paid", pounds(paid))]}
+            return page | (names or {}) | {"happens": [keeps, actions.TO_AWARD_LESS]}
         if not pence:
             return names
         actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])

@@ -126,6 +126,9 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
     if not saves:
         form.errors.clear()
     is_urgent = "is_urgent" in form.fields and (form.cleaned_data if data else form.initial).get("is_urgent", False)
+    if asks.awarded_pence:  # what is decided again stays with the money that it came from
+        is_urgent = asks.from_reserve
+    sent = "Your request is sent." if is_urgent else "The panel has your request."
     terms = terms_from(budget.group.authority, _day(budget, is_urgent=is_urgent), 3)
     preview = Preview(form.instance, form.new_lines if data else lines, terms, is_urgent)
 
@@ -146,7 +149,7 @@ def _request_page(request, asks, *, lines, initial=None, seen=None, **page):
         act,
         check=lambda form: {"preview": preview},
         template="funding/requests/form.html",
-        done="Saved. Only your school can see it." if is_draft else "The panel has your request.",
+        done="Saved. Only your school can see it." if is_draft else sent,
         formset=form.lines if saves and form.has_lines else None,
         preview=preview,
         budget=budget,

@@ -109,7 +109,9 @@ def undo_payment(request, payment):
     amount = payment.amount
     closed = [side for side in (payment.payer, payment.payee) if is_deserted(side)]
     told = [f"{school} has closed, so nobody there gets an email" for school in closed]
-    refunds = Recharge.objects.refunding(payment.recharge).for_listing() if payment.amount_pence > 0 else []
+    refunds = (
+        Recharge.objects.refunding(payment.recharge).unrecorded().for_listing() if payment.amount_pence > 0 else []
+    )
     return form_page(
         request,
         UndoForm(request.POST or None),
@@ -119,7 +121,7 @@ def undo_payment(request, payment):
         happens=[
             f"{payment.payer} owes {payment.payee} {amount} again",
             *(
-                f"{each.payer} still has to refund {pounds(-each.left_pence)} for a correction (recharge "
+                f"{each.payer} still has to refund {each.left} for a correction (recharge "
                 f"{each.reference}). That isn’t deducted, so record both payments"
                 for each in refunds
             ),

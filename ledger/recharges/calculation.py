@@ -109,10 +109,11 @@ def earlier_of(recharges):
     school that a correction added, that is its first."""
     of = {each: each.invoice.cancels_id or each.invoice.corrects_id for each in recharges}
     ids, found = set(of.values()) - {None}, {}
-    rows = Recharge.objects.any_of(Q(invoice__in=ids), Q(invoice__corrects__in=ids, invoice__credit_note=None))
-    for each in rows.select_related("invoice", *PARTIES).order_by("pk"):
-        for invoice in (each.invoice_id, each.invoice.corrects_id):
-            found.setdefault((invoice, each.debtor, each.creditor), each)
+    rows = Recharge.objects.any_of(Q(invoice__in=ids), Q(invoice__corrects__in=ids))
+    for each in rows.select_related("invoice__credit_note", *PARTIES).order_by("pk"):
+        found[each.invoice_id, each.debtor, each.creditor] = each
+        if not each.invoice.is_cancelled:
+            found.setdefault((each.invoice.corrects_id, each.debtor, each.creditor), each)
     earlier = {each: found.get((invoice, each.debtor, each.creditor)) for each, invoice in of.items() if invoice}
     return {each: first for each, first in earlier.items() if first and first.pk < each.pk}
 

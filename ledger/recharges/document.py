@@ -117,6 +117,8 @@ def _how_to_pay(recharge):
         if recharge.left_pence < 0 and is_member(debtor := recharge.debtor):
             details = FinanceSettings.of_school(debtor).pay_to
             pay_to = f"Pay the refund to {debtor}:\n{details}" if details else f"Ask {debtor} how to pay the refund."
+        elif recharge.payable_pence < 0 and not recharge.left_pence:
+            pay_to = ""
         return [pay_to, f"VAT registration number: {number}" if (number := _vat_number(recharge)) else ""]
     if recharge.payable_pence < 0 or (recharge.invoice.cancels_id and not recharge.left_pence):
         return []

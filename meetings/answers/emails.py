@@ -5,8 +5,10 @@ from django.utils import timezone
 from common import dates
 from common.wording import cut
 from meetings.answers.models import Answer
-from meetings.invited import invited_to, who_booked, who_may_see
+from meetings.invited import invited_to, who_booked, who_may_see, who_runs
 from outbox import actions as outbox
+
+ANOTHER_ADDRESS = "Someone using your invitation from another email address"
 
 
 def answered(answer, *, by):
@@ -30,16 +32,17 @@ def replaced(before, answer):
     kept while a colleague is coming. The other way round, take that back."""
     was_no, is_no = (each.choice == Answer.Choice.CANT_COME for each in (before, answer))
     if was_no and not is_no:
-        outbox.take_back(_has_declined(before.given_by, answer.school), about=answer.meeting)
+        for who in (before.given_by, ANOTHER_ADDRESS):
+            outbox.take_back(_has_declined(who, answer.school), about=answer.meeting)
     elif is_no and not was_no:
         invited, by = invited_to(answer.meeting), answer.given_by
         to = [person for person in invited.people if answer.school in invited.schools_of.get(person.pk, [])]
         _say_not_coming(answer, by, to=[*to, *who_may_see(answer.meeting, [before.given_by])], by=by)
 
 
-def declined_from(answer, address):
-    """Tell someone that another `address`, to which they may have forwarded the invitation, declined in their name."""
-    _say_not_coming(answer, address, to=[answer.given_by], by=None)
+def declined_from_elsewhere(answer):
+    """Tell someone that another address declined in their name: an alias, or one that they forwarded it to."""
+    _say_not_coming(answer, ANOTHER_ADDRESS, to=[answer.given_by], by=None)
 
 
 def _say_not_coming(answer, who, *, to, by):
@@ -71,16 +74,17 @@ def answered_from(question, address, status):
     _tell_once(line, question)
 
 
-def other_replied(meeting, person, *, cannot_come, note):
-    """Tell them what someone who answers for no school said in their calendar."""
-    apologies = f"{person} can’t come"
-    outbox.take_back(apologies, about=meeting)
-    if cannot_come:
-        _tell(apologies, meeting, by=person)
-    if note:
-        line = f"{person} wrote: “{cut(note, 300)}”"
+def other_replied(meeting, person, *, status, note, address):
+    """Tell them what someone who answers for no school said in their calendar, or those who run the meeting if that
+    person booked it. `address` is that of whoever replied, if it wasn't invited."""
+    who = f"{address}, for {person}," if address else person
+    answers = {"ACCEPTED": f"{who} is coming", "DECLINED": f"{who} can’t come"}
+    lines = list(filter(None, [answers.get(status), note and f"{who} wrote: “{cut(note, 300)}”"]))
+    for line in [*(answers.values() if status in answers else ()), *lines]:
         outbox.take_back(line, about=meeting)
-        _tell(line, meeting, by=person)
+    to = who_runs(meeting) if person == meeting.booked_by else who_booked(meeting)
+    for line in lines:
+        outbox.tell(line, to=to, about=meeting, url=meeting.answers_url, by=person)
 
 
 def _tell_once(line, question):

@@ -59,18 +59,23 @@ def _read(content):
 
 
 def _pass_on(reply):
-    """Someone who answers for no school, such as the clerk, can send apologies or a note."""
+    """Someone who answers for no school, such as the clerk, can say whether they come, and add a note."""
     person, pk = owner_of_reply_address(reply.sent_to)
     meeting = Meeting.objects.for_guard().filter(pk=pk).first() if person else None
     if meeting and str(meeting.uid) == reply.uid and meeting.is_open and person in invited_to(meeting).others:
-        is_current = reply.sequence >= meeting.schedule_version
-        emails.other_replied(meeting, person, cannot_come=is_current and reply.status == "DECLINED", note=reply.comment)
+        status = reply.status if reply.sequence >= meeting.schedule_version else ""
+        emails.other_replied(meeting, person, status=status, note=reply.comment, address=_other_address(reply, person))
+
+
+def _other_address(reply, person):
+    """The address that replied, unless it's the one at which `person` was invited."""
+    return "" if reply.attendee == person.email else reply.attendee[:100]
 
 
 def _keep(reply, question):
     """Answer for one school of whoever replied."""
     given, meeting = question.answer, question.meeting
-    other_address = "" if reply.attendee == question.person.email else reply.attendee[:100]
+    other_address = _other_address(reply, question.person)
     if reply.comment:
         emails.commented(question, reply.comment, address=other_address)
     if reply.sequence < meeting.schedule_version:
@@ -101,4 +106,4 @@ def _answer(reply, question, other_address):
         logger.info("A reply to meeting %s came too late: %s", meeting.pk, refusal.messages[0])
         return
     if other_address and was_coming and given.choice == Answer.Choice.CANT_COME:
-        emails.declined_from(given, other_address)
+        emails.declined_from_elsewhere(given)

@@ -89,11 +89,11 @@ def say_all_suit(poll, school, *, seen, by):
     """Say yes to every date for `school`. Raises ValidationError unless the number of dates is the one `seen`, if it
     has said anything else of one, and once the poll has closed."""
     poll = _locked_open(poll)
-    if seen != str(poll.dates.offered().count()):
+    if seen != str(poll.dates.to_answer().count()):
         raise ValidationError("The dates have just changed, so nothing was saved. Please look at them again.")
     if other := _answers_of(school, poll).exclude(choice=PollAnswer.Choice.YES).first():
         raise ValidationError(f"{other.given_by} has just answered for {school.short_name}, so nothing was changed.")
-    for date in poll.dates.offered():
+    for date in poll.dates.to_answer():
         answer(date, school, choice=PollAnswer.Choice.YES, by=by)
 
 
@@ -244,7 +244,7 @@ def _locked_open(poll):
 
 def _answers_of(school, poll):
     """Without its yes to a date that it has only suggested."""
-    return PollAnswer.objects.filter(date__in=poll.dates.offered(), school=school)
+    return PollAnswer.objects.filter(date__in=poll.dates.to_answer(), school=school)
 
 
 def _tell(poll):

@@ -87,7 +87,7 @@ def _ask(template, poll, *, by, once="", but=(), **context):
         once=once,
         expires_at=poll.closes_at,
         poll=poll,
-        columns=grid.columns,
+        columns=grid.asked,
         **context,
     )
     return len(schools)

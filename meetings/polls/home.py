@@ -28,7 +28,7 @@ def cards_for(user):
     if not polls:
         return
     dates, schools = defaultdict(list), roles_of(user).schools
-    for date in PollDate.objects.offered().filter(poll__in=polls, starts_at__gt=timezone.now()).with_schools(user):
+    for date in PollDate.objects.to_answer().filter(poll__in=polls).with_schools(user):
         dates[date.poll_id].append(date)
     for poll in polls:
         if poll.is_open:

@@ -32,7 +32,7 @@ class PollQuerySet(ScopedQuerySet):
 
     def undecided(self):
         """Polls whose date isn't chosen and still can be, the one that closes first first."""
-        ahead = PollDate.objects.offered().filter(starts_at__gt=timezone.now())
+        ahead = PollDate.objects.to_answer()
         undecided = self.filter(
             meeting=None, cancelled_at=None, group__closed_at=None, pk__in=ahead.order_by().values("poll")
         )
@@ -149,6 +149,10 @@ class PollDateQuerySet(ScopedQuerySet):
     def offered(self):
         """The dates that all schools are asked about, the first one first."""
         return self.filter(offered_at__isnull=False).order_by("starts_at", "pk")
+
+    def to_answer(self):
+        """Those of them that haven't passed, as a suggested one may while the poll is open."""
+        return self.offered().filter(starts_at__gt=timezone.now())
 
     def with_schools(self, user):
         """With the ids of the schools that have answered, `answered_by`, and of those for which `user` has

@@ -82,7 +82,7 @@ def school_closes(cover):
 
 def ends_early(cover, *, by):
     """Both schools and the person: one school says that it's over before its last day, or both have agreed that."""
-    _send("ends_early", cover, to=who_is_told(cover), by=by)
+    _send("ends_early", cover, to=who_is_told(cover), by=by, may_repeat=True)
 
 
 def carries_on(cover, *, by):

@@ -99,10 +99,15 @@ class Used(Priced):
     def used_cost(self):
         return self.to_pay_for(self.used_quantity)
 
+    @property
+    def is_by_journal(self):
+        """Whether the school pays without VAT. False while there is no lender. Needs both schools."""
+        return route_between(self.school, self.lender) == Recharge.Route.JOURNAL
+
     def to_pay_for(self, quantity):
         """ "£24.00 plus £4.80 VAT", or without VAT where the school pays by journal. Needs both schools."""
         net, vat = self.cost_of(quantity)
-        if vat and route_between(self.school, self.lender) == Recharge.Route.JOURNAL:
+        if vat and self.is_by_journal:
             return f"{pounds(net)} by journal (no VAT)"
         return self.cost_in_text(quantity)
 
@@ -110,7 +115,8 @@ class Used(Priced):
         """The price with what `quantity` comes to, unless that is None: "£12 an hour: about £24.00"."""
         if self.is_free or quantity is None:
             return self.price
-        return f"{self.price}: about {self.to_pay_for(quantity)}"
+        price = self.net_price if self.vat_percent and self.is_by_journal else self.price
+        return f"{price}: about {self.to_pay_for(quantity)}"
 
     @property
     def used_amount(self):

@@ -25,7 +25,7 @@ from clusters.permissions.table import Job
 from tests import factories
 from tests.accounts.test_signing_in import code_in_the_email
 from tests.clusters.permissions.test_two_step import code
-from tests.pages import confirm_by_code, text
+from tests.pages import confirm_by_code, text, words
 from tests.ports import free_port
 from tests.together import overlapping
 
@@ -343,10 +343,13 @@ def let_support_change_it(client, head, address):
 @pytest.mark.parametrize("change", [change_own_address, let_support_change_it])
 def test_whoever_inherits_an_account_at_the_organisation_does_not_get_into_ours(client, head, provider, change):
     provider(email=head.email, **VOUCHED_FOR)
-    press(client)
-    change(client, head, "ann@faraway.example")
     successor = Client()
+    press(client)
+    press(successor)
+    assert head.email in words(client.get(reverse("socialaccount_connections"))).partition("sign in with")[2]
 
+    change(client, head, "ann@faraway.example")
+    assert successor.get("/account/settings/").status_code == 302
     press(successor)
 
     assert type(head).objects.get(pk=head.pk).email == "ann@faraway.example"
@@ -362,3 +365,18 @@ def test_an_account_that_already_has_the_new_address_stays_connected(client, hea
     accounts.correct_address(head, "renamed@mossbank.example")
 
     assert SocialAccount.objects.get().user == head
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+@pytest.mark.parametrize("change", [change_own_address, let_support_change_it])
+@pytest.mark.parametrize(("amr", "still_works"), [(["pwd", "mfa"], False), (["pwd"], True)])
+def test_a_new_address_does_not_leave_a_password_without_its_second_factor(
+    client, head, provider, change, amr, still_works
+):
+    provider(email=head.email, amr=amr, **VOUCHED_FOR)
+    press(client)
+
+    change(client, head, "married@mossbank.example")
+
+    head.refresh_from_db()
+    assert (head.email, head.check_password(factories.PASSWORD)) == ("married@mossbank.example", still_works)

@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from clusters import actions
 from clusters.models import SchoolInvitation
+from partnerships.actions import add_schools
 from tests import factories
 from tests.pages import pages_in, press, words
 
@@ -55,3 +56,9 @@ def test_an_invitation_to_a_group_that_has_closed_says_so(cast, invitation, sign
     group = actions.close(invitation.group, reason="A mistake", by=cast.officer)
 
     assert group.why_closed in words(sign_in(cast.member).get(invitation.get_absolute_url()))
+
+
+def test_a_head_who_was_invited_hears_once_that_the_school_was_added_to_a_partnership(cast, invitation, news_to):
+    add_schools(invitation.group, [cast.moss_bank], starts_on=timezone.localdate(), by=cast.officer)
+
+    assert len(news_to(cast.member)) == 1

@@ -172,7 +172,7 @@ def test_an_answer_that_was_not_offered_is_refused(cast, officer):
         ({}, "Tick at least one school, or enter a URN or a name"),
         ({"text": "x", "starts_on_year": "2206"}, "Check the year"),
         ({"text": "\n".join(map(str, range(1000, 1301)))}, "Paste 300 lines or fewer at a time"),
-        ({"text": "Moss Bank Primary School"}, "These schools are already in the group, or have been invited."),
+        ({"text": "Moss Bank Primary School"}, "These schools are already members, or have been invited."),
         ({"text": "Hill\0Top", "schools": "9" * 5000}, "to put right"),
     ],
 )

@@ -93,5 +93,5 @@ def test_a_request_that_the_panel_left_undecided_is_not_forgotten(money, cast, s
     assert said(cast.organiser) == []
 
     with time_machine.travel(day + timedelta(days=1)):
-        assert said(cast.organiser) == [f"Record what the panel of {dates.short_day(day)} decided"]
+        assert said(cast.organiser) == [f"The panel of {dates.short_day(day)} left a request undecided"]
         assert "No decision has been recorded yet" in words(sign_in(cast.member).get(request.get_absolute_url()))

@@ -400,3 +400,23 @@ def test_a_new_head_at_the_old_heads_address_is_not_said_to_have_joined(cast, pa
 
     assert f"{cast.member} signs in with {cast.member.email}, so Nina New is left out" in shown
     assert "already joined" not in shown
+
+
+def test_a_list_does_not_send_someone_elses_expired_invitation_again(cast, schools, page, sign_in, time_machine):
+    people.offer(place=schools[0], job=Job.HEAD, email="head@abbeyroad.example", name="Alan Tate", by=cast.officer)
+    time_machine.move_to(timezone.now() + timedelta(days=40))
+    client = sign_in(cast.officer)
+
+    shown = text(press(client, client.get(page), text="Abbey Road\tNina New\thead@abbeyroad.example"))
+
+    assert "Alan Tate was invited at head@abbeyroad.example, so Nina New is left out" in shown
+
+
+def test_a_closed_account_with_an_expired_invitation_holds_up_nobody(cast, schools, page, sign_in, time_machine):
+    gone = factories.person()
+    people.offer(place=schools[0], job=Job.HEAD, email=gone.email, name="Alan Tate", by=cast.officer)
+    accounts.close_account(gone, by=cast.officer)
+    time_machine.move_to(timezone.now() + timedelta(days=40))
+    client, rows = sign_in(cast.officer), f"Abbey Road\tAlan Tate\t{gone.email}\nBeck Side\tB. Aziz\tb@beckside.example"
+
+    assert "1 invitation is on the way" in text(press(client, press(client, client.get(page), text=rows)))

@@ -398,7 +398,7 @@ def paid_by_mistake(money, cast):
 
 def test_less_than_was_paid_is_awarded_only_once_the_payment_is_cancelled(money, cast, paid_by_mistake):
     less = {"outcome": "part", "pence": 40_000, "by": cast.of_cluster.chair}
-    with pytest.raises(ValidationError, match=r"£1,000.00 has already been paid"):
+    with pytest.raises(ValidationError, match=r"£1,000.00 is already paid"):
         money.award(paid_by_mistake, **less)
 
     ledger.cancel(paid_by_mistake.instalments.get().invoice, reason="Wrong sum", by=cast.organiser)
@@ -406,13 +406,22 @@ def test_less_than_was_paid_is_awarded_only_once_the_payment_is_cancelled(money,
     assert money.award(paid_by_mistake, **less).instalments.get().pence == 40_000
 
 
-def test_whoever_says_no_after_a_payment_reads_that_the_school_keeps_it(cast, paid_by_mistake, sign_in):
+def test_all_of_a_request_that_was_lowered_is_not_less_than_was_paid(money, cast, paid_by_mistake):
+    FundingRequest.objects.update(asked_pence=40_000)
+
+    with pytest.raises(ValidationError, match=r"£1,000.00 is already paid"):
+        money.award(paid_by_mistake, by=cast.of_cluster.chair)
+
+
+@pytest.mark.parametrize("reason", ["It was a mistake", "It was meant for Callum"])
+def test_whoever_says_no_after_a_payment_reads_that_the_school_keeps_it(cast, paid_by_mistake, sign_in, reason):
     client = sign_in(cast.of_cluster.chair)
 
-    asked = client.post(at("decide", paid_by_mistake), {"outcome": "no", "reason": "It was a mistake"})
+    asked = client.post(at("decide", paid_by_mistake), {"outcome": "no", "reason": reason})
     done = press(client, asked, step="save")
 
-    assert "Already paid £1,000.00" in words(asked)
+    assert "Paid or being paid £1,000.00" in words(asked)
+    assert "this stays theirs" in words(asked)
     assert FundingRequest.objects.get().outcome == "no"
     assert "is awarded" not in words(done)
 

@@ -360,3 +360,12 @@ def test_a_credit_for_a_school_that_was_added_later_corrects_its_first_recharge(
     credit = changed(invoice, {**seven.parts, late: 1}).recharges.get(debtor_school=late)
 
     assert earlier_of([added, credit]) == {credit: added}
+
+
+def test_nothing_but_its_credit_corrects_the_recharge_of_a_cancelled_correction(seven, invoice, late, changed, steward):
+    first = changed(invoice, {**seven.parts, late: 2})
+    mirror = actions.cancel(first, reason="Too early", by=steward)
+    again = changed(invoice, {**seven.parts, late: 2})
+    cancelled, credit, added = (each.recharges.get(debtor_school=late) for each in (first, mirror, again))
+
+    assert earlier_of([credit, added]) == {credit: cancelled}

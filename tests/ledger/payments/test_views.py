@@ -261,3 +261,5 @@ def test_whoever_undoes_a_payment_reads_that_the_refund_of_a_correction_stays(se
 
     assert f"School 101 still has to refund £10.00 for a correction (recharge {refund.reference})" in shown
     assert shown.count("still has to refund") == 1
+    record(refund, reference="J2", by=seven.heads[0])
+    assert "refund" not in words(client.get(page("undo_payment", payment)))

@@ -538,3 +538,6 @@ def test_a_credit_note_says_where_the_refund_goes(seven, sign_in):
     paper = " ".join(PdfReader(io.BytesIO(pdf)).pages[0].extract_text().split())
     assert "Pay the refund to School 102: 22-22-22" in paper
     assert "11-11-11" not in paper
+    confirm_payment(record(credit, reference="BACS", by=seven.heads[0]), by=seven.heads[1])
+    pdf = sign_in(seven.heads[0]).get(page("recharge_pdf", credit)).content
+    assert "11-11-11" not in PdfReader(io.BytesIO(pdf)).pages[0].extract_text()

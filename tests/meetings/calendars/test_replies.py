@@ -511,14 +511,17 @@ def test_the_organiser_hears_that_the_clerk_declined_and_why(cast, draft, presse
     factories.post(clerk, cast.cluster, Job.CLERK)
     meeting = actions.schedule(draft(), by=cast.organiser)
     note = f"{meeting}: {clerk} wrote: “In hospital”"
-    declined = with_note(pressed(clerk, "DECLINED", program=EXCHANGE), b"In hospital")
+    declined = with_note(pressed(clerk, "DECLINED", program=EXCHANGE, sender=clerk.email), b"In hospital")
 
     replies.take(declined)
     replies.take(declined)
     assert news_to(cast.organiser) == [f"{meeting}: {clerk} can’t come", note]
 
-    replies.take(pressed(clerk))
-    assert news_to(cast.organiser) == [note]
+    replies.take(pressed(clerk, sender=clerk.email))
+    assert news_to(cast.organiser) == [note, f"{meeting}: {clerk} is coming"]
+
+    replies.take(pressed(clerk, "DECLINED", sender="locum@example.org"))
+    assert news_to(cast.organiser)[-1] == f"{meeting}: locum@example.org, for {clerk}, can’t come"
 
 
 def test_a_note_with_a_reply_to_the_old_time_still_reaches_the_organiser(cast, meeting, pressed, emails_to, news_to):
@@ -538,7 +541,9 @@ def test_whoever_forwarded_an_invitation_hears_that_it_was_declined_in_their_nam
 
     replies.take(pressed(cast.member, "DECLINED", sender="senco@mossbank.example"))
 
-    assert "senco@mossbank.example has declined, so Moss Bank is down as not coming" in news_to(cast.member)[-1]
+    assert "another email address has declined, so Moss Bank is down as not coming" in news_to(cast.member)[-1]
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.member)
+    assert news_to(cast.member) == []
 
 
 def test_a_colleague_whose_accept_was_not_kept_hears_of_a_no_on_the_portal(cast, draft, pressed, news_to):

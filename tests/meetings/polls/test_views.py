@@ -359,3 +359,7 @@ def test_nobody_is_asked_about_a_suggested_date_once_it_has_passed(cast, client,
 
     assert "has answered every date. Thank you" in text(client.get(link))
     assert not home.waiting_for(User.objects.get(pk=cast.member.pk))
+    actions.remind_schools(poll, by=cast.organiser)
+    assert soon.day not in text_of(Email.objects.filter(recipient=cast.third).latest("pk").body)
+    actions.say_all_suit(poll, cast.ferndale, seen="3", by=cast.third)
+    assert PollAnswer.objects.filter(school=cast.ferndale).count() == 3

@@ -74,8 +74,8 @@ def test_price_and_gap_are_those_of_the_day_it_was_booked(booking):
 @pytest.mark.parametrize(
     ("unit", "minutes", "cost"),
     [
-        ("hour", 100, "£12 an hour plus 20% VAT: about £20.04 by journal (no VAT)"),
-        ("day", 120, "£12 a day plus 20% VAT: about £12.00 by journal (no VAT)"),
+        ("hour", 100, "£12 an hour: about £20.04 by journal (no VAT)"),
+        ("day", 120, "£12 a day: about £12.00 by journal (no VAT)"),
         ("mile", 120, "£12 a mile plus 20% VAT"),
     ],
 )
