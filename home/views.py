@@ -76,10 +76,10 @@ def _check_closed_days(school, form):
     """A school that enters its terms here would be closed for all of them, and wouldn't be charged for shared staff."""
     page = _booked_by_others(school, **form.cleaned_data)
     if doubtful := form.like_terms():
-        return (page or {"lead": "", "button": "Yes, we’re closed then"}) | {
+        return (page or {"button": "Yes, we’re closed then"}) | {
             "title": f"Is {school} closed on these days?",
-            "warnings": [f"Closed: {each}" for each in doubtful]
-            + ["List only days when you’re closed, not your terms"],
+            "lead": "List only days when you’re closed, not your terms.",
+            "warnings": [f"We would mark you as closed: {each.when} (“{each.why}”)" for each in doubtful],
         }
     return page
 

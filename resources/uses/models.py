@@ -113,10 +113,8 @@ class Used(Priced):
 
     def estimate(self, quantity):
         """The price with what `quantity` comes to, unless that is None: "£12 an hour: about £24.00"."""
-        if self.is_free or quantity is None:
-            return self.price
         price = self.net_price if self.vat_percent and self.is_by_journal else self.price
-        return f"{price}: about {self.to_pay_for(quantity)}"
+        return price if self.is_free or quantity is None else f"{price}: about {self.to_pay_for(quantity)}"
 
     @property
     def used_amount(self):

@@ -88,7 +88,7 @@ def test_a_school_is_asked_before_its_terms_are_saved_as_closed_days(cast, sign_
     asked = send(client, reverse("closed_days", args=[cast.moss_bank.pk]), closed=f"{typed}\n1 to 4 June half term")
 
     assert "List only days when you’re closed, not your terms" in text(asked)
-    assert words(asked).count("Closed: ") == 1
+    assert words(asked).count("We would mark you as closed") == 1
     assert not cast.moss_bank.closed_days.exists()
     confirm(client, asked)
     assert cast.moss_bank.closed_days.exists()

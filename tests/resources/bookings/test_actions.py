@@ -76,7 +76,7 @@ def test_price_and_gap_are_those_of_the_day_it_was_booked(booking):
     [
         ("hour", 100, "£12 an hour: about £20.04 by journal (no VAT)"),
         ("day", 120, "£12 a day: about £12.00 by journal (no VAT)"),
-        ("mile", 120, "£12 a mile plus 20% VAT"),
+        ("mile", 120, "£12 a mile"),
     ],
 )
 def test_what_a_time_will_cost(cast, draft, unit, minutes, cost):
