@@ -2,6 +2,7 @@
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils import timezone
 
 from clusters import actions as groups
 from clusters import history
@@ -11,6 +12,7 @@ from common import constraints, editing
 from common.money import pounds
 from common.wording import listed
 from funding import emails
+from funding.payments.actions import follow_first_day
 from ledger.funds.actions import NOT_ENOUGH, enter, left_in, open_fund, rename
 from ledger.models import Fund
 
@@ -59,6 +61,8 @@ def change(budget, *, seen, by):
         raise ValidationError({"amount_pence": f"To cover what’s already been awarded, it must be {least} or more."})
     budget.fund = before.fund
     constraints.save(budget)
+    if budget.first_day != before.first_day and before.first_day > timezone.localdate():
+        follow_first_day(budget, by=by)
     if budget.name != before.name:
         rename(before.fund, budget.name, by=by)
     if more := budget.amount_pence - before.amount_pence:

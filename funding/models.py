@@ -198,9 +198,13 @@ class Budget(models.Model):
         return self.first_day <= timezone.localdate() <= self.last_day
 
     @property
+    def is_over(self):
+        return self.last_day < timezone.localdate()
+
+    @property
     def why_closed(self):
         """Why schools can't ask for its money any more; empty while they can."""
-        if self.last_day < timezone.localdate():
+        if self.is_over:
             return f"{self} ended on {dates.day(self.last_day)}, so schools can’t ask for it any more."
         return self.group.why_closed
 

@@ -2,6 +2,7 @@
 
 from django.shortcuts import redirect, render
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group, LocalAuthority
@@ -17,6 +18,7 @@ from funding import actions
 from funding.forms import BudgetForm, GiveForm
 from funding.formula import without_figure
 from funding.models import Budget
+from funding.payments.actions import last_payment
 
 DECIDED = 10
 """How many decisions a budget's page shows at a time."""
@@ -49,6 +51,10 @@ def budget(request, budget):
         "drafts": budget.requests.where(request.user, may=Permission.FUNDING_WRITE).drafts().for_listing(),
         "decided": page_of(budget.requests.decided().for_listing().order_by("-decided_at", "-pk"), request, DECIDED),
         "panel": budget.panel.for_listing(),
+        # Officers send the money that the council holds, but can't read the group's accounts.
+        "last_payment": not sees_fund
+        and request.user.has_perm(Permission.FUNDING_SET, budget)
+        and last_payment(budget),
     }
     return render(request, "funding/budget.html", context)
 
@@ -106,6 +112,11 @@ def _budget_page(request, form, act, **page):
 
     def check(form):
         budget = form.instance
+        happens = ["The amount goes into a fund of the group, from which schools are paid"]
+        if budget.pk:
+            happens = ["If the amount changes, the difference goes into or out of the group’s fund"]
+            if "first_day" in form.changed_data and form.initial["first_day"] > timezone.localdate():
+                happens.append("Anything awarded is paid from the new first day. We tell those schools")
         return {
             "title": f"{budget.group} can award {budget.amount}",
             "lead": "",
@@ -117,7 +128,7 @@ def _budget_page(request, form, act, **page):
                 ("Who holds the money", budget.held_by),
                 ("Who decides", "A panel, which the group’s chair or organisers choose"),
             ],
-            "happens": ["The amount goes into a fund of the group, from which schools are paid"],
+            "happens": happens,
             "button": "Save it",
         }
 

@@ -263,6 +263,8 @@ class CancelForm(forms.Form):
     def __init__(self, *args, invoice, may_backdate, **kwargs):
         super().__init__(*args, **kwargs)
         self.invoice = invoice
+        if invoice.is_payout and invoice.about:
+            self.fields["reason"].help_text += ". It stays in the accounts for good, so don’t name a child"
         if not may_backdate:
             del self.fields["posting_on"]
 

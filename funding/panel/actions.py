@@ -19,10 +19,7 @@ from ledger.funds.actions import NOT_ENOUGH, left_in
 from outbox import actions as outbox
 
 SENT_BACK = "This request has just been sent back to the school."
-TO_AWARD_LESS = (
-    "To award less than that, whoever manages the group’s money must first cancel that payment. "
-    "It may be to other schools too, which are then paid again"
-)
+CANCEL_FIRST = "first ask whoever manages the group’s money to cancel that payment, which may include other schools"
 
 # --- who is on the panel -------------------------------------------------------------------------------
 
@@ -218,7 +215,7 @@ def check_award(request, seats, *, outcome, pence, seen):
     if outcome == outcomes.PART and not 0 < pence < request.asked_pence:
         raise ValidationError({"pence": f"Enter less than {pounds(request.asked_pence)}, which is what they asked for"})
     if pence and pence < (paid := request.instalments.paid_pence()):
-        raise ValidationError(f"{pounds(paid)} is already paid or being paid. {TO_AWARD_LESS}.")
+        raise ValidationError(f"{pounds(paid)} is already paid or being paid. To award less, {CANCEL_FIRST}.")
     if pence:
         _refuse_without_votes(request, seats)
     return pence

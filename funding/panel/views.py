@@ -115,9 +115,12 @@ def decide(request, asks):
         pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
         said = form.cleaned_data
         if said["outcome"] == asks.Outcome.NO and (paid := asks.instalments.paid_pence()):
-            keeps = "Nothing more is awarded, but this stays theirs, even if the payment is cancelled afterwards"
+            happens = [
+                "Nothing more is awarded, but this stays theirs",
+                f"To take it back, don’t save yet: {actions.CANCEL_FIRST}",
+            ]
             page = {"title": "Check before you say no", "rows": [("Paid or being paid", pounds(paid))]}
-            return page | (names or {}) | {"happens": [keeps, actions.TO_AWARD_LESS]}
+            return page | (names or {}) | {"happens": happens}
         if not pence:
             return names
         actions.check_award(asks, seats_of(asks), outcome=said["outcome"], pence=pence, seen=said["seen"])

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.permissions.roles import roles_of
+from common import dates
 from common.money import pounds
 from common.wording import listed
 from funding.emails import to_be_sent
@@ -23,13 +24,13 @@ from ledger.parties import works_at, you_work_at
 from outbox.models import label_of
 
 
-def promise(request, pence):
+def promise(request, pence, *, keeps_terms=True):
     """Let `request` get `pence` in equal parts, one each term once its budget has begun. The money of a project goes to
     its first school at once. The caller has locked the budget, and saves `request`.
 
     An award that is decided again keeps its terms and its school, and what was paid comes off its first parts."""
     first = max(timezone.localdate(), request.budget.first_day)
-    began = request.instalments.aggregate(day=Min("due_on"))["day"] or first
+    began = (keeps_terms and request.instalments.aggregate(day=Min("due_on"))["day"]) or first
     terms = terms_from(request.budget.group.authority, began, request.terms)
     request.review_on = max(terms[-1].last_day, first) if pence else None
     school = school_paid_for(request)
@@ -43,6 +44,19 @@ def promise(request, pence):
         paid = max(paid - part, 0)
 
 
+def follow_first_day(budget, *, by):
+    """Plan the awards of `budget` again, now that the day on which it was to begin has changed, and tell the schools.
+    Those of which something was paid stay. The caller has locked and saved the budget."""
+    budget.requests.lock_all()
+    for request in budget.requests.awarded().for_guard():
+        if not request.instalments.paid_pence():
+            promise(request, request.awarded_pence, keeps_terms=False)
+            request.save(update_fields=["review_on"])
+            first = request.instalments.earliest("due_on")
+            text = f"{pounds(request.awarded_pence)} is now paid from {dates.day(first.due_on)}"
+            emails.award_changed(request, {request.school, first.school}, text, by=by)
+
+
 def school_paid_for(request):
     """The school that asked, or the one to which the award was last moved."""
     last = request.instalments.order_by("due_on", "pk").last()
@@ -52,6 +66,14 @@ def school_paid_for(request):
 def schools_of(instalments):
     """The schools that get `instalments`. An award has several if a payment was cancelled after the pupil moved."""
     return list(dict.fromkeys(each.school for each in instalments))
+
+
+def last_payment(budget):
+    """(day, [(school, pence)]) of the latest payment from `budget`, for whoever has to send it; None without one."""
+    paid, sums = list(Instalment.objects.of_budget(budget).last_paid().for_listing()), Counter()
+    for each in paid:
+        sums[each.school] += each.pence
+    return (paid[0].invoice.posting_on, list(sums.items())) if paid else None
 
 
 def why_not_paid_by(user, due):

@@ -70,7 +70,7 @@ class RequestForm(forms.ModelForm):
         self.initial["own_share_pence"] = instance.own_share_pence or None
         self.fields["partners"].queryset = others
         self.initial["is_urgent"] = instance.is_urgent or instance.cant_wait
-        if not budget.reserve_pence:
+        if not budget.reserve_pence or instance.awarded_pence:
             del self.fields["is_urgent"]
         self.questions = list(Question.objects.of_authority(budget.group.authority))
         answers = dict(instance.answers)

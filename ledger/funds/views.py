@@ -6,9 +6,15 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.pages import form_page
 from common.pagination import page_of
+from ledger.emails import FUND_HOLDERS
 from ledger.funds import actions
 from ledger.funds.forms import EntryForm
 from ledger.models import Fund
+
+HOLDS_AWARDS = (
+    "An entry here doesn’t change what the group can award. For that, change the amount under Funding instead, which "
+    "also enters it here."
+)
 
 
 @requires(Permission.FUND_VIEW, on=Fund)
@@ -32,6 +38,7 @@ def enter(request, fund):
         title=f"Enter money in {fund}",
         adds="an entry",
         lead="For example, the opening balance or a grant. Fees and subsidies are added automatically.",
+        warnings=[HOLDS_AWARDS] if any(find(fund) for find in FUND_HOLDERS) else [],
         happens=["You can’t change it afterwards. To correct a mistake, add a reversing entry"],
         done="The entry has been added.",
         back=fund,

@@ -1,14 +1,17 @@
 """How much a group can award, and where the money lies."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from funding import actions
 from funding.formula import work_out
 from funding.models import Budget
+from funding.payments.actions import pay
+from ledger.actions import cancel
 from tests import factories
 from tests.funding.conftest import give_money
 from tests.pages import confirm, day_in, press, queries, submit, text
@@ -154,3 +157,48 @@ def test_a_change_at_the_same_moment_does_not_put_back_money_that_was_cut(money,
     assert money.budget.fund.balance() == 800_000
     confirm(client, press(client, refused))
     assert Budget.objects.values_list("conditions", "amount_pence").get() == ("Infants", 800_000)
+
+
+def test_awards_follow_a_first_day_that_is_corrected(money, cast, emails_to):
+    Budget.objects.update(first_day=date(2027, 9, 1), last_day=date(2028, 8, 31))
+    money.budget.refresh_from_db()
+    award = money.award(money.request(terms=2), by=cast.organiser)
+    assert not award.instalments.due()
+    budget = Budget.objects.get()
+    budget.first_day, budget.last_day = date(2026, 9, 1), date(2027, 8, 31)
+
+    actions.change(budget, seen=budget.version, by=cast.organiser)
+
+    award.refresh_from_db()
+    assert [each.due_on <= budget.last_day for each in award.instalments.all()] == [True, True]
+    assert award.instalments.due().get().pence * 2 == award.awarded_pence
+    assert award.review_on <= budget.last_day
+    assert "is now paid from" in emails_to(cast.member)[-1].text
+
+
+def test_the_officer_who_sends_the_money_sees_how_much_each_school_gets(money, cast, sign_in):
+    money.award(money.request(terms=2), by=cast.organiser)
+    client, page = sign_in(cast.officer), money.budget.get_absolute_url()
+    assert "The latest payment" not in text(client.get(page))
+
+    invoice = pay(money.budget, by=cast.organiser)
+    assert "£1,000.00 to Moss Bank Primary School" in text(client.get(page))
+    assert "The latest payment" not in text(sign_in(cast.third).get(page))
+
+    cancel(invoice, reason="Too early", by=cast.organiser)
+    assert "The latest payment" not in text(client.get(page))
+
+
+def test_whoever_enters_money_in_the_fund_of_a_budget_is_sent_to_the_budget(money, cast, sign_in):
+    shown = text(sign_in(cast.organiser).get(reverse("ledger:enter_fund", args=[money.budget.fund_id])))
+
+    assert "An entry here doesn’t change what the group can award" in shown
+
+
+def test_a_budget_that_is_over_says_how_to_hand_back_the_rest(money, cast, sign_in):
+    Budget.objects.update(last_day=timezone.localdate() - timedelta(days=1))
+
+    shown = text(sign_in(cast.organiser).get(money.budget.get_absolute_url()))
+
+    assert "To hand back what wasn’t awarded, lower the amount" in shown
+    assert "left to award" not in shown
