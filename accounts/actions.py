@@ -57,7 +57,9 @@ def person_at(email, name):
     user = user if is_new else _locked(user.pk)
     if user.has_joined and not user.is_active:
         raise ValidationError(
-            "This person’s account was closed. Ask support to open it again before you invite them.", code="closed"
+            "This person’s account was closed. Ask support to open it again before you invite them, or to free the "
+            "address if it has passed to someone else.",
+            code="closed",
         )
     if not user.has_joined and user.name != name.strip():
         user.name = ""
@@ -116,19 +118,22 @@ def give_up_address(user, address, *, session_key=None):
     """Disconnect the organisations' accounts that have `address`, which `user` no longer has: one such as head@ may
     pass to their successor. If the organisation only renamed it, their next sign-in there connects it again.
 
-    Their sessions end, except that with `session_key`. If such an account was their only second factor, their password
-    stops working, or whoever stole it could set up another."""
-    accounts = [each for each in user.socialaccount_set.all() if organisations.address_at(each).lower() == address]
+    Their other sessions than that with `session_key` end. If such an account was their only second factor, their
+    password stops working, or whoever stole it could set up another. Returns whether it does: that ends every session.
+    """
+    accounts = [each for each in user.socialaccount_set.all() if address.lower() in organisations.addresses_at(each)]
     if not accounts:
-        return
-    had_second_factor = organisations.has_second_factor(user)
+        return False
+    was_protected = user.has_usable_password() and organisations.has_second_factor(user)
     for account in accounts:
         account.delete()
-    if had_second_factor and not (organisations.has_second_factor(user) or user.authenticator_set.exists()):
-        user.set_unusable_password()
-        user.save(update_fields=["password"])
     for session in UserSession.objects.filter(user=user).exclude(session_key=session_key):
         session.end()
+    if not was_protected or organisations.has_second_factor(user) or user.authenticator_set.exists():
+        return False
+    user.set_unusable_password()
+    user.save(update_fields=["password"])
+    return True
 
 
 @transaction.atomic

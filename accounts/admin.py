@@ -63,7 +63,7 @@ class UserAdmin(SupportAdmin):
         """Save the corrections; another address is taken on the word of support, and the earlier one is told."""
         if "email" in form.changed_data:
             actions.correct_address(obj, obj.email)
-            obj.refresh_from_db(fields=["email_changed_at"])
+            obj.refresh_from_db(fields=["email_changed_at", "password"])
             if not obj.has_joined:
                 advice = "Nothing has gone to the new address yet. Ask whoever invited them to press “Invite again”."
                 self.message_user(request, advice, messages.WARNING)

@@ -10,7 +10,7 @@ from django.contrib.auth.password_validation import validate_password
 
 from accounts import attempts
 from accounts.models import User
-from accounts.organisations import address_at
+from accounts.organisations import addresses_at
 from common.forms import OWN_NAME
 from common.validators import refuse_invisible, refuse_links
 
@@ -123,4 +123,4 @@ class DisconnectForm(social_forms.DisconnectForm):
 
     def __init__(self, *args, **kwargs):
         super().__init__(*args, **kwargs)
-        self.fields["account"].label_from_instance = lambda account: address_at(account) or str(account)
+        self.fields["account"].label_from_instance = lambda account: ", ".join(addresses_at(account)) or str(account)

@@ -51,7 +51,8 @@ def has_second_factor(user):
     return any(has_confirmed_two_steps(SocialLogin(account=account)) for account in accounts)
 
 
-def address_at(account):
-    """The address that a connected `account` had when it was last used, even if nobody vouches for it."""
+def addresses_at(account):
+    """The addresses that a connected `account` had when it was last used, even if nobody vouches for them."""
     claims = claims_of(SocialLogin(account=account))
-    return str(claims.get("email") or claims.get("preferred_username", ""))
+    said = (str(claims[name]).lower() for name in ("email", "preferred_username") if claims.get(name))
+    return list(dict.fromkeys(said))

@@ -4,6 +4,7 @@ from allauth.account.signals import email_changed, login_code_rejected, password
 from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authentication_failed, authenticator_added
 from allauth.usersessions.models import UserSession
+from django.contrib import messages
 from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
 from django.middleware.csrf import rotate_token
@@ -14,6 +15,10 @@ from accounts.adapter import log_refusal
 
 TWO_STEP_SET_UP = "two_step_set_up"
 TWO_STEP_CONFIRMED = "two_step_confirmed"
+SIGN_IN_AGAIN = (
+    "Your two-step verification came with the old address, so your password no longer works. Please sign in again, "
+    "with your organisation’s account for the new address or with a code by email."
+)
 
 
 @receiver(user_logged_in)
@@ -52,8 +57,9 @@ def count_passwords_anew(sender, *, request, user, **kwargs):
 @receiver(email_changed)
 def note_new_address(request, user, from_email_address, **kwargs):
     """Links and calendar entries were signed for the earlier address, so meetings ahead invite the person again."""
-    if from_email_address:
-        actions.give_up_address(user, from_email_address.email.lower(), session_key=request.session.session_key)
+    earlier = from_email_address and from_email_address.email
+    if earlier and actions.give_up_address(user, earlier, session_key=request.session.session_key):
+        messages.warning(request, SIGN_IN_AGAIN)
     user.email_changed_at = timezone.now()
     user.save(update_fields=["email_changed_at"])
 

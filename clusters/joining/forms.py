@@ -86,8 +86,8 @@ class InvitationsForm(ListForm):
         self.invitations, self.known, self.to_resend = [], [], {}
         for key, name in found.items():
             (school, job, email), post = key, taken.get(key)
-            if post and (other := _someone_else(post, name)):
-                self.same_address.append(other)
+            if post and (why := _why_left_out(post, name)):
+                self.same_address.append(why)
             elif post and not _needs_sending_again(post):
                 self.known.append(name or email)
             else:
@@ -97,7 +97,7 @@ class InvitationsForm(ListForm):
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the
         schools where it is `filled` by someone else, and who else is `invited` to it. `same_address` has a sentence
-        for each person whose address an earlier row has."""
+        for each person whose address an earlier row has, or someone else's account."""
         cleaned, found, self.left_out, self.same_address = super().clean(), {}, [], []
         for person in self.people:
             school, email = self.school_of(person), cleaned.get(f"email-{person.number}", person.email)
@@ -130,9 +130,12 @@ class InvitationsForm(ListForm):
         return cleaned
 
 
-def _someone_else(post, name):
-    """A sentence if `post` is that of someone other than `name`, as when head@ has passed on; otherwise empty."""
+def _why_left_out(post, name):
+    """A sentence if the account of `post` is closed, or isn't that of `name`, as when head@ has passed on. Otherwise
+    empty."""
     holder, email = post.user if post.accepted_at else post, post.user.email
+    if post.user.has_joined and not post.user.is_active:
+        return f"The account of {email} is closed, so it’s left out. Ask support to open it, or to free the address"
     if not (name and holder.name) or has_last_name(holder, name):
         return ""
     if post.accepted_at:
@@ -142,5 +145,4 @@ def _someone_else(post, name):
 
 def _needs_sending_again(post):
     """Whether its invitation can no longer be accepted, although a new one could."""
-    is_closed = post.user.has_joined and not post.user.is_active
-    return not (post.accepted_at or is_closed) and (post.has_expired or bool(why_not_in_force(post)))
+    return not post.accepted_at and (post.has_expired or bool(why_not_in_force(post)))

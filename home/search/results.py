@@ -81,7 +81,7 @@ class Search:
         schools = School.objects.mentioned_in(wanted).values_list("pk", flat=True)
         self.may_open["schools"] = list(schools[:MOST_SCHOOLS])
         asked = {"query": _query(typed), "only": only, "show": show, "group": self.group}
-        asked["slashed"] = [f"%/{word[:4]}%" for word in re.findall(r"[^\W\d_]\w*", typed.lower())]
+        asked["stems"] = [f"%{word[:4]}%" for word in re.findall(r"[^\W\d_]\w*", typed.lower())]
         asked["letters"] = typed.upper() if re.fullmatch(r"[A-Za-z]{2}", typed) else ""
         for kind, number, is_shown, *about in _ask(FIND, self.may_open | asked | QUOTED):
             self.numbers[kind] = number

@@ -128,7 +128,7 @@ FIND = """, found AS (
     WHERE (%(group)s = 0 OR group_id = %(group)s) AND (
         %(query)s = '' OR words @@ to_tsquery('english', %(query)s)
         OR kind <> 'Papers' AND strpos(title || text, '/') > 0
-            AND lower(title || ' ' || text) LIKE ANY(%(slashed)s::text[])
+            AND lower(title || ' ' || text) LIKE ANY(%(stems)s::text[])
             AND to_tsvector('english', translate(title || ' ' || text, '/', ' ')) @@ to_tsquery('english', %(query)s)
         OR %(letters)s <> '' AND title ~ ('[[:<:]]' || %(letters)s || '[[:>:]]')
     )
@@ -146,7 +146,7 @@ FROM placed WHERE place_in_kind = 1 OR place <= %(show)s ORDER BY place
 """
 """Follows OPEN: how many rows of each kind match, and what the list says of the first. Without words, all of them do; a
 `group` of 0 means any. Two `letters` are also looked for in titles, because PostgreSQL takes "IT" for "it". It takes
-"English/maths" for one word, so text that is like one of the patterns `slashed` is read again, unless it's a paper,
+"English/maths" for one word, so text with a slash is read again if it has one of the `stems`, unless it's a paper,
 which may be long."""
 
 TITLES = """

@@ -78,7 +78,7 @@ def other_replied(meeting, person, *, status, note, address):
     """Tell them what someone who answers for no school said in their calendar, or those who run the meeting if that
     person booked it. `address` is that of whoever replied, if it wasn't invited."""
     who = f"{address}, for {person}," if address else person
-    answers = {"ACCEPTED": f"{who} is coming", "DECLINED": f"{who} can’t come"}
+    answers = {"ACCEPTED": f"{who} is coming", "TENTATIVE": f"{who} may come", "DECLINED": f"{who} can’t come"}
     lines = list(filter(None, [answers.get(status), note and f"{who} wrote: “{cut(note, 300)}”"]))
     for line in [*(answers.values() if status in answers else ()), *lines]:
         outbox.take_back(line, about=meeting)

@@ -336,7 +336,9 @@ def change_own_address(client, head, address):
 
 
 def let_support_change_it(client, head, address):
-    accounts.correct_address(head, address)
+    support = Client()
+    support.force_login(factories.person(is_staff=True, is_superuser=True))
+    support.post(reverse("admin:accounts_user_change", args=[head.pk]), {"email": address, "name": head.name})
 
 
 @pytest.mark.usefixtures("emails_go_out_at_once")
@@ -380,3 +382,22 @@ def test_a_new_address_does_not_leave_a_password_without_its_second_factor(
 
     head.refresh_from_db()
     assert (head.email, head.check_password(factories.PASSWORD)) == ("married@mossbank.example", still_works)
+
+
+def test_an_account_whose_user_name_is_the_old_address_is_disconnected_too(head):
+    claims = {"email": "ann.tate@mossbank.example", "preferred_username": head.email}
+    SocialAccount.objects.create(user=head, provider="council", uid="1", extra_data={"id_token": claims})
+
+    accounts.correct_address(head, "ann@faraway.example")
+
+    assert not SocialAccount.objects.exists()
+
+
+@pytest.mark.usefixtures("emails_go_out_at_once")
+def test_whoever_loses_their_password_with_their_address_reads_how_to_sign_in(client, head, provider):
+    provider(email=head.email, amr=["pwd", "mfa"], **VOUCHED_FOR)
+    press(client)
+
+    change_own_address(client, head, "married@mossbank.example")
+
+    assert "your password no longer works. Please sign in again" in words(client.get("/", follow=True))

@@ -51,6 +51,9 @@ class Command(BaseCommand):
         others = Post.objects.current().accepted().filter(authority=post.authority, job=Job.OFFICER).for_listing()
         if names := [f"{each.user} (invited by {each.offered_by or 'this command'})" for each in others]:
             self.stdout.write(f"{post.authority} has governance officers already: {listed(names)}.")
+        if addresses := [each.user.email for each in offered.exclude(pk=post.pk).select_related("user")]:
+            withdraw = "If that’s a mistake, withdraw it under Invitations in /admin/"
+            self.stdout.write(f"An invitation has also gone to {listed(addresses)}. {withdraw}.")
         self.stdout.write(f"{user.email} is invited to be {post.title}, and can accept here:\n{absolute(page)}")
 
     def _authority(self, code, name):

@@ -13,12 +13,15 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser):
         parser.add_argument("email")
+        parser.add_argument("--apply", action="store_true", help="erase them; without it, only say whose address it is")
 
-    def handle(self, *, email, **options):
+    def handle(self, *, email, apply, **options):
         try:
             person = User.objects.get_by_natural_key(email)
         except User.DoesNotExist as missing:
             raise CommandError(f"Nobody here has the address {email}.") from missing
+        if not apply:  # an address such as head@ may have passed to someone else
+            raise CommandError(f"Nothing was changed. This address belongs to {person}. To erase them, add --apply.")
         try:
             number = erase(person)
         except ValidationError as refusal:

@@ -108,3 +108,10 @@ def test_a_refused_appointment_leaves_no_new_authority(db, capsys):
         appoint(capsys, "gone@brayford.example", "802", "--name", "Gina Gone", "--authority", "Brayford")
 
     assert not LocalAuthority.objects.filter(code="802")
+
+
+def test_an_earlier_invitation_to_a_mistyped_address_is_mentioned(cast, capsys):
+    for address in ("jo@concil.example", "jo@council.example"):
+        call_command("appoint_officer", address, cast.ashworth.code, name="Jo Bell")
+
+    assert capsys.readouterr().out.count("An invitation has also gone to jo@concil.example.") == 1

@@ -22,6 +22,7 @@ from clusters.permissions.table import Job
 from home.personal_data.actions import erase
 from home.personal_data.export import data_of
 from home.personal_data.retention import PERIODS
+from ledger.models import FinanceSettings
 from meetings.models import Attendance
 from outbox import actions as outbox
 from outbox.models import Email, News
@@ -392,3 +393,23 @@ def test_a_readers_data_have_the_name_that_was_typed_for_them(cast):
     auditor.grants_received.update(name="Mrs Ledger")
 
     assert data_of(auditor)["grant: to person"][0]["name"] == "Mrs Ledger"
+
+
+def test_the_command_first_says_whose_address_it_is(db):
+    sam = factories.person("head@mossbank.example", "Sam Patel")
+
+    with pytest.raises(CommandError, match="This address belongs to Sam Patel"):
+        call_command("erase_person", sam.email)
+    assert User.objects.get(pk=sam.pk).name == "Sam Patel"
+
+    call_command("erase_person", sam.email, "--apply")
+    assert User.objects.get(pk=sam.pk).name != "Sam Patel"
+
+
+@pytest.mark.parametrize(("address", "stays"), [("office@mossbank.example", True), ("p.lane@mossbank.example", False)])
+def test_the_schools_own_address_stays_in_its_payment_details(cast, address, stays):
+    FinanceSettings.objects.create(school=cast.moss_bank, pay_to=f"Remittances to {address}")
+
+    erase(factories.person(address, "Pat Lane"))
+
+    assert (address in FinanceSettings.objects.get().pay_to) == stays

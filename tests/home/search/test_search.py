@@ -264,8 +264,8 @@ def test_public_documents_are_found_only_of_ones_own_groups(cast):
         assert names(reader, "zebra") == [("Documents", "Zebra policy")]
 
 
-@pytest.mark.parametrize("typed", ["maths", "moderation maths", "English/maths"])
-def test_a_word_after_a_slash_is_found(cast, typed):
-    meeting_about(cast.cluster, cast.organiser, cast.moss_bank, "English/maths moderation")
+@pytest.mark.parametrize("typed", ["maths", "history", "moderation maths", "History/maths"])
+def test_a_word_beside_a_slash_is_found(cast, typed):
+    meeting_about(cast.cluster, cast.organiser, cast.moss_bank, "History/maths moderation")
 
     assert {kind for kind, _ in names(cast.member, typed)} == {"Decisions", "Actions", "Meetings"}

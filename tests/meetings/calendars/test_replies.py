@@ -517,6 +517,9 @@ def test_the_organiser_hears_that_the_clerk_declined_and_why(cast, draft, presse
     replies.take(declined)
     assert news_to(cast.organiser) == [f"{meeting}: {clerk} can’t come", note]
 
+    replies.take(pressed(clerk, "TENTATIVE", sender=clerk.email))
+    assert news_to(cast.organiser) == [note, f"{meeting}: {clerk} may come"]
+
     replies.take(pressed(clerk, sender=clerk.email))
     assert news_to(cast.organiser) == [note, f"{meeting}: {clerk} is coming"]
 
