@@ -61,7 +61,7 @@ def change(budget, *, seen, by):
         raise ValidationError({"amount_pence": f"To cover what’s already been awarded, it must be {least} or more."})
     budget.fund = before.fund
     constraints.save(budget)
-    if budget.first_day != before.first_day and before.first_day > timezone.localdate():
+    if awards_follow(budget.first_day, before.first_day):
         follow_first_day(budget, by=by)
     if budget.name != before.name:
         rename(before.fund, budget.name, by=by)
@@ -75,6 +75,11 @@ def change(budget, *, seen, by):
         history.record(f"changed {budget}: {listed(rules)}", by=by, group=before.group, about=budget)
         emails.rules_changed(budget, before, listed(rules), by=by)
     return budget
+
+
+def awards_follow(first_day, before):
+    """Whether awards move if the first day of their budget changes from `before`: not once both days have come."""
+    return first_day != before and max(first_day, before) > timezone.localdate()
 
 
 def _changed_rules(budget, before):

@@ -2,7 +2,6 @@
 
 from django.shortcuts import redirect, render
 from django.urls import reverse
-from django.utils import timezone
 
 from clusters import members
 from clusters.models import Group, LocalAuthority
@@ -18,7 +17,7 @@ from funding import actions
 from funding.forms import BudgetForm, GiveForm
 from funding.formula import without_figure
 from funding.models import Budget
-from funding.payments.actions import last_payment
+from funding.payments.actions import still_to_send
 
 DECIDED = 10
 """How many decisions a budget's page shows at a time."""
@@ -51,11 +50,9 @@ def budget(request, budget):
         "drafts": budget.requests.where(request.user, may=Permission.FUNDING_WRITE).drafts().for_listing(),
         "decided": page_of(budget.requests.decided().for_listing().order_by("-decided_at", "-pk"), request, DECIDED),
         "panel": budget.panel.for_listing(),
-        # Officers send the money that the council holds, but can't read the group's accounts.
-        "last_payment": not sees_fund
-        and request.user.has_perm(Permission.FUNDING_SET, budget)
-        and last_payment(budget),
     }
+    if not sees_fund and request.user.has_perm(Permission.FUNDING_SET, budget):
+        context["to_send"] = still_to_send(budget)  # officers send the council's money, but can't read the accounts
     return render(request, "funding/budget.html", context)
 
 
@@ -115,8 +112,8 @@ def _budget_page(request, form, act, **page):
         happens = ["The amount goes into a fund of the group, from which schools are paid"]
         if budget.pk:
             happens = ["If the amount changes, the difference goes into or out of the group’s fund"]
-            if "first_day" in form.changed_data and form.initial["first_day"] > timezone.localdate():
-                happens.append("Anything awarded is paid from the new first day. We tell those schools")
+            if actions.awards_follow(budget.first_day, form.initial["first_day"]):
+                happens.append("Awards of which nothing has been paid move with the first day. We tell those schools")
         return {
             "title": f"{budget.group} can award {budget.amount}",
             "lead": "",

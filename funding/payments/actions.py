@@ -19,18 +19,18 @@ from funding.payments import emails
 from funding.payments.sharing import parts
 from funding.terms import terms_from
 from ledger import actions as ledger
-from ledger.models import SharedInvoice
+from ledger.models import Recharge, SharedInvoice
 from ledger.parties import works_at, you_work_at
 from outbox.models import label_of
 
 
-def promise(request, pence, *, keeps_terms=True):
+def promise(request, pence):
     """Let `request` get `pence` in equal parts, one each term once its budget has begun. The money of a project goes to
     its first school at once. The caller has locked the budget, and saves `request`.
 
     An award that is decided again keeps its terms and its school, and what was paid comes off its first parts."""
     first = max(timezone.localdate(), request.budget.first_day)
-    began = (keeps_terms and request.instalments.aggregate(day=Min("due_on"))["day"]) or first
+    began = request.instalments.aggregate(day=Min("due_on"))["day"] or first
     terms = terms_from(request.budget.group.authority, began, request.terms)
     request.review_on = max(terms[-1].last_day, first) if pence else None
     school = school_paid_for(request)
@@ -45,16 +45,24 @@ def promise(request, pence, *, keeps_terms=True):
 
 
 def follow_first_day(budget, *, by):
-    """Plan the awards of `budget` again, now that the day on which it was to begin has changed, and tell the schools.
-    Those of which something was paid stay. The caller has locked and saved the budget."""
+    """Move the awards of `budget` to the terms from its new first day, and tell the schools. Sums and schools stay, and
+    so does an award of which something was paid. The caller has locked and saved the budget."""
+    first = max(timezone.localdate(), budget.first_day)
     budget.requests.lock_all()
-    for request in budget.requests.awarded().for_guard():
-        if not request.instalments.paid_pence():
-            promise(request, request.awarded_pence, keeps_terms=False)
-            request.save(update_fields=["review_on"])
-            first = request.instalments.earliest("due_on")
-            text = f"{pounds(request.awarded_pence)} is now paid from {dates.day(first.due_on)}"
-            emails.award_changed(request, {request.school, first.school}, text, by=by)
+    for request in budget.requests.awarded():
+        instalments = list(request.instalments.for_listing())
+        if not instalments or instalments[0].due_on == first or any(each.is_paid for each in instalments):
+            continue
+        days = sorted({each.due_on for each in instalments})
+        terms = terms_from(budget.group.authority, first, max(len(days), request.terms))
+        for each in instalments:
+            each.due_on = max(terms[days.index(each.due_on)].first_day, first)
+        Instalment.objects.bulk_update(instalments, ["due_on"])
+        request.review_on = max(terms[-1].last_day, first)
+        request.save(update_fields=["review_on"])
+        text = f"{pounds(request.awarded_pence)} is now paid from {dates.day(first)}"
+        history.record(f"changed an award: {text}", by=by, group=budget.group, about=request)
+        emails.award_follows(budget, schools_of(instalments), text, by=by)
 
 
 def school_paid_for(request):
@@ -68,12 +76,9 @@ def schools_of(instalments):
     return list(dict.fromkeys(each.school for each in instalments))
 
 
-def last_payment(budget):
-    """(day, [(school, pence)]) of the latest payment from `budget`, for whoever has to send it; None without one."""
-    paid, sums = list(Instalment.objects.of_budget(budget).last_paid().for_listing()), Counter()
-    for each in paid:
-        sums[each.school] += each.pence
-    return (paid[0].invoice.posting_on, list(sums.items())) if paid else None
+def still_to_send(budget):
+    """The recharges by which `budget` pays schools, as far as nobody has recorded that the money has gone."""
+    return Recharge.objects.about(label_of(budget)).payable_by_funds_of([budget.group_id]).unrecorded().for_listing()
 
 
 def why_not_paid_by(user, due):

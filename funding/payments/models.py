@@ -1,7 +1,7 @@
 """What is paid to which school, and when."""
 
 from django.db import models
-from django.db.models import Q, Subquery, Sum
+from django.db.models import Q, Sum
 from django.utils import timezone
 
 from common.money import pounds
@@ -23,10 +23,6 @@ class InstalmentQuerySet(models.QuerySet):
     def paid_pence(self):
         """The sum of those that are paid or being paid."""
         return self.aggregate(paid=Sum("pence", filter=~unpaid(), default=0))["paid"]
-
-    def last_paid(self):
-        """Those of the latest payment that wasn't cancelled."""
-        return self.filter(invoice=Subquery(self.exclude(unpaid()).order_by("-invoice_id").values("invoice")[:1]))
 
     def of_budget(self, budget):
         return self.filter(request__budget=budget)

@@ -12,8 +12,8 @@ from ledger.funds.forms import EntryForm
 from ledger.models import Fund
 
 HOLDS_AWARDS = (
-    "An entry here doesn’t change what the group can award. For that, change the amount under Funding instead, which "
-    "also enters it here."
+    "Money that you enter here doesn’t raise the budget, but taking money out can stop awards. "
+    "To award more, change the amount under Funding instead."
 )
 
 

@@ -12,6 +12,7 @@ from funding.formula import work_out
 from funding.models import Budget
 from funding.payments.actions import pay
 from ledger.actions import cancel
+from ledger.payments.actions import record
 from tests import factories
 from tests.funding.conftest import give_money
 from tests.pages import confirm, day_in, press, queries, submit, text
@@ -159,40 +160,59 @@ def test_a_change_at_the_same_moment_does_not_put_back_money_that_was_cut(money,
     assert Budget.objects.values_list("conditions", "amount_pence").get() == ("Infants", 800_000)
 
 
-def test_awards_follow_a_first_day_that_is_corrected(money, cast, emails_to):
-    Budget.objects.update(first_day=date(2027, 9, 1), last_day=date(2028, 8, 31))
-    money.budget.refresh_from_db()
-    award = money.award(money.request(terms=2), by=cast.organiser)
-    assert not award.instalments.due()
+def begins(day, *, by):
     budget = Budget.objects.get()
-    budget.first_day, budget.last_day = date(2026, 9, 1), date(2027, 8, 31)
+    budget.first_day, budget.last_day = day, day.replace(year=day.year + 1)
+    actions.change(budget, seen=budget.version, by=by)
 
-    actions.change(budget, seen=budget.version, by=cast.organiser)
 
+def test_awards_follow_a_first_day_that_is_corrected_either_way(money, cast, news_to):
+    award = money.award(money.request(terms=2), by=cast.organiser)
+    planned = list(award.instalments.for_listing().values_list("due_on", "school", "pence"))
+    review_on = award.review_on
+
+    begins(date(2027, 9, 1), by=cast.organiser)
+    assert not award.instalments.due()
+    assert "your award of £2,000.00 is now paid from Wednesday 1 September 2027" in news_to(cast.member)[-1]
+
+    begins(date(2026, 9, 1), by=cast.organiser)
     award.refresh_from_db()
-    assert [each.due_on <= budget.last_day for each in award.instalments.all()] == [True, True]
-    assert award.instalments.due().get().pence * 2 == award.awarded_pence
-    assert award.review_on <= budget.last_day
-    assert "is now paid from" in emails_to(cast.member)[-1].text
+    assert list(award.instalments.for_listing().values_list("due_on", "school", "pence")) == planned
+    assert award.review_on == review_on
 
 
-def test_the_officer_who_sends_the_money_sees_how_much_each_school_gets(money, cast, sign_in):
-    money.award(money.request(terms=2), by=cast.organiser)
-    client, page = sign_in(cast.officer), money.budget.get_absolute_url()
-    assert "The latest payment" not in text(client.get(page))
+def test_an_award_of_which_something_was_paid_keeps_its_days(money, cast):
+    award = money.award(money.request(terms=2), by=cast.organiser)
+    pay(money.budget, by=cast.organiser)
+    days = set(award.instalments.values_list("due_on"))
 
-    invoice = pay(money.budget, by=cast.organiser)
-    assert "£1,000.00 to Moss Bank Primary School" in text(client.get(page))
-    assert "The latest payment" not in text(sign_in(cast.third).get(page))
+    begins(date(2027, 9, 1), by=cast.organiser)
 
-    cancel(invoice, reason="Too early", by=cast.organiser)
-    assert "The latest payment" not in text(client.get(page))
+    assert set(award.instalments.values_list("due_on")) == days
+
+
+def test_the_officer_who_sends_the_money_sees_what_each_school_is_still_to_get(money, cast, sign_in):
+    client, page, chair = sign_in(cast.officer), money.budget.get_absolute_url(), cast.of_cluster.chair
+    money.award(money.request(), by=chair)
+    assert "To send to schools" not in text(client.get(page))
+    first = pay(money.budget, by=cast.organiser)
+    money.award(money.request(50_000, school=cast.ferndale, by=cast.third), by=chair)
+    second = pay(money.budget, by=cast.organiser)
+
+    shown = text(client.get(page))
+    assert "£1,000.00 to Moss Bank Primary School" in shown
+    assert "£500.00 to Ferndale Primary School" in shown
+    assert "To send to schools" not in text(sign_in(cast.third).get(page))
+
+    record(first.recharges.get(), reference="BACS", by=cast.organiser)
+    cancel(second, reason="Too early", by=cast.organiser)
+    assert "To send to schools" not in text(client.get(page))
 
 
 def test_whoever_enters_money_in_the_fund_of_a_budget_is_sent_to_the_budget(money, cast, sign_in):
     shown = text(sign_in(cast.organiser).get(reverse("ledger:enter_fund", args=[money.budget.fund_id])))
 
-    assert "An entry here doesn’t change what the group can award" in shown
+    assert "Money that you enter here doesn’t raise the budget" in shown
 
 
 def test_a_budget_that_is_over_says_how_to_hand_back_the_rest(money, cast, sign_in):
