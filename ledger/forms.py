@@ -11,6 +11,7 @@ from documents.forms import UploadField
 from ledger import totals
 from ledger.models import HALF_A_YEAR, CfrCode, Fund, SharedInvoice
 from ledger.shares.table import BOX, SharesForm, key_of, members_and
+from ledger.sources import source_of
 from meetings.decisions.forms import DecisionField, ask_which_decision
 
 Split = SharedInvoice.Split
@@ -75,7 +76,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.was_by_pupils = invoice.pk and invoice.split == Split.PUPILS
         self.shares = {share.school: share for share in saved.shares.by_member()} if saved else {}
         self.paid = list(saved.paid_lines.by_member()) if saved else []
-        schools = members_and([*self.shares, *(line.school for line in self.paid)], invoice.group)
+        taking_part = source_of(saved).schools if saved else []
+        schools = members_and([*self.shares, *(line.school for line in self.paid), *taking_part], invoice.group)
         self.fields["split"].choices = Split.choices
         self.fields["cfr_code"].choices = [("", "Not stated"), *CfrCode.choices]
         names = [(key_of(school), str(school)) for school in schools]

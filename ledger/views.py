@@ -33,6 +33,7 @@ from ledger.preview import Preview
 from ledger.recharges.calculation import new_recharges
 from ledger.shares import asking
 from ledger.shares.models import with_silence
+from ledger.sources import source_of
 from ledger.vat import cost_of
 from meetings.models import Decision
 from meetings.terms import closures
@@ -263,6 +264,7 @@ def ask(request, invoice):
         AskForm(request.POST or None, initial={"answer_by": earliest}),
         lambda form: actions.ask(invoice, **form.cleaned_data, by=request.user),
         title=f"Ask the schools to agree {invoice}",
+        warnings=source_of(invoice).warnings,
         happens=[
             "Each school agrees its own share, or asks a question about it",
             *(f"By asking, you agree the share of {share.school}: {pounds(cost_of(share))}" for share in own),
@@ -330,7 +332,7 @@ def issue(request, invoice):
         title=f"Issue the recharges for {invoice}?",
         lead=lead,
         rows=[("Total", invoice.total)] if invoice.total else [],
-        warnings=refusals.unconfirmed_before(invoice, recharges),
+        warnings=[*source_of(invoice).warnings, *refusals.unconfirmed_before(invoice, recharges)],
         happens=[owes, "After that you can’t change it, only correct it, or cancel and credit it"],
         told=told,
         shows=(checksum(invoice.version, lead), HAS_CHANGED),

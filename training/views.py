@@ -92,6 +92,7 @@ def detail(request, course):
         "own": own,
         "rows": rows if user.has_perm(Permission.COURSE_SEE_PLACES, course) else None,
         "queue": queue,
+        "cancelled_late": [each for each in course.places.all() if each.still_pays],
     }
     if own and course.opened_at and not course.cancelled_at:
         row = next((row for row in own if str(row.school.pk) == request.GET.get("school")), own[0])

@@ -8,9 +8,13 @@ from django.utils import timezone
 
 from clusters.models import Group
 from clusters.permissions.table import Permission
+from common.wording import count
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
+from ledger.sources import Source
 from outbox.models import label_of
+from outbox.outgoing import row_of
+from training.models import Course
 
 BOOKED, ATTENDED = SharedInvoice.Split.PLACES.value, SharedInvoice.Split.ATTENDED.value
 
@@ -44,14 +48,41 @@ def share_cost(course, *, split, payer, supplier="", by, **invoice):
 
 def places_by_school(course, split):
     """{school: number of places} by which the cost is split. Raises ValidationError if there is none."""
-    places = (course.places.held().attended() if split == ATTENDED else course.places.paid()).of_schools()
+    places = _places_by_school(course, split)
     if not places:
         raise ValidationError(
             "Nobody is marked as having attended. Record attendance first."
             if split == ATTENDED
             else "No school has a place, so there is nobody to share the cost."
         )
-    return dict(Counter(place.school for place in places.for_listing()))
+    return dict(places)
+
+
+def _places_by_school(course, split):
+    places = course.places.held().attended() if split == ATTENDED else course.places.paid()
+    return Counter(place.school for place in places.of_schools().for_listing())
+
+
+def source_of(invoice):
+    """The Source of `invoice` if it's that of a course: the schools with places, and what has changed since it was
+    split. A correction holds only differences, so it isn't compared."""
+    course = row_of(invoice.about) if invoice.about.startswith(f"{Course._meta.label_lower}:") else None
+    if not course:
+        return None
+    places, warnings = _places_by_school(course, invoice.split), []
+    if invoice.corrects_id:
+        return Source(list(places))
+    if course.cancelled_at:
+        warnings.append(f"{course} has been cancelled. If nothing is owed for it, withdraw this invoice instead.")
+    elif invoice.split in (BOOKED, ATTENDED):
+        shared = Counter({share.school: share.weight for share in invoice.shares.by_member()})
+        which = "attended" if invoice.split == ATTENDED else "to pay for"
+        warnings = [
+            f"{school} now has {count(places[school], 'place')} {which}, which isn’t what this invoice says."
+            for school in shared | places
+            if places[school] != shared[school]
+        ]
+    return Source(list(places), warnings)
 
 
 def invoice_of(course):

@@ -6,6 +6,7 @@ from django.shortcuts import redirect
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common import dates
+from common.money import pounds
 from common.pages import form_page
 from common.wording import count
 from training.costs import actions
@@ -36,14 +37,19 @@ def share_cost(request, course):
 
 def _parts(course, typed, user):
     places, supplier = actions.places_by_school(course, typed["split"]), typed.get("supplier", course.provider)
+    is_booked = typed["split"] == actions.BOOKED
+    warnings = _may_still_change(course) if is_booked else [*_not_yet_marked(course), *_let_off(course)]
+    if 0 < course.net_pence < typed["net_pence"]:
+        warnings.append(f"That’s more than the {course.expected_price} that schools were told to expect.")
     return {
         "title": "Check the parts",
         "lead": f"{typed['payer']} pays {supplier}.",
         "rows": [
+            ("Cost without VAT", pounds(typed["net_pence"])),
             ("Date", dates.day(typed["invoiced_on"])),
             *((school, count(number, "place")) for school, number in places.items()),
         ],
-        "warnings": _may_still_change(course) if typed["split"] == actions.BOOKED else _not_yet_marked(course),
+        "warnings": warnings,
         "happens": ["No school is asked to agree before you have seen every share"],
         "button": "Save the invoice",
         "same_invoice": actions.same_invoices(supplier, typed["invoice_reference"], user),
@@ -66,6 +72,17 @@ def _not_yet_marked(course):
     return [
         f"Attendance isn’t recorded for {count(number, 'place')}, so the other places share the whole cost. "
         "If more people attend, you’ll have to change this invoice."
+    ]
+
+
+def _let_off(course):
+    """A split by attendance leaves out places that schools expected to pay for."""
+    places = course.places.of_schools()
+    number = places.paid().count() - places.held().attended().count() - places.held().unmarked().count()
+    if not number:
+        return []
+    return [
+        f"{count(number, 'place was', 'places were')} missed or cancelled too late. Those who attended pay instead."
     ]
 
 

@@ -182,6 +182,10 @@ def cancel(request, place):
         follows = "You’ll lose your place in the queue"
     elif invoice_of(place.course):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
+    elif actions.can_be_passed_on(place) and place.course.queue().first().school == place.school:
+        follows = (
+            f"{place.school.short_name} is first on the waiting list, so it gets this place back. Leave the list first"
+        )
     elif actions.can_be_passed_on(place):
         follows = "The first school on the waiting list gets it"
         if place.course.net_pence:

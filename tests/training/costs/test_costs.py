@@ -8,10 +8,13 @@ from django.urls import reverse
 
 from home.actions import close_group
 from ledger import actions as ledger
+from ledger.corrections.forms import CorrectionForm
 from ledger.models import SharedInvoice
+from ledger.shares.actions import agree
+from ledger.shares.table import key_of
 from outbox.models import label_of
 from tests import factories
-from tests.pages import confirm, send, text, today_in
+from tests.pages import confirm, press, send, text, today_in
 from tests.training.changing import name
 from training import actions
 from training import actions as courses
@@ -232,3 +235,55 @@ def test_a_mistyped_cost_does_not_make_the_vat_wrong(cast, opened, on):
     errors = CostForm({"net_pence": "1250.000", "vat_pence": "250"}, course=course).errors
 
     assert ("net_pence" in errors, "vat_pence" in errors) == (True, False)
+
+
+def test_a_school_of_an_invited_group_that_gets_a_place_later_can_be_added(cast, course, reserve, share, sign_in):
+    birch, head = factories.school("Birch School"), factories.person()
+    factories.post(head, birch)
+    courses.invite(course, [factories.cluster("South cluster", birch, area=cast.ashworth)], by=cast.officer)
+    reserve(cast.brook_lane)
+    invoice, client, key = share(), sign_in(cast.organiser), key_of(birch)
+    change = reverse("ledger:change", args=[invoice.pk])
+    assert "Birch" not in text(client.get(change))
+    places.reserve(course, birch, by=head)
+    assert birch in [row.school for row in CorrectionForm(invoice=invoice).rows]
+
+    press(client, client.get(change), "save", **{f"takes_{key}": "on", f"figure_{key}": "1"})
+
+    assert shares(invoice)[birch] == (1, 62_500, 12_500)
+
+
+def test_whoever_asks_or_issues_reads_that_the_places_have_changed(cast, course, reserve, share, sign_in):
+    (place,) = reserve(cast.moss_bank)
+    reserve(cast.brook_lane)
+    invoice, client = share(), sign_in(cast.organiser)
+    ask, issue = (reverse(name, args=[invoice.pk]) for name in ("ledger:ask", "ledger:issue"))
+    assert "isn’t what this invoice says" not in text(client.get(ask))
+
+    places.cancel(place, by=cast.sbm)
+    assert "Moss Bank Primary School now has 0 places to pay for" in text(client.get(ask))
+
+    ledger.ask(invoice, by=cast.organiser)
+    agree(invoice.shares.get(school=cast.moss_bank), by=cast.sbm)
+    courses.cancel(course, reason="The trainer is ill", by=cast.organiser)
+    assert "has been cancelled. If nothing is owed for it, withdraw this invoice" in text(client.get(issue))
+
+
+def test_a_cost_above_the_quote_and_places_that_are_let_off_are_pointed_out(
+    cast, course, session, reserve, sign_in, now
+):
+    (late,), (came,) = reserve(cast.moss_bank), reserve(cast.brook_lane)
+    now.move_to(datetime(2026, 12, 12, 9, tzinfo=UTC))
+    places.cancel(late, by=cast.sbm)
+    assert "Moss Bank cancelled a place too late" in text(sign_in(cast.sbm).get(course.get_absolute_url()))
+    course.places.filter(pk=came.pk).update(
+        session=session, attendance="attended", marked_at=session.ends_at, marked_by=cast.organiser
+    )
+    client = sign_in(cast.organiser)
+    assert "1 cancelled too late and still paid for" in text(client.get(course.get_absolute_url()))
+    typed = {"net_pence": "12500", "split": ATTENDED, "payer": cast.brook_lane.pk}
+
+    shown = text(press(client, client.get(reverse("training:share_cost", args=[course.pk])), **typed))
+
+    assert "That’s more than the £1,250.00 plus £250.00 VAT that schools were told to expect" in shown
+    assert "1 place was missed or cancelled too late" in shown

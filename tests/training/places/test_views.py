@@ -71,7 +71,11 @@ def test_a_full_course_offers_the_waiting_list(cast, course, reserve, sign_in):
     assert "The course is full," in asked
     assert "Join the waiting list" in asked
     assert "You’ll lose your place in the queue" in leaving
-    assert "The first school on the waiting list gets it" in cancelling
+    assert "Moss Bank is first on the waiting list, so it gets this place back" in cancelling
+    theirs = Place.objects.filter(school=cast.brook_lane).first()
+    assert "The first school on the waiting list gets it" in text(
+        sign_in(cast.organiser).get(page("cancel_place", theirs))
+    )
 
 
 def test_someone_with_two_schools_chooses_one_on_the_courses_page(cast, course, sign_in):
