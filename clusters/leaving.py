@@ -32,6 +32,15 @@ def gone_from(group, post):
     return max(post.ends_on, other_jobs_end_on(group, post) or post.ends_on)
 
 
+def gone_before(offer):
+    """The first day on which the person who has the `offer` of a post in a group is out of that group, if they were in
+    it by a job at a school when it was made, and are leaving or have left. Otherwise None."""
+    was_there = Q(ends_on__gt=timezone.localdate(offer.offered_at)) | Q(notice_at__gt=offer.offered_at)
+    jobs = offer.user.posts.filter(was_there, school__isnull=False, notice_at__isnull=False, accepted_at__isnull=False)
+    days = [gone_from(offer.group, job) for job in jobs if groups_left_with(job).filter(pk=offer.group_id).exists()]
+    return max(days, default=None)
+
+
 def other_jobs_end_on(group, post):
     """The last `ends_on` of the other jobs by which the person of `post` is in `group`; None if there is none."""
     inside = Membership.objects.not_ended().filter(group__in=members.drawn_on_by(group))
@@ -60,6 +69,13 @@ def offices_in_groups_of_school(post):
     """The jobs that the person of `post` has in the groups of its school, and isn't leaving."""
     groups = Membership.objects.not_ended().filter(school=post.school_id).values("group")
     return _other_jobs(post).staying().filter(group__in=groups).for_guard().order_by("group__name", "pk")
+
+
+def offices_in_groups_of_council(post):
+    """The jobs that the person of `post`, a job at a council, has in its groups. They don't end with it."""
+    return (
+        _other_jobs(post).staying().filter(group__authority=post.authority_id).for_guard().order_by("group__name", "pk")
+    )
 
 
 def seats_lost_with(post):

@@ -7,9 +7,10 @@ from clusters import members
 from common import tasks
 from training import actions
 from training.feedback import actions as feedback
-from training.models import Course, Place, RenewalReminder, Session
+from training.models import Course, Place, RenewalReminder, Session, Ticket
 from training.places import actions as places
 from training.qualifications import actions as qualifications
+from training.tickets import actions as tickets
 
 
 @shared_task
@@ -52,8 +53,9 @@ def ask_newcomers(after=0):
 @shared_task(expires=3600)
 def clear_places(after=0):
     """Give up places that nobody is left to use or to cancel, so that schools that wait get them; and take people off
-    the places of schools that they have left."""
+    the places of schools that they have left, also at events for members."""
     if tasks.is_daytime():
         if not after:
             tasks.for_each(Place.objects.of_deserted_schools().for_guard(), places.cancel_with_school)
+            tasks.for_each(Ticket.objects.of_leavers(), tickets.cancel_with_job)
         tasks.in_batches(Place.objects.of_leavers(), places.remove_leaver, task=clear_places, after=after)

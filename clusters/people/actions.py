@@ -120,7 +120,7 @@ def why_too_late(invitation):
 @transaction.atomic
 def accept(post, *, by):
     """Let `post`, which `by` was offered, count from now on; return it. Accepted twice, it is accepted once. A post
-    that it replaces ends today.
+    that it replaces ends today. One in a group ends with the job at a school that its person is leaving.
 
     Raises ValidationError once it was withdrawn, has expired or is over, if whoever offered it no longer could, or if
     it can't be handed over any more.
@@ -144,18 +144,34 @@ def accept(post, *, by):
         post.starts_on = former.ends_on = timezone.localdate()
         former.save(update_fields=["ends_on"])
     post.accepted_at = timezone.now()
+    is_cut_short = post.group_id and _end_with_school_job(post)
     post.save()
     outbox.withdraw(about=post)
+    until = f", until {dates.day(post.last_day)}" if is_cut_short else ""
     if former:
-        _record(f"took over as {post.title} from {former.user}", post, by=by)
-        emails.handed_over(post, f"{post.user} {post.news}, in place of {former.user}", by=by)
+        _record(f"took over as {post.title} from {former.user}{until}", post, by=by)
+        emails.handed_over(post, f"{post.user} {post.news}, in place of {former.user}{until}", by=by)
     else:
-        _record(f"accepted the role of {post.title}", post, by=by)
+        _record(f"accepted the role of {post.title}{until}", post, by=by)
     if post.job in {Job.ORGANISER, Job.CLUSTER_SBM}:
         emails.manager_joined(post, by=by)
     if post.job in ACCOUNTABLE:
         emails.leader_joined(post, members.leaders_of(post.school), by=by)
     return post
+
+
+def _end_with_school_job(post):
+    """Let `post`, in a group, end when its person leaves the group's schools, as if they had accepted it before
+    giving notice. Returns whether that shortens it. Raises ValidationError if no day would be left."""
+    gone = leaving.gone_before(post)
+    if not gone or (post.ends_on and post.ends_on <= gone):
+        return False
+    if gone <= max(post.starts_on, timezone.localdate()):
+        raise ValidationError(
+            f"This invitation ends with your job at your school. After that, {post.group} can invite you again."
+        )
+    post.ends_on, post.term_told_on, post.notice_at = gone, gone, timezone.now()
+    return True
 
 
 @transaction.atomic

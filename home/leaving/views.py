@@ -133,6 +133,8 @@ def _ending(post, *, by):
     if post.school_id and post.user != by:
         last.append("If they leave open actions that aren’t listed here, we ask the group’s organisers to pass them on")
     last += _other_roles(post, by=by) if post.school_id else []
+    offices = leaving.offices_in_groups_of_council(post) if post.authority_id else []
+    last += [f"The role as {each.title} continues until it’s ended there" for each in offices]
     if post.job in (Job.HEAD, Job.CHAIR_OF_GOVERNORS):
         last.append("If the last day is within 4 weeks, any open invitations sent in this role are withdrawn")
     if post.job == Job.OFFICER:

@@ -10,6 +10,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from accounts.models import User
+from clusters.permissions.table import Permission
 from common import constraints
 from training.models import Choice, Course, Place, Ticket
 from training.tickets import emails
@@ -100,6 +101,18 @@ def cancel(ticket, *, is_removed=False):
     if ticket.place:
         ticket.place.delete()
     fill(event)
+
+
+@transaction.atomic
+def cancel_with_job(ticket):
+    """Cancel the `ticket` of someone who has left their school, unless the event is still for them or they run it. A
+    second run does nothing."""
+    Course.objects.locked(ticket.event.course)
+    ticket = Ticket.objects.of_leavers().for_page().filter(pk=ticket.pk).first()
+    if not ticket or ticket.event.why_closed or is_for(ticket.event, ticket):
+        return
+    if not ticket.user.has_perm(Permission.COURSE_RUN, ticket.event):
+        cancel(ticket, is_removed=True)
 
 
 @transaction.atomic

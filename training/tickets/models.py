@@ -3,11 +3,12 @@
 from django.conf import settings
 from django.core import signing
 from django.db import models
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import Post, School
 from common.links import absolute
 from outbox.tokens import is_signed_by
 
@@ -38,6 +39,14 @@ class TicketQuerySet(models.QuerySet):
         """Those that wait for a place, in the order in which they get one."""
         waiting = self.confirmed().filter(place=None).exclude(user__is_active=False)
         return waiting.select_related("user").order_by("confirmed_at", "pk")
+
+    def of_leavers(self):
+        """Those for members' events to come whose person has left the school that their place counts for. As on
+        courses, the people of a school that has closed or become an academy keep theirs."""
+        posts = Post.objects.not_ended().accepted().filter(user=OuterRef("user"), school=OuterRef("place__school"))
+        goes_on = School.objects.going_on().filter(pk=OuterRef("place__school"))
+        ahead = self.filter(event__session__starts_at__gt=timezone.now(), event__course__cancelled_at=None)
+        return ahead.filter(~Exists(posts), Exists(goes_on), event__is_public=False, user__isnull=False)
 
     def not_checked_in(self):
         """Those of people who have a place and haven't come, by name."""

@@ -189,3 +189,41 @@ def test_whoever_is_replaced_is_reminded_of_their_last_day(cast, emails_to):
     actions.hand_over(post, cast.organiser, by=cast.officer)
 
     assert "but not after Friday 27 November" in emails_to(cast.member)[-1].text
+
+
+def leaves(person, *, in_days, by):
+    """`person` leaves their school, as the page saves it."""
+    day = timezone.localdate() + timedelta(days=in_days)
+    actions.leave(person.posts.get(school__isnull=False), successors={}, ends_on=day, by=by)
+    return day
+
+
+def invite_to_manage_money(cast):
+    return actions.offer(cast.cluster, job=Job.CLUSTER_SBM, email=cast.sbm.email, name="Sam Rao", by=cast.organiser)
+
+
+def test_an_invitation_to_a_group_does_not_outlast_the_job_at_its_school(cast, time_machine):
+    offer = invite_to_manage_money(cast)
+    leaves(cast.sbm, in_days=1, by=cast.member)
+    time_machine.move_to(timezone.now() + timedelta(days=3))
+
+    with pytest.raises(ValidationError, match="This invitation ends with your job"):
+        actions.accept(offer, by=cast.sbm)
+
+    actions.resend(offer, by=cast.organiser)  # the group knows that they have left, and still wants them
+    assert actions.accept(offer, by=cast.sbm).ends_on is None
+
+
+def test_a_role_accepted_after_giving_notice_ends_on_the_last_day(cast, organising):
+    day = leaves(cast.member, in_days=30, by=cast.member)
+    offer = actions.hand_over(organising, cast.member, note="", by=cast.organiser)
+
+    assert actions.accept(offer, by=cast.member).ends_on == day
+
+
+def test_a_role_is_not_cut_short_for_someone_who_moves_to_another_school_of_the_group(cast):
+    offer = invite_to_manage_money(cast)
+    day = leaves(cast.sbm, in_days=30, by=cast.member)
+    factories.post(cast.sbm, cast.brook_lane, Job.SBM, starts_on=day)
+
+    assert actions.accept(offer, by=cast.sbm).ends_on is None

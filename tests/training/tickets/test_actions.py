@@ -6,16 +6,20 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 
 from accounts import actions as accounts
 from clusters.actions import close
+from clusters.permissions.table import Job
 from home.actions import close_group
 from home.personal_data.export import data_of
+from tests import factories
 from tests.pages import send, text
 from tests.together import at_once
 from training import home
 from training.events import actions as events
 from training.models import Choice, Event, Place, Ticket
+from training.tasks import clear_places
 from training.tickets import actions as tickets
 
 
@@ -232,3 +236,20 @@ def test_who_booked_as_a_guest_and_then_has_that_address_gets_no_second_place(ca
     assert "Book my place" not in text(sign_in(cast.member).get(event.get_absolute_url()))
     assert tickets.book(event, [], by=cast.member) == as_guest
     assert event.session.places.count() == 1
+
+
+@pytest.mark.parametrize(
+    ("is_public", "moves_on", "keeps"), [(False, False, False), (True, False, True), (False, True, True)]
+)
+def test_whoever_leaves_their_school_loses_a_ticket_that_is_only_for_members(cast, event, is_public, moves_on, keeps):
+    leaver, _, waiting = (tickets.book(event, [], by=by) for by in (cast.sbm, cast.member, cast.site_manager))
+    Event.objects.update(is_public=is_public)
+    cast.sbm.posts.update(ends_on=timezone.localdate())
+    if moves_on:
+        factories.post(cast.sbm, cast.brook_lane, Job.SBM)
+
+    clear_places()
+    clear_places()
+
+    assert Ticket.objects.filter(pk=leaver.pk).exists() == keeps
+    assert Ticket.objects.waiting().filter(pk=waiting.pk).exists() == keeps
