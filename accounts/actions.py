@@ -118,7 +118,7 @@ def give_up_address(user, address, *, session_key=None):
     """Disconnect the organisations' accounts that have `address`, which `user` no longer has: one such as head@ may
     pass to their successor. If the organisation only renamed it, their next sign-in there connects it again.
 
-    Their other sessions than that with `session_key` end. If such an account was their only second factor, their
+    Their sessions end, except the one with `session_key`. If such an account was their only second factor, their
     password stops working, or whoever stole it could set up another. Returns whether it does: that ends every session.
     """
     accounts = [each for each in user.socialaccount_set.all() if address.lower() in organisations.addresses_at(each)]

@@ -24,9 +24,6 @@ from resources.models import SharedPerson
 from training.models import Place
 from training.qualifications import actions as qualifications
 
-SCHOOLS_ADDRESS = re.compile(
-    r"(accounts|admin|bursar|chair|clerk|enquiries|finance|head(teacher)?|info|(school\.?)?office|principal|reception|sbm)@"
-)
 NO_NAMES = {"Post.job", "Event.jobs", "LocalAuthority.added_jobs", "Group.seats", "School.former_names"}
 """Columns that name jobs and schools, whatever a person is called."""
 
@@ -176,8 +173,8 @@ def _rows_of_namesakes(user):
 def _replace(rows, user, instead, *, means_others):
     """Replace the person's name and address in every text of `rows` as `instead` says. Returns in how many places.
 
-    In rows that don't lead to the person, the name must have the same capitals, and stays if it `means_others`. An
-    address such as office@ stays, except in emails: the school goes on using it, for example on its invoices.
+    In rows that don't lead to the person, the name must have the same capitals, and stays if it `means_others`. The
+    address stays in payment details, which are printed on invoices: it may be one such as office@ that is still in use.
     """
     model = rows.model
     rows = rows.exclude(pk=user.pk) if model is User else rows
@@ -185,12 +182,12 @@ def _replace(rows, user, instead, *, means_others):
         rows = rows.exclude(pk__in=namesakes)
     to_user = [Q(**{field.name: user}) for field in model._meta.concrete_fields if field.related_model is User]
     theirs = rows.filter(reduce(or_, to_user)) if to_user else rows.none()
-    number, keeps_address = 0, model is not Email and SCHOOLS_ADDRESS.match(user.email)
+    number = 0
     for field in _fields_with_names(model):
         for name in _spellings(user.name, field):
             same_capitals = rows.filter(**{f"{field.name}__regex": re.escape(name)})
             number += _replace_in(theirs if means_others else theirs | same_capitals, field, name, instead[user.name])
-        for address in () if keeps_address else _spellings(user.email, field):
+        for address in () if field.name == "pay_to" else _spellings(user.email, field):
             number += _replace_in(rows, field, address, instead[user.email])
     return number
 

@@ -52,8 +52,9 @@ class Command(BaseCommand):
         if names := [f"{each.user} (invited by {each.offered_by or 'this command'})" for each in others]:
             self.stdout.write(f"{post.authority} has governance officers already: {listed(names)}.")
         if addresses := [each.user.email for each in offered.exclude(pk=post.pk).select_related("user")]:
-            withdraw = "If that’s a mistake, withdraw it under Invitations in /admin/"
-            self.stdout.write(f"An invitation has also gone to {listed(addresses)}. {withdraw}.")
+            officers = absolute(reverse("clusters:officers", args=[authority.code]))
+            withdraw = f"If that’s a mistake, an officer or a superuser should withdraw it at {officers}"
+            self.stdout.write(f"An invitation has also gone to {listed(addresses)}. {withdraw}")
         self.stdout.write(f"{user.email} is invited to be {post.title}, and can accept here:\n{absolute(page)}")
 
     def _authority(self, code, name):

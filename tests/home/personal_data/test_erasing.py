@@ -406,10 +406,9 @@ def test_the_command_first_says_whose_address_it_is(db):
     assert User.objects.get(pk=sam.pk).name != "Sam Patel"
 
 
-@pytest.mark.parametrize(("address", "stays"), [("office@mossbank.example", True), ("p.lane@mossbank.example", False)])
-def test_the_schools_own_address_stays_in_its_payment_details(cast, address, stays):
-    FinanceSettings.objects.create(school=cast.moss_bank, pay_to=f"Remittances to {address}")
+def test_an_address_stays_in_the_payment_details_of_a_school(cast):
+    FinanceSettings.objects.create(school=cast.moss_bank, pay_to="Remittances to office@mossbank.example")
 
-    erase(factories.person(address, "Pat Lane"))
+    erase(factories.person("office@mossbank.example", "Pat Lane"))
 
-    assert (address in FinanceSettings.objects.get().pay_to) == stays
+    assert FinanceSettings.objects.get().pay_to == "Remittances to office@mossbank.example"
