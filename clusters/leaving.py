@@ -32,12 +32,20 @@ def gone_from(group, post):
     return max(post.ends_on, other_jobs_end_on(group, post) or post.ends_on)
 
 
-def gone_before(offer):
-    """The first day on which the person who has the `offer` of a post in a group is out of that group, if they were in
-    it by a job at a school when it was made, and are leaving or have left. Otherwise None."""
-    was_there = Q(ends_on__gt=timezone.localdate(offer.offered_at)) | Q(notice_at__gt=offer.offered_at)
-    jobs = offer.user.posts.filter(was_there, school__isnull=False, notice_at__isnull=False, accepted_at__isnull=False)
-    days = [gone_from(offer.group, job) for job in jobs if groups_left_with(job).filter(pk=offer.group_id).exists()]
+def end_of_offer(offer):
+    """The day on which the `offer` of a post in a group would have to end, because the job that had its person in the
+    group when it was made is ending or has ended. None if there is no such job, and for a post that was offered for the
+    time after it."""
+    offered_on = timezone.localdate(offer.offered_at)
+    inside = Membership.objects.filter(group__in=members.drawn_on_by(offer.group)).exclude(ends_on__lte=offered_on)
+    jobs = offer.user.posts.accepted().filter(school__in=inside.values("school"), notice_at__isnull=False)
+    days = []
+    for job in jobs.filter(Q(ends_on__gt=offered_on) | Q(notice_at__gt=offer.offered_at)):
+        is_for_afterwards = (
+            not offer.replaces_id and job.notice_at <= offer.offered_at and job.ends_on <= offer.starts_on
+        )
+        if not is_for_afterwards and groups_left_with(job).filter(pk=offer.group_id).exists():
+            days.append(gone_from(offer.group, job))
     return max(days, default=None)
 
 

@@ -51,7 +51,7 @@ def budget(request, budget):
         "decided": page_of(budget.requests.decided().for_listing().order_by("-decided_at", "-pk"), request, DECIDED),
         "panel": budget.panel.for_listing(),
     }
-    if not sees_fund and request.user.has_perm(Permission.FUNDING_SET, budget):
+    if not (sees_fund or budget.holder_id) and request.user.has_perm(Permission.FUNDING_SET, budget):
         context["to_send"] = still_to_send(budget)  # officers send the council's money, but can't read the accounts
     return render(request, "funding/budget.html", context)
 

@@ -7,7 +7,7 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, render
 
 from clusters import actions as groups
-from clusters import members
+from clusters import leaving, members
 from clusters.forms import ClosingForm
 from clusters.maps.views import front
 from clusters.models import Group, LocalAuthority, Post, School
@@ -248,7 +248,7 @@ def answer_post(request, post):
         lambda _: posts.accept(post, by=request.user),
         title=post.question,
         lead="" if post.is_over else f"{offered_by} as {post.title}, from {dates.day(post.starts_on)}.",
-        warnings=[why_lapsed] if why_lapsed else [],
+        warnings=[why_lapsed] if why_lapsed else _ends_with_job(post),
         happens=happens,
         refusal=post.problem,
         button="Accept",
@@ -267,6 +267,16 @@ def answer_post(request, post):
         colleagues=post.group.posts.current().for_listing() if is_handover else [],
         schools=members.seated_posts(post.group) if is_handover else {},
     )
+
+
+def _ends_with_job(offer):
+    """A warning if the `offer` of a post in a group would end with a job that its person is leaving."""
+    if not (ends_on := offer.group_id and not offer.problem and leaving.end_of_offer(offer)):
+        return []
+    return [
+        f"This role ends with your job at your school, on {dates.day(ends_on - timedelta(days=1))}. "
+        "If you’re moving to another school in the group, accept that invitation first."
+    ]
 
 
 @requires(Permission.GROUP_CLOSE, on=Group)

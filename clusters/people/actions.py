@@ -163,7 +163,7 @@ def accept(post, *, by):
 def _end_with_school_job(post):
     """Let `post`, in a group, end when its person leaves the group's schools, as if they had accepted it before
     giving notice. Returns whether that shortens it. Raises ValidationError if no day would be left."""
-    gone = leaving.gone_before(post)
+    gone = leaving.end_of_offer(post)
     if not gone or (post.ends_on and post.ends_on <= gone):
         return False
     if gone <= max(post.starts_on, timezone.localdate()):

@@ -51,16 +51,19 @@ def follow_first_day(budget, *, by):
     budget.requests.lock_all()
     for request in budget.requests.awarded():
         instalments = list(request.instalments.for_listing())
-        if not instalments or instalments[0].due_on == first or any(each.is_paid for each in instalments):
+        before = sorted({each.due_on for each in instalments})
+        terms = terms_from(budget.group.authority, first, max(len(before), request.terms))
+        days = [max(term.first_day, first) for term in terms[: len(before)]]
+        if request.kind == request.Kind.PROJECT and len(days) == 1:
+            days = [first]
+        if days == before or any(each.is_paid for each in instalments):
             continue
-        days = sorted({each.due_on for each in instalments})
-        terms = terms_from(budget.group.authority, first, max(len(days), request.terms))
         for each in instalments:
-            each.due_on = max(terms[days.index(each.due_on)].first_day, first)
+            each.due_on = days[before.index(each.due_on)]
         Instalment.objects.bulk_update(instalments, ["due_on"])
         request.review_on = max(terms[-1].last_day, first)
         request.save(update_fields=["review_on"])
-        text = f"{pounds(request.awarded_pence)} is now paid from {dates.day(first)}"
+        text = f"{pounds(request.awarded_pence)} is now paid from {dates.day(days[0])}"
         history.record(f"changed an award: {text}", by=by, group=budget.group, about=request)
         emails.award_follows(budget, schools_of(instalments), text, by=by)
 

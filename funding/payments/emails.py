@@ -13,5 +13,5 @@ def award_changed(request, schools, text, *, by):
 
 def award_follows(budget, schools, text, *, by):
     """The `schools` whose award is paid at another time. They may not be able to read its request."""
-    line = f"The budget has another first day, so your award of {text}"
+    line = f"The budget has a new start date, so your award of {text}"
     tell_members(line, to=members.budget_holders(schools), about=budget, must_act=True, by=by)

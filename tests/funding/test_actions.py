@@ -7,6 +7,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from common import dates
 from funding import actions
 from funding.formula import work_out
 from funding.models import Budget
@@ -203,6 +204,9 @@ def test_the_officer_who_sends_the_money_sees_what_each_school_is_still_to_get(m
     assert "£1,000.00 to Moss Bank Primary School" in shown
     assert "£500.00 to Ferndale Primary School" in shown
     assert "To send to schools" not in text(sign_in(cast.third).get(page))
+    Budget.objects.update(holder=cast.ferndale)
+    assert "To send to schools" not in text(client.get(page))
+    Budget.objects.update(holder=None)
 
     record(first.recharges.get(), reference="BACS", by=cast.organiser)
     cancel(second, reason="Too early", by=cast.organiser)
@@ -222,3 +226,13 @@ def test_a_budget_that_is_over_says_how_to_hand_back_the_rest(money, cast, sign_
 
     assert "To hand back what wasn’t awarded, lower the amount" in shown
     assert "left to award" not in shown
+
+
+def test_schools_hear_the_day_on_which_they_are_paid_and_only_if_it_changes(money, cast, news_to):
+    award = money.award(money.request(), by=cast.organiser)
+
+    begins(date(2027, 8, 1), by=cast.organiser)
+    begins(date(2027, 8, 2), by=cast.organiser)
+
+    (line,) = [each for each in news_to(cast.member) if "is now paid from" in each]
+    assert line.endswith(dates.day(award.instalments.get().due_on))

@@ -63,7 +63,7 @@ def _places_by_school(course, split):
     return Counter(place.school for place in places.of_schools().for_listing())
 
 
-def source_of(invoice):
+def course_as_source(invoice):
     """The Source of `invoice` if it's that of a course: the schools with places, and what has changed since it was
     split. A correction holds only differences, so it isn't compared."""
     course = row_of(invoice.about) if invoice.about.startswith(f"{Course._meta.label_lower}:") else None

@@ -184,7 +184,8 @@ def cancel(request, place):
         follows = f"The cost has already been shared. {pays} for it unless the shared invoice is changed"
     elif actions.can_be_passed_on(place) and place.course.queue().first().school == place.school:
         follows = (
-            f"{place.school.short_name} is first on the waiting list, so it gets this place back. Leave the list first"
+            f"{place.school.short_name} is first on the waiting list, so it gets this place back. "
+            "If you don’t want it, leave the waiting list before you cancel"
         )
     elif actions.can_be_passed_on(place):
         follows = "The first school on the waiting list gets it"

@@ -105,13 +105,13 @@ def cancel(ticket, *, is_removed=False):
 
 @transaction.atomic
 def cancel_with_job(ticket):
-    """Cancel the `ticket` of someone who has left their school, unless the event is still for them or they run it. A
-    second run does nothing."""
-    Course.objects.locked(ticket.event.course)
+    """Cancel the `ticket` of someone who has left their school, unless they run the event, or have or are offered a job
+    at another of its schools. A second run does nothing."""
+    course = Course.objects.locked(ticket.event.course)
     ticket = Ticket.objects.of_leavers().for_page().filter(pk=ticket.pk).first()
-    if not ticket or ticket.event.why_closed or is_for(ticket.event, ticket):
+    if not ticket or ticket.event.why_closed or ticket.user.has_perm(Permission.COURSE_RUN, ticket.event):
         return
-    if not ticket.user.has_perm(Permission.COURSE_RUN, ticket.event):
+    if not ticket.user.posts.not_ended().filter(school__in=course.schools()).exists():
         cancel(ticket, is_removed=True)
 
 

@@ -43,7 +43,7 @@ class TicketQuerySet(models.QuerySet):
     def of_leavers(self):
         """Those for members' events to come whose person has left the school that their place counts for. As on
         courses, the people of a school that has closed or become an academy keep theirs."""
-        posts = Post.objects.not_ended().accepted().filter(user=OuterRef("user"), school=OuterRef("place__school"))
+        posts = Post.objects.not_ended().filter(user=OuterRef("user"), school=OuterRef("place__school"))
         goes_on = School.objects.going_on().filter(pk=OuterRef("place__school"))
         ahead = self.filter(event__session__starts_at__gt=timezone.now(), event__course__cancelled_at=None)
         return ahead.filter(~Exists(posts), Exists(goes_on), event__is_public=False, user__isnull=False)

@@ -28,4 +28,4 @@ class Command(BaseCommand):
             raise CommandError(refusal.messages[0]) from refusal
         self.stdout.write(f"{count(number, 'place')} changed: it now says “{person.name}”. You can’t undo this.")
         self.stdout.write("Look through uploaded files yourself: the portal changes none of them.")
-        self.stdout.write("If their school’s or group’s payment details have their address, ask it to change them.")
+        self.stdout.write("Their address stays in any payment details. Ask the school or group to change those.")

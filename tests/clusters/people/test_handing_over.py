@@ -12,6 +12,7 @@ from clusters.people import actions
 from clusters.permissions.table import Job, Permission
 from outbox.models import Email
 from tests import factories
+from tests.pages import text
 from tests.together import at_once
 
 
@@ -214,10 +215,13 @@ def test_an_invitation_to_a_group_does_not_outlast_the_job_at_its_school(cast, t
     assert actions.accept(offer, by=cast.sbm).ends_on is None
 
 
-def test_a_role_accepted_after_giving_notice_ends_on_the_last_day(cast, organising):
+def test_a_role_accepted_after_giving_notice_ends_on_the_last_day(cast, organising, sign_in):
     day = leaves(cast.member, in_days=30, by=cast.member)
     offer = actions.hand_over(organising, cast.member, note="", by=cast.organiser)
 
+    shown = text(sign_in(cast.member).get(offer.answer_url))
+
+    assert "This role ends with your job at your school, on Tuesday 22 December 2026" in shown
     assert actions.accept(offer, by=cast.member).ends_on == day
 
 
@@ -227,3 +231,19 @@ def test_a_role_is_not_cut_short_for_someone_who_moves_to_another_school_of_the_
     factories.post(cast.sbm, cast.brook_lane, Job.SBM, starts_on=day)
 
     assert actions.accept(offer, by=cast.sbm).ends_on is None
+
+
+def test_a_group_can_appoint_someone_for_the_time_after_their_last_day(cast):
+    day = leaves(cast.sbm, in_days=20, by=cast.member)
+    person = {"email": cast.sbm.email, "name": "Sam Rao"}
+
+    offer = actions.offer(cast.cluster, job=Job.CLUSTER_SBM, **person, starts_on=day, by=cast.organiser)
+
+    assert actions.accept(offer, by=cast.sbm).ends_on is None
+
+
+def test_a_job_at_a_school_that_left_the_group_long_ago_cuts_no_role_short(cast):
+    cast.moss_bank.memberships.update(ends_on=timezone.localdate() - timedelta(days=30))
+    leaves(cast.sbm, in_days=20, by=cast.member)
+
+    assert actions.accept(invite_to_manage_money(cast), by=cast.sbm).ends_on is None

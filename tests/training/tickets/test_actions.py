@@ -246,7 +246,7 @@ def test_whoever_leaves_their_school_loses_a_ticket_that_is_only_for_members(cas
     Event.objects.update(is_public=is_public)
     cast.sbm.posts.update(ends_on=timezone.localdate())
     if moves_on:
-        factories.post(cast.sbm, cast.brook_lane, Job.SBM)
+        factories.post(cast.sbm, cast.brook_lane, Job.SBM, starts_on="2027-01-04")
 
     clear_places()
     clear_places()
