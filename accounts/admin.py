@@ -65,9 +65,7 @@ class UserAdmin(SupportAdmin):
             actions.correct_address(obj, obj.email)
             obj.refresh_from_db(fields=["email_changed_at", "password"])
             if not obj.has_joined:
-                advice = (
-                    "Nothing has gone to the new address yet. To send it there, the inviter presses “Invite again”."
-                )
+                advice = "Nothing has gone to the new address yet. Whoever invited them can press “Invite again”."
                 self.message_user(request, advice, messages.WARNING)
             else:
                 earlier = form.initial["email"]

@@ -41,10 +41,9 @@ def end_of_offer(offer):
     jobs = offer.user.posts.accepted().filter(school__in=inside.values("school"), notice_at__isnull=False)
     days = []
     for job in jobs.filter(Q(ends_on__gt=offered_on) | Q(notice_at__gt=offer.offered_at)):
-        is_for_afterwards = (
-            not offer.replaces_id and job.notice_at <= offer.offered_at and job.ends_on <= offer.starts_on
-        )
-        if not is_for_afterwards and groups_left_with(job).filter(pk=offer.group_id).exists():
+        if not offer.replaces_id and job.notice_at <= offer.offered_at and job.ends_on <= offer.starts_on:
+            continue  # offered for afterwards
+        if groups_left_with(job).filter(pk=offer.group_id).exists():
             days.append(gone_from(offer.group, job))
     return max(days, default=None)
 
@@ -81,9 +80,8 @@ def offices_in_groups_of_school(post):
 
 def offices_in_groups_of_council(post):
     """The jobs that the person of `post`, a job at a council, has in its groups. They don't end with it."""
-    return (
-        _other_jobs(post).staying().filter(group__authority=post.authority_id).for_guard().order_by("group__name", "pk")
-    )
+    offices = _other_jobs(post).staying().filter(group__authority=post.authority_id)
+    return offices.for_guard().order_by("group__name", "pk")
 
 
 def seats_lost_with(post):

@@ -92,7 +92,8 @@ class InvitationsForm(ListForm):
                 self.known.append(name or email)
             else:
                 self.invitations.append({"place": school, "job": job, "email": email, "name": name})
-                self.to_resend |= {key: post} if post else {}
+                if post:
+                    self.to_resend[key] = post
 
     def clean(self):
         """Collect the `invitations`, who is `left_out`, who is `known` to have the role or be invited already, the

@@ -222,10 +222,11 @@ class SchoolImport:
             self.report.add("note", text, **self._place(school))
             return
         self.report.count("asked")
-        text = f"{school} belongs to {school.authority} here. Its governance officers are asked whether it moves"
         if school.authority_id not in self.has_officers:
             self.has_officers[school.authority_id] = bool(members.officers_of(school.authority))
-        if not self.has_officers[school.authority_id]:
+        if self.has_officers[school.authority_id]:
+            text = f"{school} belongs to {school.authority} here. Its governance officers are asked whether it moves"
+        else:
             text = f"{school} belongs to {school.authority} here, which has no officer to agree that it moves"
             text += ". Ask whoever runs the portal"
         self.report.add("note", text, **self._place(school))

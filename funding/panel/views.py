@@ -112,8 +112,8 @@ def decide(request, asks):
         return next((each for each in waiting if not why_not_decided_by(request.user, each)), asks.budget)
 
     def check(form):
-        pence, names = form.cleaned_data.get("pence"), question_about(asks.budget.group, form.cleaned_data["reason"])
         said = form.cleaned_data
+        pence, names = said.get("pence"), question_about(asks.budget.group, said["reason"])
         if said["outcome"] == asks.Outcome.NO and (paid := asks.instalments.paid_pence()):
             happens = [
                 "Nothing more is awarded, but this stays theirs",

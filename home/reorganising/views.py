@@ -287,7 +287,7 @@ def transfer(request, transfer):
             f"If you agree, the governance officers of {to} look after the school, and you no longer do",
             "The school stays in its groups, and takes the new council’s term dates",
             "Its head teacher and business manager see this in their daily summary",
-            "Anyone whom you invited there, and who hasn’t accepted yet, must be invited again by the new council",
+            "Your open invitations to roles there stop working. The new council can send them again",
             f"You can decide until {dates.day(transfer.last_day)}",
         ],
         refusal=transfer.problem,

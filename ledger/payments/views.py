@@ -109,9 +109,6 @@ def undo_payment(request, payment):
     amount = payment.amount
     closed = [side for side in (payment.payer, payment.payee) if is_deserted(side)]
     told = [f"{school} has closed, so nobody there gets an email" for school in closed]
-    refunds = (
-        Recharge.objects.refunding(payment.recharge).unrecorded().for_listing() if payment.amount_pence > 0 else []
-    )
     return form_page(
         request,
         UndoForm(request.POST or None),
@@ -120,11 +117,7 @@ def undo_payment(request, payment):
         lead=f"{payment.payer} paid {payment.payee} {amount} for {payment.recharge.invoice}.",
         happens=[
             f"{payment.payer} owes {payment.payee} {amount} again",
-            *(
-                f"{each.payer} still has to refund {each.left} for a correction (recharge "
-                f"{each.reference}). That isn’t deducted, so record both payments"
-                for each in refunds
-            ),
+            *_refunds_that_stay(payment),
             *(told or ["Both get an email with your reason"]),
         ],
         refusal=actions.why_not_undone_by(request.user, payment),
@@ -133,3 +126,14 @@ def undo_payment(request, payment):
         done="The payment has been undone." + ("" if closed else " We’re telling both sides."),
         back=payment.recharge,
     )
+
+
+def _refunds_that_stay(payment):
+    """A refund isn't set against what is owed again: the payment may only be undone to record it correctly."""
+    if payment.amount_pence < 0:
+        return []
+    return [
+        f"{each.payer} still has to refund {each.left} for a correction (recharge {each.reference}). "
+        "That isn’t deducted, so record both payments"
+        for each in Recharge.objects.refunding(payment.recharge).unrecorded().for_listing()
+    ]

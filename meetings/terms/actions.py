@@ -40,8 +40,8 @@ def set_terms(authority, terms, *, by):
         term.full_clean()
         term.save()
     if new or gone:
-        closed, opened = changed = changed_days(new, gone)
-        if line := _line_about(changed, authority):
+        closed, opened = changed_days(new, gone)
+        if line := _line_about((closed, opened), authority):
             leaders = members.budget_holders(authority.schools.open())
             outbox.tell(line, to=leaders, about=authority, url=reverse("dates"), by=by)
         # Meetings may have been booked before their year had any terms.

@@ -236,3 +236,14 @@ def test_schools_hear_the_day_on_which_they_are_paid_and_only_if_it_changes(mone
 
     (line,) = [each for each in news_to(cast.member) if "is now paid from" in each]
     assert line.endswith(dates.day(award.instalments.get().due_on))
+
+
+@pytest.mark.django_db(transaction=True)
+def test_an_award_that_is_paid_while_the_first_day_moves_keeps_its_days(money, cast):
+    award = money.award(money.request(terms=2), by=cast.organiser)
+    days = set(award.instalments.values_list("due_on"))
+
+    overlapping(lambda: pay(money.budget, by=cast.organiser), lambda: begins(date(2027, 9, 1), by=cast.officer))
+
+    assert Budget.objects.get().first_day == date(2027, 9, 1)
+    assert set(award.instalments.values_list("due_on")) == days

@@ -20,6 +20,7 @@ from resources.uses import actions
 from tests import factories
 from tests.pages import confirm, press, queries, send, submit, text
 from tests.resources.helpers import at, page
+from tests.together import overlapping
 
 
 def test_one_school_says_how_much_it_was_and_the_other_confirms_with_one_press(cast, used, sign_in):
@@ -236,3 +237,14 @@ def test_cover_that_both_schools_ended_cannot_carry_on(cast, said_to_be_over):
 
     with pytest.raises(ValidationError, match="already ended"):
         actions.carry_on(said_to_be_over, by=cast.sbm)
+
+
+@pytest.mark.django_db(transaction=True)
+def test_one_school_confirms_the_end_while_the_other_carries_on(cast, said_to_be_over):
+    def carry_on():
+        with pytest.raises(ValidationError, match="already ended"):
+            actions.carry_on(said_to_be_over, by=cast.sbm)
+
+    overlapping(lambda: actions.state(said_to_be_over, quantity=Decimal(12), by=cast.lender), carry_on)
+
+    assert CoverRequest.objects.get().used_quantity == 12
