@@ -127,8 +127,7 @@ def give_up_address(user, address, *, session_key=None):
     was_protected = user.has_usable_password() and organisations.has_second_factor(user)
     for account in accounts:
         account.delete()
-    for session in UserSession.objects.filter(user=user).exclude(session_key=session_key):
-        session.end()
+    sign_out_everywhere(user, but=session_key)
     if not was_protected or organisations.has_second_factor(user) or user.authenticator_set.exists():
         return False
     user.set_unusable_password()
@@ -170,9 +169,9 @@ def turn_off_two_step(user):
     return bool(removed or disconnected)
 
 
-def sign_out_everywhere(user):
-    """End every session of `user`, who may sign in again."""
-    for session in UserSession.objects.filter(user=user):
+def sign_out_everywhere(user, *, but=None):
+    """End every session of `user`, who may sign in again, `but` the one with that key."""
+    for session in UserSession.objects.filter(user=user).exclude(session_key=but):
         session.end()
 
 

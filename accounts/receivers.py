@@ -3,7 +3,6 @@
 from allauth.account.signals import email_changed, login_code_rejected, password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
 from allauth.mfa.signals import authentication_failed, authenticator_added
-from allauth.usersessions.models import UserSession
 from django.contrib import messages
 from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
@@ -44,8 +43,7 @@ def trust_this_session_alone(sender, *, request, user, authenticator, **kwargs):
     if authenticator.type == Authenticator.Type.RECOVERY_CODES:
         return
     request.session[TWO_STEP_SET_UP] = True
-    for session in UserSession.objects.filter(user=user).exclude(session_key=request.session.session_key):
-        session.end()
+    actions.sign_out_everywhere(user, but=request.session.session_key)
 
 
 @receiver(password_reset)

@@ -33,9 +33,8 @@ def gone_from(group, post):
 
 
 def end_of_offer(offer):
-    """The day on which the `offer` of a post in a group would have to end, because the job that had its person in the
-    group when it was made is ending or has ended. None if there is no such job, and for a post that was offered for the
-    time after it."""
+    """The `ends_on` that the `offer` of a post in a group gets if its person is leaving the group's schools, or has
+    left them since it was made. None if they stay, and if the post is meant for after they have left."""
     offered_on = timezone.localdate(offer.offered_at)
     inside = Membership.objects.filter(group__in=members.drawn_on_by(offer.group)).exclude(ends_on__lte=offered_on)
     jobs = offer.user.posts.accepted().filter(school__in=inside.values("school"), notice_at__isnull=False)

@@ -50,8 +50,10 @@ def add_schools(partnership, schools, *, starts_on, by):
     """Add `schools` from the day `starts_on` and tell their head teachers, or invite them where their own side must
     agree; return the Plan of `clusters.actions.put_in`."""
     plan = groups.put_in(partnership, schools, starts_on=starts_on, by=by)
-    heads, have_heard = who_is_told(plan.new), {each.school for each in plan.asked}
-    for school in (each for each in plan.new if each not in have_heard):
+    invited_before = {each.school for each in plan.asked}  # `put_in` has told their head teachers
+    others = [school for school in plan.new if school not in invited_before]
+    heads = who_is_told(others)
+    for school in others:
         line = f"{by} added {school} as a member from {dates.day(starts_on)}"
         outbox.tell(line, to=heads[school.pk], about=partnership, by=by)
     return plan

@@ -4,7 +4,7 @@ from collections import Counter
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
-from django.db.models import Min, Sum
+from django.db.models import Min
 from django.utils import timezone
 
 from clusters import history, members
@@ -35,7 +35,7 @@ def promise(request, pence):
     request.review_on = max(terms[-1].last_day, first) if pence else None
     school = school_paid_for(request)
     request.instalments.unpaid().delete()
-    paid = request.instalments.aggregate(paid=Sum("pence", default=0))["paid"]
+    paid = request.instalments.paid_pence()
     request.awarded_pence = max(pence, paid)
     days = [first] if request.kind == request.Kind.PROJECT else [max(term.first_day, first) for term in terms]
     for day, part in zip(days, parts(request.awarded_pence, len(days)), strict=True):

@@ -119,7 +119,7 @@ class Round(models.Model):
 
     @property
     def has_passed(self):
-        """Needs `meeting`."""
+        """Whether its day is over. Needs `meeting`."""
         return self.meets_on < timezone.localdate()
 
     @property
@@ -141,4 +141,4 @@ class Round(models.Model):
     @property
     def is_to_meet(self):
         """Whether the panel is still to meet. Needs `meeting`."""
-        return self.meets_on >= timezone.localdate() and not self.needs_a_day
+        return not (self.has_passed or self.needs_a_day)

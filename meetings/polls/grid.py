@@ -65,8 +65,8 @@ class Grid:
     """The answers of all schools that are in the poll's group today, or were when it ended. Four queries."""
 
     def __init__(self, poll):
-        self.ended_at = ended_at = poll.meeting.booked_at if poll.meeting else poll.cancelled_at
-        self.poll, self.posts = poll, members.seated_posts(poll.group, ended_at and timezone.localdate(ended_at))
+        self.poll, self.ended_at = poll, poll.meeting.booked_at if poll.meeting else poll.cancelled_at
+        self.posts = members.seated_posts(poll.group, self.ended_at and timezone.localdate(self.ended_at))
         answers = PollAnswer.objects.filter(date__poll=poll).order_by("given_at")
         given = {(answer.date_id, answer.school_id): answer.choice for answer in answers}
         self.answered_by = {answer.school_id: answer.given_by_id for answer in answers}

@@ -51,15 +51,14 @@ def mobile(request):
 def confirm_mobile(request, token):
     """Where the link in the first text leads. Nobody is signed in by it."""
     mobile = actions.mobile_of(token)
+    if_unasked = "If you didn’t ask for this, close this page. You won’t get any more texts"
     return form_page(
         request,
         None,
         lambda _: actions.confirm(mobile),
         title=f"Get texts at {mobile}?" if mobile else "This link no longer works",
         lead="Only when something needs an answer within a day. You can stop them in your account." if mobile else "",
-        happens=["If you didn’t ask for this, close this page. You won’t get any more texts"]
-        if mobile and not mobile.confirmed_at
-        else [],
+        happens=[if_unasked] if mobile and not mobile.confirmed_at else [],
         button="Yes, text me",
         refusal="" if mobile else "Enter your number again in your account.",
         done=f"You’ll now get texts at {mobile}.",
