@@ -11,6 +11,7 @@ from allauth.account.authentication import get_authentication_records
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.mfa.stages import AuthenticateStage
+from allauth.mfa.utils import is_mfa_enabled
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
 from allauth.socialaccount.providers.base import AuthProcess
 from django.conf import settings
@@ -226,3 +227,7 @@ class SecondStep(AuthenticateStage):
         if sociallogin and organisations.has_confirmed_two_steps(sociallogin):
             return None, True
         return super().handle()
+
+    def is_resumable(self, request):
+        """Not once support has turned it off: this step and the sign-in page would lead to each other for ever."""
+        return bool(self.login.user) and is_mfa_enabled(self.login.user)

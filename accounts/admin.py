@@ -82,6 +82,7 @@ class UserAdmin(SupportAdmin):
             except ValidationError as refusal:
                 self.message_user(request, refusal.messages[0], messages.ERROR)
             else:
+                self.log_change(request, user, "Closed the account")
                 self.message_user(request, f"The account of {user} is closed.")
 
     @admin.action(description="Open the accounts again", permissions=["change"])
@@ -89,6 +90,7 @@ class UserAdmin(SupportAdmin):
         """Reopen each chosen account that was closed, unless its person was erased."""
         for user in chosen.who_joined_once().exclude(email__endswith=ERASED):
             actions.reopen_account(user)
+            self.log_change(request, user, "Opened the account again")
             self.message_user(request, f"The account of {user} is open.")
 
     @admin.action(description="Sign out everywhere (lost computer)", permissions=["change"])
@@ -96,6 +98,7 @@ class UserAdmin(SupportAdmin):
         """End the sessions of each chosen person."""
         for user in chosen:
             actions.sign_out_everywhere(user)
+            self.log_change(request, user, "Signed out everywhere")
             self.message_user(request, f"{user} is signed out everywhere.")
 
     @admin.action(description="Turn off two-step verification (lost phone or key)", permissions=["change"])
@@ -104,6 +107,7 @@ class UserAdmin(SupportAdmin):
         for user in chosen:
             if actions.turn_off_two_step(user):
                 get_adapter(request).send_notification_mail("mfa/email/two_step_reset", user)
+            self.log_change(request, user, "Turned off two-step verification")
             self.message_user(request, f"Two-step verification is off for {user}.")
 
 

@@ -2,7 +2,7 @@
 
 from allauth.account.signals import email_changed, login_code_rejected, password_reset, user_logged_in
 from allauth.mfa.models import Authenticator
-from allauth.mfa.signals import authentication_failed, authenticator_added
+from allauth.mfa.signals import authentication_failed, authenticator_added, authenticator_used
 from django.contrib import messages
 from django.contrib.auth.signals import user_logged_out
 from django.dispatch import receiver
@@ -44,6 +44,16 @@ def trust_this_session_alone(sender, *, request, user, authenticator, **kwargs):
         return
     request.session[TWO_STEP_SET_UP] = True
     actions.sign_out_everywhere(user, but=request.session.session_key)
+
+
+@receiver(authenticator_used)
+def count_recovery_codes(sender, *, request, authenticator, **kwargs):
+    """Say how many are left. After the last, only the next few minutes allow a change without a second factor."""
+    if authenticator.type == Authenticator.Type.RECOVERY_CODES:
+        left = len(Authenticator.objects.get(pk=authenticator.pk).wrap().get_unused_codes())  # the one given is stale
+        used = f"You used a recovery code, and have {left} left." if left else "You used your last recovery code."
+        then = "If you’ve lost your phone, set up two-step verification again now, under “Your account”."
+        messages.warning(request, f"{used} {then}")
 
 
 @receiver(password_reset)

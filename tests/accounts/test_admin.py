@@ -7,6 +7,7 @@ import time_machine
 from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.mfa.totp.internal.auth import TOTP, generate_totp_secret
+from django.contrib.admin.models import LogEntry
 from django.contrib.auth.models import Group, Permission
 from django.core import mail
 from django.utils import timezone
@@ -162,6 +163,8 @@ def test_two_step_verification_is_turned_off_and_the_person_told(sign_in, superu
 
     assert not Authenticator.objects.exists()
     assert [email.to for email in mail.outbox] == [[head.email]]
+    entry = LogEntry.objects.get(object_id=head.pk)
+    assert (entry.user, entry.change_message) == (superuser, "Turned off two-step verification")
 
 
 def test_others_keep_their_two_step_verification_and_stay_signed_in(head, client):

@@ -17,12 +17,13 @@ from django.test import Client
 from django.urls import path
 from django.utils import timezone
 
+from accounts.actions import turn_off_two_step
 from clusters.models import LocalAuthority
 from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from config.urls import urlpatterns as portal
 from tests.factories import PASSWORD
-from tests.pages import confirm_by_code
+from tests.pages import confirm_by_code, text
 
 OFFICERS_PAGE = "/officers-page/801/"
 
@@ -293,3 +294,24 @@ def test_support_changes_a_password_where_everyone_does(client, officer, secret)
 
 def test_the_councils_colours_are_not_the_page_that_was_wanted(sign_in, officer):
     assert sign_in(officer).get("/council.css").status_code == 200
+
+
+def test_whoever_waits_at_the_second_step_starts_again_once_support_has_turned_it_off(client, officer, secret):
+    sign_in_by_password(client, officer)
+    assert "Lost your phone and your recovery codes? Ask" in text(client.get("/account/2fa/authenticate/"))
+
+    turn_off_two_step(officer)
+
+    assert client.get("/account/2fa/authenticate/", follow=True).request["PATH_INFO"] == "/account/login/"
+    assert client.get(OFFICERS_PAGE).url.startswith("/account/login/")
+
+
+@pytest.mark.parametrize(("left", "said"), [(3, "a recovery code, and have 3 left."), (0, "your last recovery code.")])
+def test_signing_in_with_a_recovery_code_says_how_many_are_left(client, officer, secret, left, said):
+    codes = Authenticator.objects.get(type="recovery_codes").wrap()
+    own, *others = codes.get_unused_codes()
+    for each in others[left:]:
+        codes.validate_code(each)
+    sign_in_by_password(client, officer)
+
+    assert f"You used {said}" in text(client.post("/account/2fa/authenticate/", {"code": own}, follow=True))
