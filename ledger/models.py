@@ -44,6 +44,10 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
         """The invoices about rows of another app, such as "training.course:17"."""
         return self.filter(about__in=rows)
 
+    def standing(self):
+        """Those that count or may yet count: neither withdrawn nor cancelled, and no credit notes."""
+        return self.filter(withdrawn_at__isnull=True, cancels__isnull=True, credit_note__isnull=True)
+
     def of_group(self, group):
         return self.filter(group=group)
 

@@ -48,6 +48,12 @@ def diary(user, *, at_most=AT_MOST):
                 yield Entry(str(session.course), url, day.starts_at, day.in_short, state, kind)
 
 
+def places_to_pass_on(post):
+    """The places on courses to come that the person of `post` has for its school. One at an event is their own."""
+    places = Place.objects.of_person(post.user).of_school(post.school).held().select_related("course")
+    return places.filter(course__event=None, session__starts_at__gt=timezone.now()).order_by("session__starts_at")
+
+
 def _states_of(user):
     """{session's id: what the diary says of it} where the person is invited, waits for a place or has one."""
     now = timezone.now()

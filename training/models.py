@@ -3,8 +3,8 @@
 from django.conf import settings
 from django.core.exceptions import ValidationError
 from django.db import models
-from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Subquery
-from django.db.models.functions import Coalesce
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, Subquery, Value
+from django.db.models.functions import Coalesce, Concat
 from django.urls import reverse
 from django.utils import timezone
 
@@ -19,6 +19,7 @@ from common.money import LARGEST, pounds
 from common.pages import checksum
 from common.search import searched
 from common.wording import count, listed
+from ledger.models import SharedInvoice
 from training.events.models import Event, ProgrammeItem
 from training.feedback.models import Feedback
 from training.places.models import Place
@@ -81,8 +82,10 @@ class CourseQuerySet(ScopedQuerySet):
         return self.annotate(ends_at=Subquery(sessions.values("ends_at")[:1]))
 
     def with_paid(self):
-        """With `paid`, the number of places that share the cost."""
-        return self.annotate(paid=_number_of(Place.objects.paid()))
+        """With `paid`, the number of places that share the cost, and `has_invoice`: whether that has been shared."""
+        label = Concat(Value("training.course:"), OuterRef("pk"), output_field=models.CharField())
+        invoices = SharedInvoice.objects.standing().filter(about=label)
+        return self.annotate(paid=_number_of(Place.objects.paid()), has_invoice=Exists(invoices))
 
     def locked(self, course):
         """`course` as it is now, locked until the transaction ends, so that its places can be counted. Raises
@@ -246,6 +249,7 @@ class Course(models.Model):
     version = models.PositiveIntegerField(default=1, editable=False)
     words = searched("description", "provider", "award", title="title")
 
+    has_invoice = False  # until `with_paid()`
     session_times = ()  # until `take_numbers_from`
     room_ahead = None
     """Once one session has begun, how many more places fit into those to come: below 0 if too many have yet to choose
@@ -363,7 +367,9 @@ class Course(models.Model):
 
     @property
     def terms_of_cancelling(self):
-        """What happens if a place that is reserved today is cancelled."""
+        """What happens if a place that is reserved today is cancelled. Needs `with_paid()`."""
+        if self.has_invoice:
+            return "The cost has already been shared. Ask the organiser what your school would pay for a new place"
         is_late = timezone.localdate() > self.free_until
         if not self.net_pence:
             when = "even if you cancel" if is_late else f"for a place cancelled after {dates.day(self.free_until)}"

@@ -119,10 +119,8 @@ def _passes_on(post):
     of_school = [each for each in training.home.waiting_for(post.user) if not isinstance(each.about, Group)]
     things = [*ledger.home.waiting_for(post.user), *of_school]
     found = [(thing.text, thing.summary) for thing in [*things, *resources.home.waiting_for(post.user)]]
-    going = [(entry.title, entry.url) for entry in training.home.diary(post.user) if entry.state == training.home.GOING]
-    for title, _ in dict.fromkeys(going):  # the diary has each day of a session
-        found.append((f"Your place on {title}", "The school can give it to someone else"))
-    return found
+    places = training.home.places_to_pass_on(post)
+    return found + [(f"Your place on {place.course}", "The school can give it to someone else") for place in places]
 
 
 def _ending(post, *, by):

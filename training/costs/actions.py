@@ -87,8 +87,7 @@ def course_as_source(invoice):
 
 def invoice_of(course):
     """The shared invoice of `course` that counts or may yet count, or None."""
-    invoices = SharedInvoice.objects.about(label_of(course)).filter(withdrawn_at__isnull=True, cancels__isnull=True)
-    return invoices.filter(credit_note__isnull=True).order_by("pk").first()
+    return SharedInvoice.objects.about(label_of(course)).standing().order_by("pk").first()
 
 
 def same_invoices(supplier, reference, user):

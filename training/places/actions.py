@@ -16,6 +16,7 @@ from django.utils import timezone
 from accounts.models import User
 from clusters import history
 from clusters.models import Post, School
+from clusters.permissions.roles import roles_of
 from common import constraints, dates, editing
 from common.wording import count
 from training.costs.actions import invoice_of
@@ -183,12 +184,13 @@ def cancel(place, *, by):
     `still_pays` if it was cancelled too late and nobody has taken it. If a school turns down a place that another had
     cancelled too late, that one pays for it again.
 
-    Raises ValidationError once its session has begun or if it was cancelled before.
+    Raises ValidationError once its session has begun, if it was cancelled before, and for its person once they have
+    left the school.
     """
     course = Course.objects.locked(place.course)
     before = Place.objects.for_guard().get(pk=place.pk)
-    if before.why_closed:
-        raise ValidationError(before.why_closed)
+    if refusal := why_not_cancelled(before, by=by):
+        raise ValidationError(refusal)
     place = copy.copy(before)
     place.cancelled_at, place.still_pays = timezone.now(), not before.is_free_to_cancel
     place.session, place.person, place.typed_name, place.job = None, None, "", ""
@@ -211,6 +213,14 @@ def cancel(place, *, by):
         if not (is_taken or pays_again) and is_short(course) and not invoice_of(course):
             emails.late_places_cost_more(course)
     return place
+
+
+def why_not_cancelled(place, *, by):
+    """Why `by` can't cancel `place`; empty if they can. A leaver stays named until `remove_leaver` has run."""
+    has_left = by and by == place.person and place.school_id not in roles_of(by).jobs
+    if has_left and Place.objects.of_leavers().filter(pk=place.pk).exists():
+        return f"You’ve left {place.school}, so it decides who takes this place."
+    return place.why_closed
 
 
 def _can_add_days(course):

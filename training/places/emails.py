@@ -54,6 +54,7 @@ def moved_up(course, places):
             may_repeat=True,  # the words are the same for another place
             reply_to=next((person.email for person in course.organisers()), ""),
             course=course,
+            has_invoice=bool(invoice_of(course)),
         )
 
 

@@ -200,16 +200,21 @@ def cancel(request, place):
     else:
         follows = f"{still_pays} Someone else can go instead"
     done = "You’re no longer on the waiting list." if place.is_waiting else "The place is cancelled."
+
+    def cancel_place(_):
+        place.still_pays = actions.cancel(place, by=request.user).still_pays
+
     return form_page(
         request,
         None,
-        lambda _: actions.cancel(place, by=request.user),
+        cancel_place,
         title=title,
         lead=", ".join(str(each) for each in (place.school, place.who, place.session) if each),
         happens=[follows],
         button=title,
         stops=True,
-        refusal=place.why_closed,
-        done=lambda place: f"{done} {still_pays}" if place.still_pays else done,
+        refusal=actions.why_not_cancelled(place, by=request.user),
+        done=lambda _: f"{done} {still_pays}" if place.still_pays else done,
         back=place.course,
+        may_go_back=request.user.has_perm(Permission.COURSE_VIEW, place.course),
     )

@@ -287,3 +287,29 @@ def test_a_cost_above_the_quote_and_places_that_are_let_off_are_pointed_out(
 
     assert "That’s more than the £1,250.00 plus £250.00 VAT that schools were told to expect" in shown
     assert "1 place was missed or cancelled too late" in shown
+
+
+def test_once_the_cost_is_shared_the_course_no_longer_quotes_its_expected_price(cast, course, reserve, share, sign_in):
+    reserve(cast.moss_bank)
+    invoice, client = share(), sign_in(cast.sbm)
+    pages = course.get_absolute_url(), reverse("training:reserve", args=[course.pk])
+
+    for said in (text(client.get(url)) for url in pages):
+        assert "The cost has already been shared. Ask the organiser" in said
+        assert "cancel for free until" not in said
+        assert "as things stand today" not in said
+
+    ledger.withdraw(invoice, by=cast.organiser)
+    assert all("You can cancel for free until" in text(client.get(url)) for url in pages)
+
+
+def test_a_school_that_moves_up_after_the_cost_was_shared_is_not_promised_free_cancelling(
+    cast, reserve, share, emails_to
+):
+    first, _ = reserve(cast.brook_lane, 2)
+    reserve(cast.moss_bank, 2)
+    share()
+
+    places.cancel(first, by=cast.organiser)
+
+    assert "The cost has already been shared, so ask the organiser" in emails_to(cast.sbm)[-1].body

@@ -1,6 +1,7 @@
 """What becomes of places when a school leaves the group, or a person their school."""
 
 import pytest
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 
 from accounts.models import User
@@ -8,7 +9,7 @@ from clusters.models import School
 from tests import factories
 from tests.closing import converts
 from tests.leaving import person_leaves, school_leaves
-from tests.pages import pages_in, text
+from tests.pages import pages_in, send, text
 from tests.training.changing import fresh, name
 from training import actions
 from training.home import waiting_for
@@ -123,3 +124,24 @@ def test_an_academy_is_offered_only_the_places_that_its_old_school_left_over(
     assert len(shown.context["form"].places) == 2 - had
     assert (more in text(shown)) == is_offered
     assert ("has all the places it can have" in text(client.get(more))) != is_offered
+
+
+def test_someone_who_has_just_left_cannot_cancel_the_place_that_the_school_pays_for(cast, reserve, sign_in):
+    (place,) = reserve(cast.moss_bank)
+    name(place, person=cast.member, by=cast.sbm)
+    person_leaves(cast.member, cast.moss_bank)
+    leaver = User.objects.get(pk=cast.member.pk)
+
+    assert "so it decides who takes this place" in text(sign_in(leaver).get(page("cancel_place", place)))
+    with pytest.raises(ValidationError, match="You’ve left"):
+        places.cancel(place, by=leaver)
+
+
+def test_someone_who_cannot_see_the_course_goes_home_after_cancelling_their_place(cast, reserve, sign_in):
+    (place,) = reserve(cast.moss_bank)
+    name(place, person=cast.site_manager, by=cast.sbm)
+
+    after = send(sign_in(cast.site_manager), page("cancel_place", place))
+
+    assert after.status_code == 200
+    assert "The place is cancelled." in text(after)
