@@ -74,6 +74,8 @@ def put_back(document, *, by):
     document = Document.objects.locked(document)
     if not document.withdrawn_at:
         return  # a second press
+    if document.group.documents.not_withdrawn().filter(title=document.title).exists():
+        raise ValidationError("Another document has this title now. Rename or withdraw that one first.")
     document.withdrawn_at = document.withdrawn_by = None
     constraints.save(document, update_fields=["withdrawn_at", "withdrawn_by"])
     _record(f"put the document “{document}” back", document, by=by)

@@ -4,7 +4,7 @@ import uuid
 
 from django.conf import settings
 from django.db import DatabaseError, models
-from django.db.models import Prefetch, Q
+from django.db.models import Case, Prefetch, Q, When
 from django.urls import reverse
 from django.utils import timezone
 
@@ -90,9 +90,10 @@ class DocumentQuerySet(ScopedQuerySet):
         return self.not_withdrawn().filter(reach=Document.Reach.PUBLIC)
 
     def for_listing(self):
-        """By kind and title, each with its versions."""
+        """By kind and title, each with its versions. The latest minutes come first: their titles begin alike."""
         versions = Prefetch("versions", Version.objects.select_related("uploaded_by"))
-        return self.prefetch_related(versions).order_by("kind", "title", "pk")
+        latest = Case(When(kind=Document.Kind.MINUTES, then="pk")).desc()
+        return self.prefetch_related(versions).order_by("kind", latest, "title", "pk")
 
     def latest(self):
         """The five that were added last."""

@@ -19,6 +19,9 @@ from documents.models import Document, Version
 
 logger = logging.getLogger(__name__)
 
+IS_PUBLIC = "This document is public. Anyone can save it without signing in."
+NEW_READERS = "Someone has just changed who can read this document. Check that, then choose the file again."
+
 
 def download(stored, file=None):
     """Answer with a StoredFile, or another `file` of it, to be saved, never to be shown or run in the portal's own
@@ -102,6 +105,7 @@ def add(request, group):
 def replace(request, document):
     """Upload a new version; earlier ones are kept."""
     newest = document.versions.first()
+    same_readers = request.POST.get("shown", "").endswith(document.reach)
 
     def act(form):
         typed = form.cleaned_data
@@ -113,7 +117,8 @@ def replace(request, document):
         act,
         title=f"Upload a new version of {document}",
         lead=f"Version {newest.number} ({newest.file_name}) is kept for those who look after the documents.",
-        shows=(str(newest.number), actions.MEANWHILE),
+        warnings=[IS_PUBLIC] if document.is_public else [],
+        shows=(f"{newest.number} {document.reach}", actions.MEANWHILE if same_readers else NEW_READERS),
         told=actions.who_is_told(document),
         in_summary=True,
         button="Upload it",
@@ -168,6 +173,7 @@ def put_back(request, document):
         lambda _: actions.put_back(document, by=request.user),
         title=f"Put {document} back?",
         happens=["The same people as before can read it", "Nobody gets an email"],
+        warnings=[IS_PUBLIC] if document.reach == Document.Reach.PUBLIC else [],
         button="Put it back",
         done=f"“{document}” can be read again.",
         back=_list(document.group),

@@ -2,9 +2,8 @@
 
 from dataclasses import dataclass
 
-from django.utils.functional import cached_property
-
 from clusters.models import School
+from clusters.permissions.table import Permission
 from meetings.agenda.models import AgendaItem
 from meetings.answers.models import Answer
 
@@ -24,15 +23,20 @@ class Agenda:
 
     def __init__(self, meeting, rows, reader, *, may_arrange):
         self._meeting, self._reader, self._may_arrange = meeting, reader, may_arrange
+        self._may_suggest = reader.has_perm(Permission.AGENDA_SUGGEST, meeting)
         self._schools = {post.user_id: row.school for row in rows for post in row.posts}
         self._answers = {row.school.pk: row.answer for row in rows}
         lines = [self._line(item) for item in meeting.agenda.for_listing()]
         self.items = [line for line in lines if line.item.is_accepted]
         self.suggested = [line for line in lines if not line.item.is_accepted]
 
-    @cached_property
-    def has_papers(self):
-        return any(line.item.papers.all() for line in self.items)
+    @property
+    def pack_name(self):
+        """What the pack holds: papers that aren't PDFs are only named in it."""
+        are_pdfs = [paper.kind == "PDF" for line in self.items for paper in line.item.papers.all()]
+        if not any(are_pdfs):
+            return "Agenda as a PDF"
+        return "All papers in one PDF" if all(are_pdfs) else "Agenda with the PDF papers"
 
     @property
     def overrun(self):
@@ -42,7 +46,7 @@ class Agenda:
         return max(planned - int(length), 0)
 
     def _line(self, item):
-        may_change = self._may_arrange or item.brought_by_id == self._reader.pk
+        may_change = self._may_arrange or (self._may_suggest and item.brought_by_id == self._reader.pk)
         views = [(view, self._from(view.school)) for view in item.views.all()]
         return AgendaLine(item, self._schools.get(item.brought_by_id), may_change and self._meeting.is_open, views)
 

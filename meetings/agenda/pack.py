@@ -69,17 +69,24 @@ def _count_pages(contents):
     counted = [0] * len(contents)
     for number, content in enumerate(contents):
         with suppress(Exception):  # whatever is wrong with one file must not keep people from the others
-            reader = PdfReader(io.BytesIO(content))
+            reader = _read(content, number)
             if sum(counted) + len(reader.pages) <= MOST_PAGES:
                 PdfWriter().append(reader)
                 counted[number] = len(reader.pages)
     return counted
 
 
+def _read(content, number):
+    """Boxes of a form get names of their own. Two schools' copies of one form would otherwise show the same answers."""
+    reader = PdfReader(io.BytesIO(content))
+    reader.add_form_topname(f"paper{number}")
+    return reader
+
+
 def _join(agenda, papers):
     pack, whole = PdfWriter(clone_from=io.BytesIO(agenda)), io.BytesIO()  # a clone keeps what screen readers need
-    for title, content in papers:
-        pack.append(PdfReader(io.BytesIO(content)), outline_item=title)
+    for number, (title, content) in enumerate(papers):
+        pack.append(_read(content, number), outline_item=title)
     pack.write(whole)
     if whole.tell() > 2 * MOST_BYTES:  # each page gets its own copy of what a paper's pages share
         raise MemoryError

@@ -1,5 +1,6 @@
 """Pages that prepare a meeting: its agenda, its papers, and what schools that can't come think."""
 
+from django.core.exceptions import PermissionDenied
 from django.http import FileResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.text import slugify
@@ -62,6 +63,7 @@ def _put_off(item, following):
 @requires(Permission.MEETING_MOVE, on=AgendaItem)
 def change_item(request, item):
     """Change what an item says and its papers; for those who run the meeting also its place on the agenda."""
+    _refuse_onlookers(request, item)
     may_arrange = item.is_accepted and request.user.has_perm(Permission.MEETING_MOVE, item.meeting)
     agenda = list(item.meeting.agenda.accepted()) if may_arrange else []
 
@@ -85,6 +87,7 @@ def change_item(request, item):
 @requires(Permission.MEETING_MOVE, on=AgendaItem)
 def remove_item(request, item):
     """Remove an item with its papers, or move it to the next meeting. One with schools' views can only be moved."""
+    _refuse_onlookers(request, item)
     why_kept = actions.why_kept_of(item)
     move = "Move it to the next meeting", lambda _: actions.put_off(item, by=request.user), "The item has been moved."
     remove = "Remove it", lambda _: actions.remove(item, by=request.user), "The item has been removed."
@@ -109,6 +112,14 @@ def remove_item(request, item):
     )
 
 
+def _refuse_onlookers(request, item):
+    """Whoever brought `item` may have left the group since, and only be allowed to read its papers."""
+    if not any(
+        request.user.has_perm(may, item.meeting) for may in (Permission.AGENDA_SUGGEST, Permission.MEETING_MOVE)
+    ):
+        raise PermissionDenied
+
+
 @requires(Permission.MEETING_VIEW, on=Paper)
 def paper(request, paper):
     """A paper as a file."""
@@ -118,6 +129,7 @@ def paper(request, paper):
 @requires(Permission.MEETING_MOVE, on=Paper)
 def remove_paper(request, paper):
     """Delete a paper."""
+    _refuse_onlookers(request, paper.item)
     meeting = paper.item.meeting
     return form_page(
         request,

@@ -89,7 +89,7 @@ def test_a_title_is_taken_until_its_document_is_withdrawn(cast, constitution):
         another()
     actions.withdraw(constitution, by=cast.organiser)
     another()
-    with pytest.raises(ValidationError, match="There is a document with this title"):
+    with pytest.raises(ValidationError, match="Rename or withdraw that one first"):
         actions.put_back(constitution, by=cast.organiser)
 
 

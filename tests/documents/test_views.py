@@ -167,3 +167,24 @@ def test_the_pages_take_few_queries(cast, organiser, documents, rows):
     assert queries(organiser, documents) == 6
     assert queries(organiser, f"{documents}new/") == 4
     assert [queries(organiser, page(name, document)) for name in ("replace", "change", "document")] == [5, 4, 4]
+
+
+def test_a_new_version_is_not_uploaded_unasked_to_a_document_that_has_just_become_public(cast, organiser):
+    document = factories.document(cast.cluster, cast.organiser)
+    Document.objects.update(reach="members")
+    form = organiser.get(page("replace", document))
+    assert "This document is public" not in text(form)
+    Document.objects.update(reach="public")
+
+    again = text(press(organiser, form, file=upload()))
+
+    assert "Someone has just changed who can read this document" in again
+    assert "This document is public" in again
+    assert document.versions.count() == 1
+
+
+def test_the_latest_minutes_come_first_and_other_documents_by_title(cast):
+    for title, kind in (("Friday", "minutes"), ("Monday", "minutes"), ("Alpha", "other"), ("Beta", "other")):
+        Document.objects.create(group=cast.cluster, title=title, kind=kind)
+
+    assert [str(each) for each in Document.objects.for_listing()] == ["Monday", "Friday", "Alpha", "Beta"]

@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 from pypdf import PdfReader
 
+from clusters.models import Grant
 from common import pdf
 from config.celery import app
 from documents import uploads
@@ -322,3 +323,44 @@ def test_whoever_goes_back_to_correct_an_item_is_stopped(cast, sign_in, meeting)
         shown = press(client, opened, text=typed)
 
     assert "You’ve already saved an item" in text(shown)
+
+
+def test_two_copies_of_one_form_keep_their_own_answers_in_the_pack(cast, sign_in, meeting):
+    for amount in (b"500", b"9000"):
+        form = pdf_with(
+            b"<</Type /Catalog /Pages 2 0 R /AcroForm <</Fields [4 0 R]>>>>",
+            b"<</Type /Pages /Count 1 /Kids [3 0 R]>>",
+            b"<</Type /Page /Parent 2 0 R /MediaBox [0 0 99 99] /Annots [4 0 R]>>",
+            b"<</Subtype /Widget /FT /Tx /T (Amount) /V (%s) /Rect [0 0 9 9]>>" % amount,
+        )
+        factories.paper(meeting.agenda.first(), f"Bid {amount.decode()}.pdf", form)
+
+    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+
+    assert pack.get_form_text_fields(full_qualified_name=True) == {"paper0.Amount": "500", "paper1.Amount": "9000"}
+
+
+def test_the_pack_promises_all_papers_only_if_they_are_pdfs(cast, sign_in, meeting):
+    client, item = sign_in(cast.member), meeting.agenda.first()
+
+    factories.paper(item, "Figures.txt")
+    assert "Agenda as a PDF" in text(client.get(meeting.get_absolute_url()))
+    factories.paper(item, "Plan.pdf", pdf_of("We begin in June"))
+    assert "Agenda with the PDF papers" in text(client.get(meeting.get_absolute_url()))
+    item.papers.get(title="Figures").delete()
+    assert "All papers in one PDF" in text(client.get(meeting.get_absolute_url()))
+
+
+def test_whoever_may_now_only_read_the_papers_cannot_change_the_item_that_they_brought(cast, sign_in, meeting):
+    item = meeting.agenda.create(text="Buses", position=9, brought_by=cast.member)
+    paper = factories.paper(item, "Routes.txt")
+    cast.cluster.memberships.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
+    readers = factories.cluster("New", cast.moss_bank)
+    Grant.objects.create(group=cast.cluster, what="papers", to_group=readers, granted_by=cast.organiser)
+    client, urls = sign_in(cast.member), [page("change_item", item), page("remove_item", item)]
+
+    shown = text(client.get(meeting.get_absolute_url()))
+
+    assert "Buses" in shown
+    assert urls[0] not in shown
+    assert {client.post(url).status_code for url in [*urls, page("remove_paper", paper)]} == {403}
