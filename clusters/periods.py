@@ -19,6 +19,8 @@ class DateRange(Func):
 
 TIME_TO_ACCEPT = timedelta(days=28)
 """For invitations."""
+TIME_TO_FINISH = timedelta(days=120)
+"""For a school that has closed or left a group to get its last invoices, pay its recharges and close its accounts."""
 PERIOD = DateRange("starts_on", "ends_on", RangeBoundary())
 OVERLAPS = RangeOperators.OVERLAPS
 EQUAL = RangeOperators.EQUAL
@@ -73,6 +75,9 @@ class DatedQuerySet(models.QuerySet):
 
     def current(self):
         return self.on(timezone.localdate())
+
+    def to_come(self):
+        return self.filter(starts_on__gt=timezone.localdate())
 
     def not_called_off(self):
         """Without rows that ended before they held for a day."""

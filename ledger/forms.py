@@ -10,7 +10,7 @@ from common.validators import refuse_unlikely
 from documents.forms import UploadField
 from ledger import totals
 from ledger.models import HALF_A_YEAR, CfrCode, Fund, SharedInvoice
-from ledger.shares.table import BOX, SharesForm, key_of, members_and
+from ledger.shares.table import BOX, SharesForm, former_members, key_of, members_and
 from ledger.sources import source_of
 from meetings.decisions.forms import DecisionField, ask_which_decision
 
@@ -78,21 +78,23 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.paid = list(saved.paid_lines.by_member()) if saved else []
         taking_part = source_of(saved).schools if saved else []
         schools = members_and([*self.shares, *(line.school for line in self.paid), *taking_part], invoice.group)
+        at_first = {"payer": _only_one(schools, schools_of_user), "split": Split.EQUAL}
+        self.former = [] if invoice.is_fee else former_members(invoice.group, but=schools)
+        schools += self.former
         self.fields["split"].choices = Split.choices
         self.fields["cfr_code"].choices = [("", "Not stated"), *CfrCode.choices]
-        names = [(key_of(school), str(school)) for school in schools]
+        names = [(key_of(school), self.name_of(school)) for school in schools]
         self.fields["payer"].choices = [("", "Choose who paid"), *names, (SEVERAL, "Several of them")]
         if invoice.is_fee:
             del self.fields["payer"]
-        at_first = {"payer": _only_one(schools, schools_of_user), "split": Split.EQUAL}
         self.initial |= self._stored() if saved else at_first
         for school in schools:
             self._add(school)
 
     def _add(self, school):
-        """Add the row of `school`, ticked at first. Few costs concern partners, so they aren't."""
+        """Add the row of `school`, ticked at first. Few costs concern partners and leavers, so they aren't."""
         key, share = key_of(school), self.shares.get(school)
-        self.initial[f"takes_{key}"] = share is not None if self.shares else not school.is_partner
+        self.initial[f"takes_{key}"] = share is not None if self.shares else self.usually_shares(school)
         self.initial[f"figure_{key}"] = _figure_of(self.instance, share)
         boxes = {}
         for name, what in (("paid_net", "net amount"), ("paid_vat", "VAT")):

@@ -12,6 +12,7 @@ from django.utils import timezone
 from clusters import emails, history, members
 from clusters.models import Group, Membership, Post, School, Succession
 from clusters.people import actions as posts
+from clusters.periods import TIME_TO_FINISH
 from clusters.permissions.roles import BUDGET_HOLDERS
 from clusters.successions.memberships import join, join_beside
 from clusters.successions.models import JUST_BEFORE
@@ -22,8 +23,6 @@ from outbox import actions as outbox
 ONE_DAY = timedelta(days=1)
 LONG_BEFORE = timedelta(days=365)
 """A school that opened so long before another closed was its neighbour, even if the day of closing is a guess."""
-TIME_TO_FINISH = timedelta(days=120)
-"""For the head teacher and business manager to pay the old school's recharges and close its accounts."""
 
 
 # --- deciding -------------------------------------------------------------------------------------------
@@ -278,7 +277,11 @@ def _follow(link, school_before, successor_before, *, by):
     """Move the memberships of a confirmed `link` to its new day. Returns what people must know, if anything."""
     school, successor = link.predecessor, link.successor
     if school.status == School.Status.OPEN and school_before.status != School.Status.OPEN:
-        return f"The register no longer says that {school} closes. If it stays open, put it back into its groups"
+        return (
+            f"The register no longer says that {school} closes. If it stays open, put it back into its groups, and "
+            f"check whether {successor} should join them. People’s roles here still end, so invite its head teacher "
+            "and business manager again, and renew its governors’ terms"
+        )
     if link.leaves_open(school_before):  # the two never changed places
         return _follow_opening(link, successor_before.opened_on, by=by)
     was, day = _day_of_move(school_before, successor_before), _day_of_move(school, successor)

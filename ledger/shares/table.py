@@ -4,8 +4,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import forms
+from django.utils import timezone
 
 from clusters.models import Membership, School
+from clusters.periods import TIME_TO_FINISH
 from common.forms import PoundsField
 from ledger import totals
 from ledger.models import SharedInvoice
@@ -45,10 +47,18 @@ class SharesForm:
     """
 
     RULES = totals.RULES
+    former = ()
+    """Those of its schools that are offered only because they left the group lately."""
+
+    def name_of(self, school):
+        return f"{school} (has left)" if school in self.former else str(school)
+
+    def usually_shares(self, school):
+        return not school.is_partner and school not in self.former
 
     def add_row(self, school, *, pupils, **more):
         """Add the boxes of `school`, and its Row."""
-        self.fields[f"takes_{key_of(school)}"] = forms.BooleanField(label=str(school), required=False)
+        self.fields[f"takes_{key_of(school)}"] = forms.BooleanField(label=self.name_of(school), required=False)
         self.fields[f"figure_{key_of(school)}"] = self._figure_field(school)
         boxes = (self[f"{name}_{key_of(school)}"] for name in ("takes", "figure"))
         self.rows.append(Row(school, *boxes, pupils, **more))
@@ -91,7 +101,7 @@ class SharesForm:
     @property
     def leaves_out(self):
         """Whether someone in the group doesn't share it."""
-        return not all(row.takes_part.value() for row in self.rows if not row.school.is_partner)
+        return not all(row.takes_part.value() for row in self.rows if self.usually_shares(row.school))
 
     def clean_vat(self):
         """Refuse far more than any rate of VAT. Needs the field "net" before it."""
@@ -146,3 +156,10 @@ def members_and(others, group):
     memberships = Membership.objects.current().filter(group=group)
     members = School.objects.filter(pk__in=memberships.values("school"))
     return list(dict.fromkeys([*sorted(members, key=lambda school: school.is_partner), *others]))
+
+
+def former_members(group, *, but):
+    """The schools that left `group` lately, except those in `but`: a supplier's invoice can come months later."""
+    today = timezone.localdate()
+    ended = group.memberships.not_called_off().filter(ends_on__range=(today - TIME_TO_FINISH, today))
+    return [school for school in School.objects.filter(pk__in=ended.values("school")) if school not in but]

@@ -1,10 +1,16 @@
 """What stays as it is when a shared invoice is changed, and who learns what doesn't."""
 
+from datetime import timedelta
+
+import pytest
+from django.db.models import F
 from django.utils import timezone
 
 from clusters.models import School
 from ledger import actions
 from ledger.models import Agreement, SharedInvoice
+from ledger.refusals import why_not_issued
+from ledger.shares.table import key_of
 from tests.ledger.pages import page
 from tests.pages import press, words
 
@@ -25,7 +31,7 @@ def test_a_new_title_keeps_the_shares_although_the_register_has_changed(seven, s
 def test_a_ticked_school_that_leaves_while_the_form_is_open_is_not_dropped_unseen(seven, sign_in):
     client = sign_in(seven.organiser)
     looked = press(client, client.get(page("draft", seven.cluster)), "look", title="Course", net="700")
-    seven.cluster.memberships.filter(school=seven.schools[6]).update(ends_on=timezone.localdate())
+    seven.cluster.memberships.filter(school=seven.schools[6]).update(ends_on=F("starts_on"))  # added by mistake
 
     refused = press(client, looked, "save")
 
@@ -44,3 +50,29 @@ def test_a_school_that_is_taken_off_is_told(seven, told):
     actions.redraft(invoice, parts={stays: 10000}, payers={seven.schools[0]: (10000, 0)}, by=seven.organiser)
 
     assert told() == {seven.heads[2].email: [f"{goes} no longer shares “{invoice}”: there is nothing to agree or pay"]}
+
+
+@pytest.mark.parametrize(("days_ago", "is_offered"), [(30, True), (121, False)])
+def test_a_school_that_left_lately_is_offered_for_a_late_invoice_but_not_ticked(seven, sign_in, days_ago, is_offered):
+    school, left_on = seven.schools[6], timezone.localdate() - timedelta(days=days_ago)
+    seven.cluster.memberships.filter(school=school).update(starts_on=left_on - timedelta(days=9), ends_on=left_on)
+    client = sign_in(seven.organiser)
+    form = client.get(page("draft", seven.cluster))
+
+    press(client, press(client, form, "look", title="Course", net="600"), "save")
+
+    assert (f"{school} (has left)" in words(form)) == is_offered
+    assert SharedInvoice.objects.get().shares.count() == 6
+
+
+def test_a_school_that_left_shares_a_late_invoice_only_by_its_own_answer(seven, sign_in):
+    school, client = seven.schools[6], sign_in(seven.organiser)
+    seven.cluster.memberships.filter(school=school).update(ends_on=timezone.localdate())
+    typed = {"title": "Course", "net": "700", f"takes_{key_of(school)}": "on"}
+
+    press(client, press(client, client.get(page("draft", seven.cluster)), "look", **typed), "save")
+
+    invoice = SharedInvoice.objects.get()
+    share = invoice.shares.get(school=school)
+    assert share.net_pence == 10_000
+    assert "only an answer counts" in why_not_issued(invoice, [share])

@@ -209,7 +209,7 @@ def test_queries_of_adding(seven, sign_in, typed, schools, django_assert_max_num
         factories.post(factories.person(), school)
     client = sign_in(seven.organiser)
 
-    assert queries(client, page("draft", seven.cluster)) == 8
+    assert queries(client, page("draft", seven.cluster)) == 9
     with django_assert_max_num_queries(19):  # 4 of them savepoints, because the test is a transaction
         client.post(page("draft", seven.cluster), typed)
 
@@ -454,7 +454,7 @@ def test_queries_of_each_step(seven, sign_in, schools):
     drafted, agreed, issued = seven.drafted(parts=parts), seven.agreed(parts=parts), seven.issued(parts=parts)
 
     steps = [("change", drafted), ("ask", drafted), ("withdraw", drafted), ("issue", agreed), ("cancel", issued)]
-    assert [queries(client, page(name, invoice)) for name, invoice in steps] == [11, 7, 5, 7, 8]
+    assert [queries(client, page(name, invoice)) for name, invoice in steps] == [12, 7, 5, 7, 8]
 
 
 def test_an_auditor_follows_a_decision_to_its_last_payment_on_one_page_and_in_one_file(seven, sign_in):
