@@ -195,6 +195,9 @@ class Plan:
         """For a plan without a `button`."""
         if self.joining_later:
             return f"{'. '.join(self.joining_later)}. For a school to join earlier, remove it and add it again."
+        if leaving := [each for each in self.already if each.ends_on]:
+            said = ". ".join(f"{each.school} leaves on {dates.day(each.ends_on)}" for each in leaving)
+            return f"{said}. For a school to stay, add it from that day."
         return "These schools are already members, or have been invited."
 
     @property
@@ -358,8 +361,7 @@ def withdraw(invitation, *, by):
 def _add(group, school, *, starts_on, by):
     """Make `school` a member of `group` on the word of `by`, who may agree for it. One that was to leave on that day
     stays instead."""
-    same = group.memberships.not_ended().filter(school=school, ends_on=starts_on, ended_with_school=False)
-    if membership := same.first():
+    if membership := group.memberships.of_school(school).leaving_on(starts_on).first():
         membership.ends_on = None
         to = [*members.organisers(group), *members.leaders_of(school)]
         outbox.tell(f"{school} is staying in the group after all", to=to, about=group, must_act=True, by=by)

@@ -113,7 +113,8 @@ def _tell_organisers(line, membership, *, staying=(), by):
         names = listed(sorted({str(office.user) for office in offices}))
         line += f". Please check the roles that its staff still have in the group: {names}"
         to = [*to, *members.officers_of(group.authority)]
-    outbox.tell(line, to=to, about=group, must_act=bool(offices), by=by)
+    if offices or not group.closed_at:
+        outbox.tell(line, to=to, about=group, must_act=bool(offices), by=by)
 
 
 def school_followed(membership, *, successors, moving, by):

@@ -269,6 +269,11 @@ def people_near(group):
     return _people_with(*ways_into([group]), Q(school__in=schools_in(drawn_on_by(group)).order_by()))
 
 
+def posts_around(group):
+    """The posts in `group` and at its schools, those that have ended too."""
+    return Post.objects.filter(Q(group=group) | Q(school__in=member_schools(group).order_by()))
+
+
 def drawn_on_by(group):
     """The ids of `group` and, for a working party or network, of the group that it is part of."""
     return [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]

@@ -16,7 +16,7 @@ from clusters.forms import (
     PutInForm,
     WithdrawForm,
 )
-from clusters.models import Group, HistoryLine, LocalAuthority, Post, School, SchoolInvitation
+from clusters.models import Group, HistoryLine, LocalAuthority, Post, School, SchoolInvitation, Succession
 from clusters.permissions.guard import requires
 from clusters.permissions.table import GOVERNORS, Job, Permission, Profile
 from common import dates
@@ -154,6 +154,10 @@ def _check(group, form, by):
         if any(each.school in plan.new for each in plan.asked):
             told = "A head teacher is told only if their school was invited before"
         happens.append(f"{told}. Schools that join are invited to the group’s meetings from then on")
+        for each in group.memberships.leaving_on(plan.starts_on).of_any(plan.new).with_members():
+            happens.append(f"{each.school} stays instead of leaving. Its leaders and the organisers are told that")
+        for link in Succession.objects.left_behind_by(plan.new, group):
+            happens.append(f"{link.successor} follows {link.predecessor}. It won’t join unless you add it too")
     if governors := getattr(group, "governor_group", None):
         happens.append(f"This doesn’t add them to {governors}. Do that on its own page")
     return {

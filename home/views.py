@@ -293,7 +293,11 @@ def close_group(request, group):
         lead="Nothing is deleted and you can reopen it, but what is cancelled stays cancelled.",
         warnings=[
             "First send out the last minutes, let the days to object pass, and deal with requests for money, "
-            "awards and invoices"
+            "awards and invoices",
+            *[
+                f"{each.school} was going to join on {dates.day(each.starts_on)}. Check that it stays in another group"
+                for each in group.memberships.to_come().with_members()
+            ],
         ],
         lists={
             "What is cancelled": [
@@ -316,7 +320,8 @@ def close_group(request, group):
             "Who sees what": [
                 "Anyone affected by a cancellation gets an email. Other members see this in their daily summary",
                 "It leaves the map and lists, and its stories are no longer public",
-                "Only those who run it and governance officers see its meetings. Advisers still see its people",
+                "Only those who run it and governance officers see its meetings and documents",
+                "Advisers still see its people",
                 "Auditors and groups that were given access can’t read its papers or accounts",
             ],
         },

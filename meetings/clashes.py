@@ -21,7 +21,13 @@ def warnings(meeting, invited, *, by, closed=None):
     starts_at = dates.in_london(meeting.starts_at)
     closed = closures.warnings(invited.posts, starts_at.date(), closed=closed)
     about_time = [*closed, *about_the_time(starts_at), *_about_clashes(meeting, invited, by)]
-    return [*about_time, *about_the_host(meeting, invited)]
+    return [*about_time, *about_the_host(meeting, invited), *_about_leaving(meeting, invited, starts_at.date())]
+
+
+def _about_leaving(meeting, invited, day):
+    host = meeting.host_school
+    if host in invited.posts and not meeting.group.memberships.of_school(host).on(day).exists():
+        yield f"{host} will have left the group by then. Please ask them whether you can still meet there."
 
 
 def about_the_host(meeting, invited):

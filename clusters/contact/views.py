@@ -2,7 +2,6 @@
 
 from allauth.core import ratelimit
 from django.core.exceptions import ValidationError
-from django.shortcuts import get_object_or_404
 from django.views.decorators.cache import never_cache
 
 from accounts import attempts
@@ -10,7 +9,7 @@ from clusters import members
 from clusters.contact import actions
 from clusters.contact.forms import ContactForm, WriteToAllForm
 from clusters.models import Group
-from clusters.permissions.guard import requires
+from clusters.permissions.guard import gone_or_hidden, requires
 from clusters.permissions.table import Permission
 from clusters.schools.models import in_number
 from common.guards import public
@@ -23,7 +22,10 @@ from common.wording import listed
 @never_cache
 def contact(request, slug):
     """Write to those who organise the group, without learning who they are."""
-    group = get_object_or_404(Group.objects.active().for_guard(), slug=slug)
+    try:
+        group = Group.objects.active().for_guard().get(slug=slug)
+    except Group.DoesNotExist:
+        return gone_or_hidden(request)
     readers, are_officers = actions.readers_of(group)
     schools = members.member_schools(group)
     titles = members.job_titles(readers, schools)

@@ -23,6 +23,9 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
     def of_school(self, school):
         return self.filter(school=school)
 
+    def of_any(self, schools):
+        return self.filter(school__in=schools)
+
     def of_schools(self):
         """Without those of partners."""
         return self.filter(school__kind=School.Kind.SCHOOL)
@@ -44,6 +47,10 @@ class MembershipQuerySet(DatedQuerySet, ScopedQuerySet):
     def overlapping(self, starts_on, ends_on):
         """Those that end after `starts_on` and start before `ends_on`, which may be None."""
         return self.filter(Q(ends_on=None) | Q(ends_on__gt=starts_on), starts_on__lt=ends_on or date.max)
+
+    def leaving_on(self, day):
+        """Those that someone has arranged to end on `day`, which is still to come."""
+        return self.not_ended().filter(ends_on=day, ended_with_school=False)
 
     def ending_today(self):
         """Those whose last day was yesterday."""

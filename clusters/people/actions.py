@@ -82,10 +82,11 @@ def hand_over(post, to, *, note="", by):
 
 @transaction.atomic
 def found(group, *, by):
-    """Make `by`, who starts the new `group`, its organiser."""
+    """Make `by`, who starts the new `group`, its organiser: until they leave, if they have given notice."""
     post = Post(group=group, user=by, job=Job.ORGANISER, accepted_at=timezone.now())
+    until = f", until {dates.day(post.last_day)}" if _end_with_school_job(post) else ""
     constraints.save(post)
-    _record("started the group as its organiser", post, by=by)
+    _record(f"started the group as its organiser{until}", post, by=by)
     return post
 
 

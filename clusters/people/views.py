@@ -136,12 +136,17 @@ def _check(place, invitation):
 
 
 def _whose_address(place, invitation):
-    """Warn that an address such as head@ still belongs to someone else who has or had a role at `place`."""
-    post, name = place.posts.accepted().at_address(invitation["email"]).first(), invitation["name"]
+    """Warn that an address such as head@ still belongs to someone else who has or had a role at `place`, or
+    at a school of it."""
+    posts = members.posts_around(place) if isinstance(place, Group) else place.posts
+    post, name = posts.accepted().at_address(invitation["email"]).first(), invitation["name"]
     if not post or has_last_name(post.user, name):
         return ""
+    who = (
+        post.user if post.place == place else "Someone with another name"
+    )  # a group doesn't see all of a school's people
     return (
-        f"{post.user} signs in with {post.user.email}, so the role would go to their account. "
+        f"{who} signs in with {post.user.email}, so the role would go to their account. "
         f"If {name} is someone else, go back and enter their own address."
     )
 

@@ -24,7 +24,7 @@ def join(successor, old, day, *, by):
         return None
     new = Membership.objects.create(school=successor, group=old.group, starts_on=starts_on, ends_on=ends_on)
     _note_place_taken(successor, old, starts_on, by=by)
-    if ends_on:
+    if ends_on and not old.group.closed_at:
         emails.leaves_as_planned(successor, old, new.last_day, by=by)
     return new
 
@@ -53,7 +53,8 @@ def _end_no_later(held, old, starts_on, *, by):
 def _note_place_taken(successor, old, day, *, by):
     text = f"put {successor} into {old.group} from {short_day(day)}, in the place of {old.school}"
     history.record(text, by=by, group=old.group, school=successor)
-    emails.membership_taken_over(successor, old, day, by=by)
+    if not old.group.closed_at:
+        emails.membership_taken_over(successor, old, day, by=by)
 
 
 def join_beside(old, days, *, by):

@@ -39,6 +39,12 @@ class SuccessionQuerySet(ScopedQuerySet):
         stays_open = Q(predecessor__status=School.Status.OPEN, predecessor__closes_on=None)
         return self.confirmed().exclude(stays_open, link_type__endswith=SPLIT)
 
+    def left_behind_by(self, schools, group):
+        """Confirmed ones of `schools` whose new school is neither in `group`, nor going to be, nor among `schools`."""
+        inside = group.memberships.not_ended().values("school")
+        links = self.replacing().filter(predecessor__in=schools, successor__isnull=False)
+        return links.exclude(successor__in=schools).exclude(successor__in=inside).for_listing()
+
     def completed(self):
         """Confirmed ones whose old school has had its last day."""
         return self.confirmed().filter(predecessor__closes_on__lt=timezone.localdate())

@@ -1,16 +1,18 @@
 """The pages that make and change groups and say which schools are in them."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import actions, history, members
-from clusters.models import Group, Membership, SchoolInvitation
+from clusters.models import Group, Membership, SchoolInvitation, Succession
 from clusters.permissions.table import Job
 from common import dates
 from tests import factories
-from tests.pages import confirm, day_in, pages_in, queries, send, submit, text, today_in, words
+from tests.closing import follows
+from tests.pages import confirm, day_in, pages_in, press, queries, send, submit, text, today_in, words
 
 CLUSTER = {"name": "South cluster", "phase": "primary", "area": "Horwich", "seats": ["head"], "profile": "informal"}
 
@@ -297,3 +299,25 @@ def test_the_check_page_of_a_school_that_moves_from_another_cluster(cast, sign_i
 
     assert "This doesn’t add them to North governors" in shown
     assert "South cluster" not in shown
+
+
+def test_calling_off_a_move_says_from_which_day_to_add_the_school_and_who_is_told(cast, officer, membership):
+    day = timezone.localdate() + timedelta(days=30)
+    actions.take_out(membership, ends_on=day, by=cast.officer)
+    form = officer.get(at("put_in", cast.cluster))
+
+    assert f"leaves on {dates.day(day)}. For a school to stay" in words(press(officer, form, text="Moss Bank"))
+    checked = press(officer, form, text="Moss Bank", **day_in("starts_on", day))
+    assert f"{cast.moss_bank} stays instead of leaving. Its leaders and the organisers are told" in words(checked)
+
+
+def test_adding_a_school_that_is_about_to_convert_says_that_its_academy_does_not_join(cast, officer):
+    academy = factories.school("Moss Bank Academy")
+    Succession.objects.filter(pk=follows(academy, cast.moss_bank).pk).update(
+        confirmed_at=timezone.now(), decided_by=cast.officer
+    )
+    form = officer.get(at("put_in", factories.cluster("South")))
+    warning = f"{academy} follows {cast.moss_bank}. It won’t join unless you add it too"
+
+    assert warning in words(press(officer, form, text=str(cast.moss_bank.urn)))
+    assert warning not in words(press(officer, form, text=f"{cast.moss_bank.urn}\n{academy.urn}"))

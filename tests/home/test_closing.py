@@ -12,6 +12,7 @@ from accounts.models import User
 from clusters import actions as groups
 from clusters.models import Group
 from clusters.people import actions as posts
+from common import dates
 from home.actions import close_group
 from home.person import to_do_of
 from meetings import actions
@@ -21,6 +22,7 @@ from meetings.models import Meeting
 from outbox import actions as outbox
 from outbox.models import News
 from tests import factories
+from tests.closing import converts
 from tests.pages import press, queries, send, submit, text, words
 from tests.together import at_once
 
@@ -184,3 +186,22 @@ def test_nothing_is_closed_if_a_meeting_was_booked_while_the_page_was_open(cast,
     assert "This has changed since you opened the page" in again
     assert "What is cancelled Spring meeting" in again
     assert not Group.objects.get(pk=cast.cluster.pk).is_closed
+
+
+def test_closing_warns_of_a_school_that_was_going_to_join(cast, sign_in):
+    day = timezone.localdate() + timedelta(days=30)
+    groups.put_in(cast.cluster, [school := factories.school()], starts_on=day, by=cast.officer)
+
+    said = text(sign_in(cast.officer).get(reverse("close_group", args=[cast.cluster.slug])))
+
+    assert f"{school} was going to join on {dates.day(day)}" in said
+    assert f"{cast.moss_bank} was going" not in said
+
+
+def test_a_conversion_is_no_news_in_a_closed_group(cast, news_to):
+    close_group(cast.cluster, reason="Merged", by=cast.officer)
+
+    academy = converts(cast.moss_bank, by=cast.officer)
+
+    assert cast.cluster.memberships.filter(school=academy).exists()
+    assert not any(str(academy) in line and str(cast.cluster) in line for line in news_to(cast.organiser))

@@ -2,8 +2,9 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
-from clusters.models import HistoryLine, Post
+from clusters.models import Group, HistoryLine, Post
 from outbox.models import Email
 from tests import factories
 from tests.pages import queries, send, text
@@ -120,3 +121,12 @@ def test_it_takes_few_queries(cast, client, count):
     without_readers = factories.cluster(None, *[factories.school(area=nowhere) for _ in range(count)], area=nowhere)
 
     assert [queries(client, page_of(group)) for group in (cast.cluster, without_readers)] == [4, 4]
+
+
+def test_a_message_to_a_group_that_has_just_closed_can_be_copied(cast, client):
+    Group.objects.filter(pk=cast.cluster.pk).update(closed_at=timezone.now())
+
+    answer = client.post(page_of(cast.cluster), typed())
+
+    assert answer.status_code == 404
+    assert MESSAGE in text(answer)

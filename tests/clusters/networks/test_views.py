@@ -1,7 +1,10 @@
 """A network of the people who have one role at a cluster's schools."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from clusters import actions as groups
 from clusters.models import Group, Post, School, SchoolInvitation
@@ -96,3 +99,12 @@ def test_a_cluster_that_another_group_manages_keeps_its_people_to_itself(cast, s
     Group.objects.filter(pk=offered.group_id).update(kind="cluster", phase="primary")
 
     assert sign_in(cast.organiser).get(reverse("end_post", args=[offered.pk])).status_code == 404
+
+
+def test_whoever_has_given_notice_organises_a_new_network_only_until_they_leave(cast, sign_in):
+    job, gone = cast.organiser.posts.get(school=cast.brook_lane), timezone.localdate() + timedelta(days=30)
+    people.leave(job, successors={}, ends_on=gone, by=cast.organiser)
+
+    started(cast, sign_in(cast.organiser), job="senco")
+
+    assert Post.objects.get(group__kind="network").ends_on == gone

@@ -12,7 +12,7 @@ from clusters.permissions.table import Job
 from outbox.models import Email
 from tests import factories
 from tests.clusters.people.conftest import NEW
-from tests.pages import confirm, day_in, pages_in, queries, send, text, today_in
+from tests.pages import confirm, day_in, pages_in, press, queries, send, text, today_in
 
 at = pages_in("clusters")
 
@@ -379,3 +379,15 @@ def test_inviting_representatives_says_that_the_present_chair_stays(cast, sign_i
     shown = invite_a_governor(cast, sign_in, chair_of_governors_name="Al Ray", chair_of_governors_email="al@b.example")
 
     assert f"{cast.governor} will have this role too" in shown
+
+
+@pytest.mark.parametrize(("holder", "is_warned"), [("member", True), ("outsider", False)])
+def test_inviting_to_a_group_warns_that_an_address_is_someone_elses_at_its_schools(cast, sign_in, holder, is_warned):
+    client, person = sign_in(cast.organiser), getattr(cast, holder)
+    form = client.get(reverse("clusters:invite_to_group", args=[cast.cluster.slug]))
+
+    said = text(press(client, form, job="organiser", name="Nina New", email=person.email, **today_in("starts_on")))
+
+    assert "Check the invitation" in said
+    assert (f"Someone with another name signs in with {person.email}" in said) == is_warned
+    assert person.name not in said

@@ -290,6 +290,15 @@ def test_nobody_books_for_a_group_that_is_not_offered(cast, sign_in, booking):
     assert "School buses" in text(refused)
 
 
+def test_the_page_warns_of_a_host_that_will_have_left_the_group(cast, sign_in, booking):
+    cast.cluster.memberships.filter(school=cast.moss_bank).update(ends_on="2027-01-14")
+    client = sign_in(cast.organiser)
+
+    for day, is_warned in (("2027-01-13", False), ("2027-01-14", True)):
+        looked = press(client, client.get(booking), "look", day=day, host_school=cast.moss_bank.pk)
+        assert (f"{cast.moss_bank} will have left the group by then" in text(looked)) == is_warned
+
+
 def test_neither_a_college_nor_a_school_at_which_nobody_would_know_is_proposed_as_host(cast, sign_in, booking):
     quiet, college = factories.school("Abbey Primary School"), factories.partner("Abbey College")
     for member in (quiet, college):
