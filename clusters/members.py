@@ -274,6 +274,14 @@ def posts_around(group):
     return Post.objects.filter(Q(group=group) | Q(school__in=member_schools(group).order_by()))
 
 
+def in_other_clusters(cluster):
+    """The memberships that the schools of `cluster` have or will have in other clusters that are open. None for
+    another kind of group."""
+    schools = cluster.memberships.not_ended().filter(group__kind="cluster").values("school")
+    others = Membership.objects.not_ended().filter(school__in=schools, group__kind="cluster", group__closed_at=None)
+    return others.exclude(group=cluster).for_listing()
+
+
 def drawn_on_by(group):
     """The ids of `group` and, for a working party or network, of the group that it is part of."""
     return [group.pk, group.managed_by_id] if group.is_part and group.managed_by_id else [group.pk]

@@ -285,6 +285,7 @@ def close_group(request, group):
     """Close a group, which cancels its meetings and training."""
     ahead, cover = Meeting.objects.of_group(group).open(), CoverRequest.objects.of_group(group).open().for_listing()
     courses, polls = group.courses.not_begun(), group.polls.undecided()
+    joining = ", ".join(str(each.school) for each in group.memberships.to_come().with_members())
     return form_page(
         request,
         ClosingForm(request.POST or None),
@@ -294,10 +295,11 @@ def close_group(request, group):
         warnings=[
             "First send out the last minutes, let the days to object pass, and deal with requests for money, "
             "awards and invoices",
-            *[
-                f"{each.school} was going to join on {dates.day(each.starts_on)}. Check that it stays in another group"
-                for each in group.memberships.to_come().with_members()
-            ],
+            *(
+                [f"{joining} would have joined. If that was a move, call it off in the old group too"]
+                if joining
+                else []
+            ),
         ],
         lists={
             "What is cancelled": [
@@ -336,12 +338,14 @@ def close_group(request, group):
 @requires(Permission.GROUP_CLOSE, on=Group)
 def reopen_group(request, group):
     """Open a closed group again. Its meetings were cancelled and stay so."""
+    elsewhere = ", ".join(f"{each.school} ({each.group})" for each in members.in_other_clusters(group))
     return form_page(
         request,
         None,
         lambda _: groups.reopen(group, by=request.user),
         title=f"Reopen {group}",
         lead=f"It closed on {dates.day(group.closed_at)}." if group.closed_at else "",
+        warnings=[f"In another cluster too, until you remove them from one: {elsewhere}"] if elsewhere else [],
         happens=[
             "Its schools and organisers rejoin straight away",
             "Meetings, courses and events that were cancelled when it closed stay cancelled",

@@ -147,7 +147,7 @@ class Permission(TextChoices):
     MEETING_MOVE = "meetings.move", "Move or change a meeting"
     MEETING_CANCEL = "meetings.cancel", "Cancel a meeting"
     MEETING_ANSWER = "meetings.answer", "Answer for a school"
-    AGENDA_SUGGEST = "meetings.suggest_item", "Suggest an item for a meeting's agenda"
+    AGENDA_SUGGEST = "meetings.suggest_item", "Suggest an item for a meeting's agenda, or a correction to its minutes"
     MEETING_RECORD = "meetings.record", "Write the minutes of a meeting, and record who came"
     FOLLOWUP_ANSWER = "meetings.answer_followup", "Accept an action, pass it on, finish or drop it"
     CLOSED_DAYS_SET = "meetings.set_closed_days", "Say on which days a school is closed"

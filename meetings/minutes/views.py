@@ -214,7 +214,7 @@ def share(request, meeting):
     )
 
 
-@requires(Permission.MEETING_VIEW, on=WITH_MINUTES)
+@requires(Permission.AGENDA_SUGGEST, on=WITH_MINUTES)
 def correct(request, meeting):
     """Say what is wrong in the minutes, also after they are agreed."""
     minutes = contents(meeting, request.user)["minutes"]

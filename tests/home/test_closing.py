@@ -12,7 +12,6 @@ from accounts.models import User
 from clusters import actions as groups
 from clusters.models import Group
 from clusters.people import actions as posts
-from common import dates
 from home.actions import close_group
 from home.person import to_do_of
 from meetings import actions
@@ -128,7 +127,7 @@ def test_a_closed_group_is_opened_again(cast, sign_in):
     close_group(cast.cluster, reason="No longer needed", by=cast.officer)
 
     assert "2 people see this in their daily summary" in text(client.get(page))
-    assert queries(client, page) == 4
+    assert queries(client, page) == 5
     assert "North cluster is open again. We’re telling its members." in text(send(client, page))
 
 
@@ -194,8 +193,7 @@ def test_closing_warns_of_a_school_that_was_going_to_join(cast, sign_in):
 
     said = text(sign_in(cast.officer).get(reverse("close_group", args=[cast.cluster.slug])))
 
-    assert f"{school} was going to join on {dates.day(day)}" in said
-    assert f"{cast.moss_bank} was going" not in said
+    assert f"<p>{school} would have joined." in said
 
 
 def test_a_conversion_is_no_news_in_a_closed_group(cast, news_to):
@@ -205,3 +203,12 @@ def test_a_conversion_is_no_news_in_a_closed_group(cast, news_to):
 
     assert cast.cluster.memberships.filter(school=academy).exists()
     assert not any(str(academy) in line and str(cast.cluster) in line for line in news_to(cast.organiser))
+
+
+def test_reopening_a_cluster_warns_of_schools_that_are_in_another(cast, sign_in):
+    close_group(cast.cluster, reason="Merged", by=cast.officer)
+    factories.cluster("South", cast.moss_bank)
+
+    said = text(sign_in(cast.officer).get(reverse("reopen_group", args=[cast.cluster.slug])))
+
+    assert f"until you remove them from one: {cast.moss_bank} (South)</p>" in said

@@ -41,7 +41,7 @@ meetings:add_confidential_part in - - -    no  no  no   no   yes yes   yes  no  
 meetings:agree_minutes in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:answer_correction in - -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:confidential_part in - -    -   -   -   -    -    -   yes   -    -    -     -    -     -   -
-meetings:correct_minutes in -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   yes  -     -   yes
+meetings:correct_minutes in -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   no   -     -   yes
 meetings:minutes       in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   yes  -     -   yes
 meetings:minutes@draft in   -   -    -   -   -   -    -    yes yes   yes  -    yes   -    -     -   yes
 meetings:minutes_pdf   in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   yes  -     -   yes
