@@ -195,7 +195,7 @@ class Plan:
         """For a plan without a `button`."""
         if self.joining_later:
             return f"{'. '.join(self.joining_later)}. For a school to join earlier, remove it and add it again."
-        if leaving := [each for each in self.already if each.ends_on]:
+        if leaving := [each for each in self.already if each.ends_on and not each.ended_with_school]:
             said = ". ".join(f"{each.school} leaves on {dates.day(each.ends_on)}" for each in leaving)
             return f"{said}. For a school to stay, add it from that day."
         return "These schools are already members, or have been invited."

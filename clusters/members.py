@@ -270,8 +270,8 @@ def people_near(group):
 
 
 def posts_around(group):
-    """The posts in `group` and at its schools, those that have ended too."""
-    return Post.objects.filter(Q(group=group) | Q(school__in=member_schools(group).order_by()))
+    """The posts in `group` and at the schools that it draws on, those that have ended too."""
+    return Post.objects.filter(Q(group=group) | Q(school__in=schools_in(drawn_on_by(group)).order_by()))
 
 
 def in_other_clusters(cluster):

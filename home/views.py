@@ -323,7 +323,7 @@ def close_group(request, group):
                 "Anyone affected by a cancellation gets an email. Other members see this in their daily summary",
                 "It leaves the map and lists, and its stories are no longer public",
                 "Only those who run it and governance officers see its meetings and documents",
-                "Advisers still see its people",
+                "Public documents stay public, and advisers still see its people",
                 "Auditors and groups that were given access can’t read its papers or accounts",
             ],
         },

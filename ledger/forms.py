@@ -79,8 +79,8 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         taking_part = source_of(saved).schools if saved else []
         schools = members_and([*self.shares, *(line.school for line in self.paid), *taking_part], invoice.group)
         at_first = {"payer": _only_one(schools, schools_of_user), "split": Split.EQUAL}
-        self.former = [] if invoice.is_fee else former_members(invoice.group, but=schools)
-        schools += self.former
+        self.former = [] if invoice.is_fee else former_members(invoice.group)
+        schools += [school for school in self.former if school not in schools]
         self.fields["split"].choices = Split.choices
         self.fields["cfr_code"].choices = [("", "Not stated"), *CfrCode.choices]
         names = [(key_of(school), self.name_of(school)) for school in schools]

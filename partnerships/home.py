@@ -33,21 +33,20 @@ def _audits(user):
 
 def _help(user):
     """Help that another school asks for or offers, and texts of another school that may be right."""
-    led = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    if not led:
+    if not roles_of(user).places_with("school", BUDGET_HOLDERS):
         return
     # Ids first: with the names joined, PostgreSQL takes several times as long to plan it.
     ids = list(HelpOffer.objects.waiting().where(user, may=Permission.HELP_VIEW).values_list("pk", flat=True))
     for offer in HelpOffer.objects.filter(pk__in=ids).for_listing().order_by("pk"):
-        asked, url = offer.request, offer.get_absolute_url()
+        asked, url, own = offer.request, offer.get_absolute_url(), offer.schools_of(user)
         if offer.written_for:
-            if offer.other(offer.written_for).pk in led:
+            if offer.other(offer.written_for) in own:
                 url = reverse("partnerships:write_what_changed", args=[offer.pk])
                 yield ToDo(f"{offer.title}: is this right?", f"Written by {offer.written_for}", "Read", url)
-        elif asked.school_id in led and offer.offered_at:
+        elif asked.school in own and offer.offered_at:
             text = f"{offer.school.short_name} can help with {asked.topic}"
             yield ToDo(text, "You asked for help", "See", asked.get_absolute_url(), about=offer.school)
-        elif offer.school_id in led and not offer.offered_at:
+        elif offer.school in own and not offer.offered_at:
             text = f"Can you help with {asked.topic}?"
             yield ToDo(text, f"{asked.school.short_name} asks you", "Reply", url, asked.last_day, asked.school)
 

@@ -83,7 +83,7 @@ class CourseQuerySet(ScopedQuerySet):
 
     def with_paid(self):
         """With `paid`, the number of places that share the cost, and `has_invoice`: whether that has been shared."""
-        label = Concat(Value("training.course:"), OuterRef("pk"), output_field=models.CharField())
+        label = Concat(Value(f"{self.model._meta.label_lower}:"), OuterRef("pk"), output_field=models.CharField())
         invoices = SharedInvoice.objects.standing().filter(about=label)
         return self.annotate(paid=_number_of(Place.objects.paid()), has_invoice=Exists(invoices))
 

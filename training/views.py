@@ -234,7 +234,8 @@ def confirm(request, course):
     course.room_ahead = counted(course).room_ahead
     warnings = []
     if course.missing:
-        price = course.pence_per_place and f" A place costs {pounds(course.pence_per_place)} if nobody else comes."
+        pence = not course.has_invoice and course.pence_per_place
+        price = pence and f" A place costs {pounds(pence)} if nobody else comes."
         short = f"It is {count(course.missing, 'person', 'people')} short of the minimum of {course.minimum}."
         free = gives_time_to_cancel(course) and " Schools get three school days to cancel for free."
         warnings = [f"{short}{price or ''}{free or ''}"]

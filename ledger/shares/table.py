@@ -48,7 +48,7 @@ class SharesForm:
 
     RULES = totals.RULES
     former = ()
-    """Those of its schools that are offered only because they left the group lately."""
+    """Those of its schools that left the group lately."""
 
     def name_of(self, school):
         return f"{school} (has left)" if school in self.former else str(school)
@@ -158,8 +158,9 @@ def members_and(others, group):
     return list(dict.fromkeys([*sorted(members, key=lambda school: school.is_partner), *others]))
 
 
-def former_members(group, *, but):
-    """The schools that left `group` lately, except those in `but`: a supplier's invoice can come months later."""
-    today = timezone.localdate()
-    ended = group.memberships.not_called_off().filter(ends_on__range=(today - TIME_TO_FINISH, today))
-    return [school for school in School.objects.filter(pk__in=ended.values("school")) if school not in but]
+def former_members(group):
+    """The schools that left `group` lately, while someone there can answer: an invoice can come months later."""
+    today, memberships = timezone.localdate(), group.memberships.not_called_off()
+    ended = memberships.filter(ends_on__range=(today - TIME_TO_FINISH, today)).values("school")
+    former = School.objects.filter(pk__in=ended).exclude(pk__in=memberships.current().values("school"))
+    return list(former.exclude(pk__in=School.objects.filter(pk__in=ended).deserted()))

@@ -79,7 +79,10 @@ def _count_pages(contents):
 def _read(content, number):
     """Boxes of a form get names of their own. Two schools' copies of one form would otherwise show the same answers."""
     reader = PdfReader(io.BytesIO(content))
-    reader.add_form_topname(f"paper{number}")
+    try:
+        reader.add_form_topname(f"paper{number}")
+    except Exception:  # a form that is broken is still worth reading
+        return PdfReader(io.BytesIO(content))
     return reader
 
 

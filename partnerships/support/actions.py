@@ -113,8 +113,8 @@ def write(offer, *, title, changed, figure, school, by):
     """Write for `school`, one of both, what changed. Once the other one sends the same text, it is a story of the
     group; until then it is asked whether the text is right. Returns the offer."""
     offer = _locked_accepted(offer)
-    if offer.story:
-        raise ValidationError("This has already been shared with the group.")
+    if refusal := why_not_written(offer):
+        raise ValidationError(refusal)
     is_same = (offer.title, offer.changed.splitlines(), offer.figure) == (title, changed.splitlines(), figure)
     if is_same and offer.written_for == school:
         return offer  # a second press
@@ -128,13 +128,23 @@ def write(offer, *, title, changed, figure, school, by):
     return offer
 
 
+def why_not_written(offer):
+    """Why what changed can't be shared (any more); empty while it can."""
+    asked = offer.request
+    if offer.story:
+        return "This has already been shared with the group."
+    if gone := {asked.school, offer.school} - set(members.member_schools(asked.group)):
+        return f"{gone.pop()} has left {asked.group}, so this can’t be shared there."
+    return ""
+
+
 @transaction.atomic
 def keep_private(offer, *, school, by):
-    """Say for `school` that what the other one wrote isn't to be shared. Either can write it again."""
+    """Say for `school` that what was written last isn't to be shared, whoever wrote it. Either can write it again."""
     offer = _locked_accepted(offer)
     if offer.story:
         raise ValidationError("This has already been shared with the group.")
-    if offer.written_for == offer.other(school):
+    if offer.written_for:
         emails.kept_private(offer, school, by=by)
         offer.written_for = None
         offer.save()
@@ -144,8 +154,6 @@ def _story_of(offer, *, by):
     """It belongs to the school that it's about, whichever agreed last: only that one knows who may be in a picture."""
     asked = offer.request
     heads = emails.heads_by_school([asked.school])[asked.school_id]
-    if gone := {asked.school, offer.school} - set(members.member_schools(asked.group)):
-        raise ValidationError(f"{gone.pop()} has left {asked.group}, so this can’t be shared there.")
     if not heads:
         raise ValidationError(f"{asked.school} has no head teacher on the portal. You can share this once it has.")
     if asked.group.stories.not_withdrawn().filter(title=offer.title).exists():

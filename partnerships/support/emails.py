@@ -1,9 +1,9 @@
-"""The emails about help between schools. Only head teachers get them."""
+"""The emails about help between schools. Only head teachers get them, and whoever made an offer."""
 
 from django.urls import reverse
 
 from clusters import members
-from clusters.permissions.table import Job
+from clusters.permissions.table import Job, Permission
 from outbox import actions as outbox
 from outbox.models import Email
 
@@ -47,7 +47,7 @@ def offered(offer, *, by):
 def declined(offer, *, by):
     """The school that asked. It can open the offer's page even after it has left the group."""
     to = heads_by_school([offer.request.school])[offer.request.school_id]
-    outbox.tell(_cannot_help(offer), to=to, about=offer.request, url=offer.get_absolute_url(), by=by)
+    outbox.tell(_cannot_help(offer), to=to, about=offer.request, url=offer.get_absolute_url(), must_act=True, by=by)
 
 
 def _cannot_help(offer):
@@ -55,8 +55,13 @@ def _cannot_help(offer):
 
 
 def accepted(offer, *, by):
-    """The school that offered."""
-    _send("accepted", offer, offer.school, by=by)
+    """The school that offered, and its business manager if the offer was theirs."""
+    _send("accepted", offer, offer.school, also=who_offered(offer), by=by)
+
+
+def who_offered(offer):
+    """Whoever made `offer`, as a list that is empty once they have left."""
+    return [offer.offered_by] if offer.offered_by and offer.offered_by.has_perm(Permission.HELP_OFFER, offer) else []
 
 
 def closed(request, offers, *, by):
@@ -65,26 +70,28 @@ def closed(request, offers, *, by):
     heads = heads_by_school([offer.school for offer in offers])
     for offer in offers:
         outbox.withdraw(about=offer)
-        outbox.tell(f"{request.school} no longer needs help with this", to=heads[offer.school_id], about=offer, by=by)
+        line = f"{request.school} no longer needs help with this"
+        outbox.tell(line, to=heads[offer.school_id], about=offer, title=str(request), by=by)
 
 
 def written(offer, *, by):
     """The school that didn't write what changed, and is asked whether it's right."""
     asked = offer.other(offer.written_for)
-    outbox.take_back(_keeps_private(asked), about=offer)
+    for school in (asked, offer.written_for):
+        outbox.take_back(_keeps_private(school), about=offer)
     _send("written", offer, asked, by=by, may_repeat=True)  # the same words may be sent again after a no
 
 
 def kept_private(offer, school, *, by):
-    """The school that wrote it."""
-    to = heads_by_school([offer.written_for])[offer.written_for_id]
-    outbox.tell(_keeps_private(school), to=to, about=offer, by=by)
+    """The other school, which wrote it or was asked about it."""
+    other = offer.other(school)
+    outbox.tell(_keeps_private(school), to=heads_by_school([other])[other.pk], about=offer, must_act=True, by=by)
 
 
 def _keeps_private(school):
     return f"{school} would rather not share what changed"
 
 
-def _send(template, offer, school, *, by, **options):
-    to = heads_by_school([school])[school.pk]
+def _send(template, offer, school, *, also=(), by, **options):
+    to = [*heads_by_school([school])[school.pk], *also]
     outbox.send(f"partnerships/support/emails/{template}", to=to, about=offer, by=by, offer=offer, **options)

@@ -48,7 +48,7 @@ class AskForm(forms.ModelForm):
         self.fields["theme"].choices = [*((theme, theme) for theme in themes), (OTHER, "Something else")]
         field = self.fields["schools"]
         field.queryset = School.objects.filter(pk__in=[school.pk for school in others])
-        hints = {pk: f"Can help with {', '.join(own).lower()}" for pk, own in strengths.items() if own}
+        hints = {pk: f"Can help with {', '.join(own)}" for pk, own in strengths.items() if own}
         heads = heads_by_school(others)
         hints |= {each.pk: "Can’t be asked until its leader has signed up" for each in others if not heads[each.pk]}
         field.choices = [

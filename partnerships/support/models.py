@@ -11,8 +11,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from clusters.models import Membership
+from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.scope import Scope, ScopedQuerySet
-from clusters.permissions.table import Permission
+from clusters.permissions.table import WHO_MAY, Permission
 from clusters.schools.models import school_names
 from common import dates
 from common.wording import count
@@ -204,6 +205,11 @@ class HelpOffer(models.Model):
     def who_helped_whom(self):
         """Without the topic, which the group must not see."""
         return f"{self.school.short_name} helped {self.request.school.short_name}"
+
+    def schools_of(self, user):
+        """Those of both schools for which `user` speaks. For the one that asked, only its head teacher does."""
+        sides = ((self.request.school, WHO_MAY[Permission.HELP_ASK]), (self.school, BUDGET_HOLDERS))
+        return [school for school, roles in sides if school.pk in roles_of(user).places_with("school", roles)]
 
     def other(self, school):
         """The other of both schools."""

@@ -9,7 +9,6 @@ from django.utils import timezone
 from clusters import members
 from clusters.models import Group, School
 from clusters.permissions.guard import requires
-from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
 from common import dates
 from common.pages import answered_before, checksum, form_page
@@ -18,7 +17,7 @@ from common.school_days import first_of_year
 from common.wording import count, possessive
 from partnerships.models import NeedsAudit
 from partnerships.support import actions
-from partnerships.support.emails import heads_by_school
+from partnerships.support.emails import heads_by_school, who_offered
 from partnerships.support.forms import AskForm, OfferForm, StrengthsForm, VisitForm, WriteForm
 from partnerships.support.models import HelpDay, HelpOffer, HelpRequest, Strengths
 from partnerships.years import year_of
@@ -115,9 +114,8 @@ def help_offer(request, offer):
     asked = offer.request
     if offer.accepted_at or not request.user.has_perm(Permission.HELP_OFFER, offer):
         heads = heads_by_school([asked.school, offer.school])
-        people = [
-            person for school in (asked.school, offer.school) for person in heads[school.pk] if person != request.user
-        ]
+        both = dict.fromkeys([*heads[asked.school_id], *heads[offer.school_id], *who_offered(offer)])
+        people = [person for person in both if person != request.user]
         return render(request, "partnerships/support/detail.html", {"offer": offer, "people": people})
 
     def act(form):
@@ -212,12 +210,13 @@ def write_what_changed(request, offer):
     school = _side_of(request.user, offer)
     other, group = offer.other(school), offer.request.group
     is_asked, readers = offer.written_for == other, f"everyone in {group} and the council’s governance officers"
+    lead = f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}."
     return form_page(
         request,
         WriteForm(request.POST or None, instance=copy.copy(offer)),
         lambda form: actions.write(offer, **form.cleaned_data, school=school, by=request.user),
         title="What changed?",
-        lead=f"{other.short_name} wrote this. Is it right?" if is_asked else f"Write it with {other.short_name}.",
+        lead=f"We’re waiting for {other.short_name} to agree." if offer.written_for == school else lead,
         happens=[
             f"If you change nothing, {readers} can read it"
             if is_asked
@@ -231,8 +230,8 @@ def write_what_changed(request, offer):
             "Someone has written this since you opened the page. Please read it first.",
         ),
         button="Agree" if is_asked else "Send it",
-        instead=("Don’t share this", keep_private, "It isn’t shared.") if is_asked else None,
-        refusal="This has already been shared with the group." if offer.story else "",
+        instead=("Don’t share this", keep_private, "It isn’t shared.") if offer.written_for else None,
+        refusal=actions.why_not_written(offer),
         done=lambda offer: f"Shared with {group}." if offer.story else f"We’re asking {other.short_name}.",
         back=offer,
     )
@@ -258,8 +257,7 @@ def _schools_that_ask(user, group):
 
 def _side_of(user, offer):
     """The school for which `user` speaks, of both. Whoever leads both speaks for the one that hasn't written yet."""
-    led = roles_of(user).places_with("school", BUDGET_HOLDERS)
-    own = [school for school in (offer.request.school, offer.school) if school.pk in led]
+    own = offer.schools_of(user)
     return members.one_of([school for school in own if school != offer.written_for] or own, None)
 
 

@@ -28,7 +28,7 @@ def test_a_new_title_keeps_the_shares_although_the_register_has_changed(seven, s
     assert ([share.net_pence for share in invoice.shares.by_member()], Agreement.objects.count()) == (before, 6)
 
 
-def test_a_ticked_school_that_leaves_while_the_form_is_open_is_not_dropped_unseen(seven, sign_in):
+def test_a_ticked_school_that_is_no_longer_offered_is_not_dropped_unseen(seven, sign_in):
     client = sign_in(seven.organiser)
     looked = press(client, client.get(page("draft", seven.cluster)), "look", title="Course", net="700")
     seven.cluster.memberships.filter(school=seven.schools[6]).update(ends_on=F("starts_on"))  # added by mistake
@@ -76,3 +76,24 @@ def test_a_school_that_left_shares_a_late_invoice_only_by_its_own_answer(seven, 
     share = invoice.shares.get(school=school)
     assert share.net_pence == 10_000
     assert "only an answer counts" in why_not_issued(invoice, [share])
+
+
+def test_a_ticked_school_that_leaves_while_the_form_is_open_keeps_the_share_that_the_page_showed(seven, sign_in):
+    client = sign_in(seven.organiser)
+    looked = press(client, client.get(page("draft", seven.cluster)), "look", title="Course", net="700")
+    seven.cluster.memberships.filter(school=seven.schools[6]).update(ends_on=timezone.localdate())
+
+    press(client, looked, "save")
+
+    invoice = SharedInvoice.objects.get()
+    assert [share.net_pence for share in invoice.shares.all()] == [10_000] * 7
+    assert f"{seven.schools[6]} (has left)" in words(client.get(page("change", invoice)))
+
+
+def test_a_closed_school_where_nobody_is_left_is_not_offered(seven, sign_in):
+    school, today = seven.schools[6], timezone.localdate()
+    School.objects.filter(pk=school.pk).update(status=School.Status.CLOSED, closes_on=today - timedelta(days=1))
+    for rows in (school.memberships, school.posts):
+        rows.update(ends_on=today)
+
+    assert str(school) not in words(sign_in(seven.organiser).get(page("draft", seven.cluster)))

@@ -364,3 +364,16 @@ def test_whoever_may_now_only_read_the_papers_cannot_change_the_item_that_they_b
     assert "Buses" in shown
     assert urls[0] not in shown
     assert {client.post(url).status_code for url in [*urls, page("remove_paper", paper)]} == {403}
+
+
+def test_a_paper_with_a_broken_form_is_still_in_the_pack(cast, sign_in, meeting):
+    form = pdf_with(
+        b"<</Type /Catalog /Pages 2 0 R /AcroForm <</Fields [null]>>>>",
+        b"<</Type /Pages /Count 1 /Kids [3 0 R]>>",
+        b"<</Type /Page /Parent 2 0 R /MediaBox [0 0 99 99]>>",
+    )
+    factories.paper(meeting.agenda.first(), "Bid.pdf", form)
+
+    pack = PdfReader(io.BytesIO(b"".join(sign_in(cast.member).get(page("pack", meeting)).streaming_content)))
+
+    assert len(pack.pages) == 2

@@ -143,7 +143,7 @@ def test_nothing_is_recorded_of_help_that_nobody_has_accepted(cast, offer, sign_
 def test_schools_say_what_they_can_help_with(cast, ferndale, sign_in):
     send(sign_in(cast.organiser), at("strengths", cast.brook_lane), themes="Maths in year 3\nForest school")
 
-    assert "Can help with maths in year 3, forest school" in text(
+    assert "Can help with Maths in year 3, Forest school" in text(
         sign_in(cast.member).get(at("ask_for_help", cast.cluster))
     )
 
@@ -479,3 +479,53 @@ def test_whoever_stopped_asking_reads_why_they_cannot_accept(cast, offer, sign_i
     actions.close(offer.request, by=cast.member)
 
     assert "You’ve stopped asking for help with this." in words(sign_in(cast.member).get(at("accept_help", offer)))
+
+
+def test_a_business_manager_of_both_schools_does_not_agree_for_the_one_that_asked(cast, writing, sign_in):
+    factories.post(cast.sbm, cast.brook_lane, Job.SBM)
+    sbm = sign_in(cast.sbm)
+
+    for _ in range(2):
+        press(sbm, sbm.get(writing), title="Calm lunchtimes", changed="Zones.")
+
+    assert not Story.objects.exists()
+    assert "is this right?" not in text(sbm.get("/to-do/"))
+    assert "is this right?" in text(sign_in(cast.member).get("/to-do/"))
+
+
+def test_the_school_that_wrote_can_take_it_back_until_the_other_agrees(cast, writing, sign_in, news_to):
+    writer, other = sign_in(cast.member), sign_in(cast.organiser)
+    press(writer, writer.get(writing), title="Calm lunchtimes", changed="Zones.")
+    waiting, to_agree = writer.get(writing), other.get(writing)
+    assert "We’re waiting for Brook Lane to agree." in text(waiting)
+
+    press(writer, waiting, instead="yes")
+    press(other, to_agree)
+
+    assert not Story.objects.exists()
+    assert f"{cast.moss_bank} would rather not share" in news_to(cast.organiser)[-1]
+
+
+def test_nobody_is_asked_to_write_once_a_school_has_left(cast, writing, sign_in):
+    school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
+
+    assert "so this can’t be shared there" in text(sign_in(cast.organiser).get(writing))
+
+
+def test_both_schools_and_no_other_find_their_visits_after_the_story(cast, offer, writing, ferndale, sign_in):
+    for head in (cast.member, cast.organiser):
+        send(sign_in(head), writing, title="Calm lunchtimes", changed="Zones.")
+    HelpRequest.objects.update(closed_at=timezone.now())
+
+    for head in (cast.member, cast.organiser, ferndale):
+        shown = text(sign_in(head).get(at("support", cast.cluster)))
+        assert (f'"{offer.get_absolute_url()}"' in shown) == (head != ferndale)
+
+
+def test_a_business_manager_hears_that_their_offer_is_accepted(cast, offer, sign_in, emails_to):
+    factories.post(sbm := factories.person(), cast.brook_lane, Job.SBM)
+
+    actions.accept(actions.offer(offer, text="Come and see.", by=sbm), by=cast.member)
+
+    assert "accepts your help" in emails_to(sbm)[-1].subject
+    assert sbm.email in text(sign_in(cast.member).get(offer.get_absolute_url()))
