@@ -15,7 +15,7 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.multiprocess import MultiProcessCollector
 
 from common.guards import public
-from config import health
+from config import health, notices
 from outbox.models import Email
 
 logger = logging.getLogger(__name__)
@@ -70,6 +70,17 @@ class Now:
         yield named
         if "database" not in problems:
             yield from self._emails()
+            yield from self._notices()
+
+    def _notices(self):
+        try:
+            found = notices.notices()
+        except DatabaseError:
+            return
+        named = GaugeMetricFamily("portal_notice", "1 for what /readyz lists under notices", labels=["notice"])
+        for name in notices.NOTICES:
+            named.add_metric([name], name in found)
+        yield named
 
     def _emails(self):
         try:

@@ -9,6 +9,7 @@ from itertools import groupby
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import Q, Subquery
 from django.utils import timezone
 
 from common import replacing, tasks
@@ -211,8 +212,10 @@ def _has_left_since(email):
 @transaction.atomic
 def release(*, sent_until=None):
     """Let emails go out again after a backup was restored. Those queued before `sent_until` are dropped: the original
-    has sent them. Return how many were dropped."""
-    number = Email.objects.filter(created_at__lt=sent_until).withdraw() if sent_until else 0
+    has sent them. Of those queued since the restore, it can only have sent the reminders. Return how many."""
+    restored = Q(created_at__lt=Subquery(Hold.objects.order_by("-since").values("since")[:1]))
+    sent = Email.objects.filter(restored | Q(sender=None) & ~Q(once=""))
+    number = sent.filter(created_at__lt=sent_until).withdraw() if sent_until else 0
     Text.objects.withdraw()  # they were for that day
     Hold.objects.all().delete()
     transaction.on_commit(lambda: tasks.soon(deliver))

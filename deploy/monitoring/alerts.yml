@@ -12,6 +12,11 @@ groups:
         for: 3m
         annotations:
           summary: "{{ $labels.instance }} has a problem with its {{ $labels.check }}. /readyz says which."
+      - alert: PortalNotice
+        expr: portal_notice == 1
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }} has a notice about its {{ $labels.notice }}. See /readyz in the morning."
       - alert: PortalErrors
         expr: sum(rate(portal_request_seconds_count{status=~"5.."}[5m])) > 0.01 * sum(rate(portal_request_seconds_count[5m]))
         for: 5m

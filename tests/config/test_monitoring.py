@@ -13,7 +13,7 @@ from django.utils.module_loading import import_string
 
 from config import monitoring
 from outbox import actions as outbox
-from outbox.models import Email
+from outbox.models import Email, Hold
 
 TOKEN = {"Authorization": "Bearer only-for-prometheus"}
 
@@ -96,3 +96,9 @@ def test_alerts_and_dashboard_ask_for_what_there_is(client, db, metrics, file):
     asked = set(re.findall(r"portal_\w+", (Path("deploy/monitoring") / file).read_text()))
 
     assert asked - known == set()
+
+
+def test_what_can_wait_until_the_morning_is_a_metric_too(db, metrics):
+    assert metrics()['portal_notice{notice="emails"}'] == 0
+    Hold.objects.create()
+    assert metrics()['portal_notice{notice="emails"}'] == 1

@@ -45,3 +45,11 @@ def test_an_upgrade_without_the_name_of_a_release_deletes_nothing(portal, tmp_pa
         portal.fetch(typed)
 
     assert running.exists()
+
+
+def test_upgrading_to_the_release_that_one_went_back_from_says_which_one_runs(portal, tmp_path, monkeypatch):
+    for name, path in {"RELEASES": tmp_path, "CURRENT": tmp_path / "1.0.0", "PREVIOUS": tmp_path / "1.1.0"}.items():
+        monkeypatch.setattr(portal, name, path)
+
+    with pytest.raises(portal.Refused, match=r"runs 1\.0\.0\. `portal back` changes to 1\.1\.0 again"):
+        portal.fetch("1.1.0")

@@ -62,3 +62,12 @@ def test_everything_can_be_sent(held):
 def test_only_emails_on_hold_can_be_released(db):
     with pytest.raises(CommandError, match="aren’t on hold"):
         call_command("release_emails", all=True)
+
+
+def test_of_what_was_queued_since_the_restore_only_reminders_are_dropped(held, cast):
+    outbox.send("outbox/emails/foot", to=[cast.sbm], once="a week before")
+
+    call_command("release_emails", sent_until=timezone.now() + timedelta(minutes=1))
+    deliver()
+
+    assert [email.to for email in mail.outbox] == [[cast.organiser.email]]

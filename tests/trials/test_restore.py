@@ -77,6 +77,8 @@ def test_a_restored_portal_has_everything_and_writes_to_nobody_until_it_may(orig
 
     assert copy.rows() == original.rows() | {"outbox_hold": 1}
     assert sql(copy.database_url, "SELECT 1 FROM pg_stats WHERE tablename = 'clusters_school'")
+    next_id = "SELECT nextval(pg_get_serial_sequence('ledger_sharedinvoice', 'id'))"
+    assert sql(copy.database_url, next_id)[0][0] > sql(original.database_url, next_id)[0][0] + 10_000
     files = named_files()
     assert files
     assert all((copy.media / name).read_bytes() == (original.media / name).read_bytes() for name in files)

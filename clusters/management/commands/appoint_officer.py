@@ -65,4 +65,6 @@ class Command(BaseCommand):
             raise CommandError(
                 f"There is no authority {code} yet. Bring in a register file first, or give its name with --authority."
             )
+        if found and name and found.name.casefold() != name.casefold():
+            raise CommandError(f"{code} is the code of {found}. Choose another code, or leave out --authority.")
         return found or LocalAuthority.objects.create(code=code, name=name)

@@ -11,6 +11,12 @@ from django.db import connection
 
 from config.copies import run_postgres, stored_files
 
+SKIP_IDS = """
+    SELECT setval(quote_ident(sequencename), coalesce(last_value, 0) + 100000) FROM pg_sequences
+    WHERE schemaname = current_schema()
+"""
+"""People have emails with links to what was made after the backup. These mustn't lead to what is made next."""
+
 
 class Command(BaseCommand):
     """Emails are on hold afterwards, until `release_emails`: the portal that was backed up may still be running, or has
@@ -43,6 +49,8 @@ class Command(BaseCommand):
         with connection.cursor() as cursor:
             cursor.execute("INSERT INTO outbox_hold (since) VALUES (now())")
         load("data")
+        with connection.cursor() as cursor:
+            cursor.execute(SKIP_IDS)
         load("post-data")
         call_command("migrate", verbosity=0)
         with connection.cursor() as cursor:

@@ -115,3 +115,8 @@ def test_an_earlier_invitation_to_a_mistyped_address_is_mentioned(cast, capsys):
         call_command("appoint_officer", address, cast.ashworth.code, name="Jo Bell")
 
     assert capsys.readouterr().out.count("An invitation has also gone to jo@concil.example.") == 1
+
+
+def test_the_code_of_another_authority_is_refused(cast, capsys):
+    with pytest.raises(CommandError, match="801 is the code of Ashworth"):
+        appoint(capsys, "first@example.com", "801", "--name", "Officer", "--authority", "Cardiff", "--nation", "WLS")

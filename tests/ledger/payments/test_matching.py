@@ -42,6 +42,8 @@ def found(recharges, *lines):
         ("Inv {0} part", 100_00, [(0, 100_00, True)]),
         ("{0} {1}", -357_15, [(0, 178_58, True), (1, 178_57, True)]),
         ("{0}", 200_00, [(0, 178_58, False)]),
+        ("ST AIDANS PRIM {0}", 178_58, [(0, 178_58, True)]),
+        ("UPPER HOLME {0}", 178_57, [(0, 178_57, False)]),
         ("ST AIDANS PRIM", 178_58, [(0, 178_58, True)]),
         ("ST AIDANS PRIM 101-0099", 178_58, [(0, 178_58, False)]),
         ("upper holme", 178_57, [(1, 178_57, True)]),
