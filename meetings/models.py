@@ -6,7 +6,7 @@ import uuid
 from datetime import timedelta
 
 from django.conf import settings
-from django.contrib.postgres.search import SearchQuery
+from django.contrib.postgres.search import SearchQuery, SearchVector
 from django.db import models
 from django.db.models import Count, Exists, F, Max, Min, OuterRef, Q, Subquery
 from django.urls import reverse
@@ -90,7 +90,7 @@ class MeetingQuerySet(ScopedQuerySet):
         return self.annotate(has_minutes_to_check=Exists(Minutes.objects.to_check().filter(meeting=OuterRef("pk"))))
 
     def mentioning(self, words):
-        """Those with all these words in the title, or in an item, a note or a decision that members can read."""
+        """Those with all these words in the title, or in an item, note, decision or correction that members read."""
         asked, sent = SearchQuery(words, config="english"), Q(meeting__minutes__sent_at__isnull=False)
 
         def says(text, index="words"):
@@ -103,7 +103,10 @@ class MeetingQuerySet(ScopedQuerySet):
         items = AgendaItem.objects.accepted().filter(sent | Q(is_unplanned=False), meeting__in=ids)
         items = items.filter(says("text") | says("detail") | sent & says("note__text", "note__words"))
         decisions = Decision.objects.announced().filter(says("text"), meeting__in=ids)
-        return self.filter(says("title") | Q(pk__in=items.values("meeting")) | Q(pk__in=decisions.values("meeting")))
+        corrections = Correction.objects.filter(accepted_at__isnull=False, minutes__meeting__in=ids)
+        corrections = corrections.alias(words=SearchVector("text", config="english")).filter(says("text"))
+        in_minutes = Q(pk__in=decisions.values("meeting")) | Q(pk__in=corrections.values("minutes__meeting"))
+        return self.filter(says("title") | Q(pk__in=items.values("meeting")) | in_minutes)
 
     def groups(self):
         """(id, name, when the first of these meetings started) of each of their groups, by name."""

@@ -8,7 +8,7 @@ lead to the same page and are one result.
 OPEN = """
 WITH meeting AS MATERIALIZED (
     SELECT m.id, m.group_id, m.starts_at, m.title, m.words, s.sent_at IS NOT NULL AS has_minutes,
-        m.cancelled_at IS NOT NULL AS is_cancelled
+        m.cancelled_at IS NOT NULL AS is_cancelled, s.id AS minutes_id
     FROM meetings_meeting m LEFT JOIN meetings_minutes s ON s.meeting_id = m.id
     WHERE m.group_id = ANY(%(meetings)s)
 ), item AS MATERIALIZED (
@@ -40,6 +40,11 @@ WITH meeting AS MATERIALIZED (
     SELECT 'Meetings', 'Minutes', 'meetings:minutes', i.meeting_id::text, 'meeting' || i.meeting_id, i.text, n.text,
         i.group_id, i.starts_at, 0, 1, n.words
     FROM item i JOIN meetings_note n ON n.item_id = i.id WHERE has_minutes
+
+    UNION ALL
+    SELECT 'Meetings', 'Minutes', 'meetings:minutes', m.id::text, 'meeting' || m.id, 'Correction', c.text, m.group_id,
+        m.starts_at, 0, 1, to_tsvector('english', c.text)
+    FROM meeting m JOIN meetings_correction c ON c.minutes_id = m.minutes_id WHERE c.accepted_at IS NOT NULL
 
     UNION ALL
     SELECT 'Papers', 'Paper', 'meetings:paper', p.id::text, 'paper' || p.id, p.title, p.text, i.group_id,

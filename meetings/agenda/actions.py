@@ -129,7 +129,7 @@ def _put_off(item, meeting, *, by):
     else:
         item.position, item.put_off_at = None, timezone.now()
         item.save()
-    _number(meeting.agenda.accepted())
+    renumber(meeting.agenda.accepted())
     _record(f"moved “{item}” from the agenda of “{meeting}” to the next meeting", meeting, by=by)
     _tell_who_brought(item, f"“{item}” has been moved to the next meeting", by=by)
     return following
@@ -170,7 +170,7 @@ def change(item, *, place=None, paper=None, seen, by):
     item.save()
     if place and item.is_accepted:
         others = list(meeting.agenda.accepted().exclude(pk=item.pk))
-        _number([*others[: place - 1], item, *others[place - 1 :]])
+        renumber([*others[: place - 1], item, *others[place - 1 :]])
     to_new = f" to “{item}”" if item.text != before.text else ""
     _record(f"changed “{before}”{to_new} on the agenda of “{meeting}”", meeting, by=by)
     if to_new and outbox.take_back(_suggestion(before), about=meeting):
@@ -195,7 +195,7 @@ def remove(item, *, by):
     _forget_files(item.papers.all())
     outbox.take_back(_suggestion(item), about=meeting)
     AgendaItem.objects.filter(pk=item.pk).delete()
-    _number(meeting.agenda.accepted())
+    renumber(meeting.agenda.accepted())
     _record(f"removed “{item}” from the agenda of “{meeting}”", meeting, by=by)
     _tell_who_brought(item, f"“{item}” won’t be on the agenda", by=by)
 
@@ -282,7 +282,7 @@ def _has_changed(meeting):
     Meeting.objects.filter(pk=meeting.pk).update(changed_at=timezone.now())
 
 
-def _number(items):
+def renumber(items):
     """Let `items` be numbers 1, 2, 3 of their agenda."""
     for position, item in enumerate(items, start=1):
         if item.position != position:

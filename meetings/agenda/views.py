@@ -114,9 +114,7 @@ def remove_item(request, item):
 
 def _refuse_onlookers(request, item):
     """Whoever brought `item` may have left the group since, and only be allowed to read its papers."""
-    if not any(
-        request.user.has_perm(may, item.meeting) for may in (Permission.AGENDA_SUGGEST, Permission.MEETING_MOVE)
-    ):
+    if not request.user.has_perm(Permission.AGENDA_SUGGEST, item.meeting):
         raise PermissionDenied
 
 

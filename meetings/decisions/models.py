@@ -12,6 +12,7 @@ from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
 from common.search import searched
+from common.wording import listed
 
 
 class DecisionQuerySet(ScopedQuerySet):
@@ -92,6 +93,13 @@ class Decision(models.Model):
 
     def get_absolute_url(self):
         return reverse("decision", args=[self.pk])
+
+    @property
+    def objected(self):
+        """ "Moss Bank wasn’t there, and objected afterwards."; empty if nobody did. Needs `objections`."""
+        schools = [each.school.short_name for each in self.objections]
+        was = "wasn’t" if len(schools) == 1 else "weren’t"
+        return f"{listed(schools)} {was} there, and objected afterwards." if schools else ""
 
     @property
     def why_closed(self):

@@ -23,6 +23,7 @@ from meetings.minutes.drafts import keep_answers, lock_minutes
 from meetings.minutes.merging import merge
 from meetings.minutes.models import ConfidentialPart, Correction, Minutes, Note
 from meetings.models import AgendaItem, Meeting
+from meetings.schools import rows_of
 from meetings.terms.closures import school_day_for_all
 from outbox import actions as outbox
 
@@ -31,7 +32,7 @@ DAYS_TO_CORRECT = 10
 FINISH_ACTIONS = "Choose who does each action and by when. Then the minutes can go out."
 HELD_OVER = "Held over to the next meeting"
 LONGEST_NOTE = Note._meta.get_field("text").max_length
-ITEM_HAS_MOVED = "Someone has held this item over to the next meeting. Put “{}” under another."
+ITEM_HAS_MOVED = "Someone has removed this item, or held it over to the next meeting. Put “{}” under another."
 
 
 @transaction.atomic
@@ -81,7 +82,7 @@ def write(meeting, notes, *, unanswered=(), by):
 
     `unanswered` has (id, text) of what the page sent before without hearing back. If that is stored, it's their own.
 
-    Raises ValidationError once the minutes are agreed, for a note that is too long, and for an item that was held over.
+    Raises ValidationError once the minutes are agreed, for a note that is too long, and for an item that has gone.
     """
     typed = {pk: texts for pk, texts in notes.items() if texts[0] != texts[1]}
     if not typed:
@@ -90,7 +91,7 @@ def write(meeting, notes, *, unanswered=(), by):
         raise ValidationError(f"A note can have {LONGEST_NOTE:,} characters. Shorten it, or put the rest into a paper.")
     meeting = lock_minutes(meeting, by=by)
     items = meeting.agenda.accepted().select_related("note").in_bulk(typed)
-    if meeting.minutes.sent_at and (lost := [typed[pk][1] for pk in typed if pk not in items]):
+    if lost := [typed[pk][1] for pk in typed if pk not in items]:
         raise ValidationError(ITEM_HAS_MOVED.format(lost[0]))
     for item in items.values():
         note = item.note if hasattr(item, "note") else Note(item=item)
@@ -167,10 +168,10 @@ def _check_readers(part, seen, *, by):
 def possible_readers(part, *, by):
     """Whom `by` may choose to read a confidential part: those who were there, those who run the group, and those who
     read it already."""
-    came = part.meeting.attendances.filter(person__isnull=False).values("person")
-    running = people_with(GROUP_ROLES, on=part.meeting.group).order_by().values("pk")
-    readers = [part.readers.order_by().values("pk")] if part.pk else []
-    people = User.objects.who_joined().filter(pk__in=running.union(came.order_by(), *readers))
+    came = [person.pk for _, person, _ in (row.came for row in rows_of(part.meeting)) if person]
+    running = people_with(GROUP_ROLES, on=part.meeting.group).values_list("pk", flat=True)
+    readers = part.readers.values_list("pk", flat=True) if part.pk else []
+    people = User.objects.who_joined().filter(pk__in=[*came, *running, *readers])
     return people.exclude(pk=by.pk).by_name()
 
 
@@ -185,6 +186,22 @@ def add_item(meeting, text, *, by):
     item.full_clean()
     item.save()
     return item
+
+
+@transaction.atomic
+def remove_item(meeting, pk, *, by):
+    """Take out the item `pk` that `add_item` made. Raises ValidationError while anything is written under it, and once
+    the minutes have gone out."""
+    meeting = lock_minutes(meeting, by=by)
+    item = meeting.agenda.select_related("note").filter(pk=pk, is_unplanned=True).first()
+    if not item:
+        return  # a second press
+    if meeting.minutes.sent_at:
+        raise ValidationError("The minutes have gone out, so their items stay.")
+    if (hasattr(item, "note") and item.note.text.strip()) or item.decisions.exists() or item.followups.exists():
+        raise ValidationError(f"First remove the notes, decisions and actions under “{item}”, or move them.")
+    item.delete()
+    agenda.renumber(meeting.agenda.accepted())
 
 
 @transaction.atomic

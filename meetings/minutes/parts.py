@@ -3,8 +3,10 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
+from django.db.models import Prefetch, prefetch_related_objects
+
 from common import dates
-from meetings.decisions.models import Decision
+from meetings.decisions.models import Decision, Reply
 from meetings.followups.models import Followup
 from meetings.models import AgendaItem, View
 
@@ -51,3 +53,10 @@ def parts_of(meeting):
     parts = [Part(item, *(by_item.pop(item.pk, []) for by_item in found)) for item in items]
     others = [by_item.pop(None, []) for by_item in found]
     return [*parts, Part(None, *others)] if any(others) else parts
+
+
+def add_objections(parts):
+    """Give each decision of `parts` its `objections`: the replies of absent schools that are against it. One query."""
+    against = Reply.objects.filter(choice=Reply.Choice.OBJECT).select_related("school").order_by("school__name")
+    decisions = [decision for part in parts for decision in part.decisions]
+    prefetch_related_objects(decisions, Prefetch("replies", against, to_attr="objections"))

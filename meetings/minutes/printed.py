@@ -3,13 +3,13 @@
 from common import dates
 
 
-def words(*, meeting, minutes, parts, came, missed, confidential, corrections, **_):
+def words(*, meeting, minutes, parts, came, apologies, missed, confidential, corrections, **_):
     """What `common.pdf.draw` takes, from what the reader may see on the page."""
     return {
         "title": f"Minutes: {meeting}",
         "group": str(meeting.group),
         "mark": _state(minutes),
-        "facts": _facts(meeting, minutes, came, missed),
+        "facts": _facts(meeting, minutes, came, apologies, missed),
         "parts": [_part(number, part) for number, part in enumerate(parts, start=1)],
         "confidential": [{"title": part.title, "text": part.text} for part in confidential],
         "corrections": [f"{dates.short_day(each.accepted_at)}: {each.text}" for each in corrections],
@@ -22,12 +22,13 @@ def _state(minutes):
     return "Not agreed yet" if minutes.sent_at else "Draft"
 
 
-def _facts(meeting, minutes, came, missed):
+def _facts(meeting, minutes, came, apologies, missed):
     there = [f"{each.who or 'Someone'} ({each.school.short_name})" for each in came]
     facts = {
         "When": meeting.when,
         "Where": meeting.where or "Online",
         "There": ", ".join([*there, *minutes.guests.splitlines()]),
+        "Apologies": "; ".join(each.school.short_name for each in apologies),
         "Not there": "; ".join(each.school.short_name for each in missed),
         "Notes": str(minutes.taken_by),
     }
@@ -40,6 +41,6 @@ def _part(number, part):
         "text": str(part.item or "Also"),
         "note": f"{part.text}\n\n{part.late_change}".strip(),
         "views": [{"text": view.text, "by": f"{view.given_by}, {view.school.short_name}"} for view in part.views],
-        "decisions": [str(decision) for decision in part.decisions],
+        "decisions": [f"{decision}\n{decision.objected}".strip() for decision in part.decisions],
         "actions": [each.in_minutes for each in part.followups],
     }

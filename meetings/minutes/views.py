@@ -27,7 +27,7 @@ from meetings.minutes.forms import (
     SendForm,
 )
 from meetings.minutes.models import ConfidentialPart, Correction
-from meetings.minutes.parts import parts_of
+from meetings.minutes.parts import add_objections, parts_of
 from meetings.models import Meeting
 from meetings.schools import rows_of
 
@@ -37,6 +37,8 @@ REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone
 HAVE_CHANGED = "The minutes have changed since you opened this page, so nothing was done. Read them again first."
 GROUP_HAS_CLOSED = "The group has closed, so its schools can’t open the minutes or object. They can ask you for a copy"
 SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
+CORRECTION_IS_SHOWN = "If it’s accepted, these words stay below the minutes for all who read them, governors too"
+NOT_CONFIDENTIAL = "Corrections aren’t confidential. About a confidential part, talk to whoever wrote it instead."
 WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 
 
@@ -151,14 +153,18 @@ def contents(meeting, user):
         raise Http404
     corrections = list(minutes.corrections.select_related("made_by"))
     attendances = sorted(meeting.attendances.for_listing(), key=lambda each: str(each.school))
+    parts = parts_of(meeting)
+    add_objections(parts)
+    takes_part = user.has_perm(Permission.AGENDA_SUGGEST, meeting)  # a reader who has left may have a grant now
     return {
         "meeting": meeting,
         "minutes": minutes,
         "may_write": may_write,
-        "parts": parts_of(meeting),
+        "parts": parts,
         "came": [each for each in attendances if each.state == each.State.PRESENT],
-        "missed": [each for each in attendances if each.state != each.State.PRESENT],
-        "confidential": meeting.confidential_parts.read_by(user),
+        "apologies": [each for each in attendances if each.state == each.State.APOLOGIES],
+        "missed": [each for each in attendances if each.state == each.State.ABSENT],
+        "confidential": meeting.confidential_parts.read_by(user) if takes_part else [],
         "corrections": [each for each in corrections if each.accepted_at],
         "to_answer": [each for each in corrections if not each.accepted_at and not each.declined_at],
     }
@@ -217,12 +223,15 @@ def share(request, meeting):
 @requires(Permission.AGENDA_SUGGEST, on=WITH_MINUTES)
 def correct(request, meeting):
     """Say what is wrong in the minutes, also after they are agreed."""
-    minutes = contents(meeting, request.user)["minutes"]
+    page = contents(meeting, request.user)
+    minutes = page["minutes"]
     return form_page(
         request,
         CorrectionForm(request.POST or None),
         lambda form: actions.suggest_correction(minutes, form.cleaned_data["text"], by=request.user) and None,
         title="What needs correcting in the minutes?",
+        warnings=[NOT_CONFIDENTIAL] if page["confidential"] else [],
+        happens=[CORRECTION_IS_SHOWN],
         refusal="" if minutes.sent_at else "These minutes are still being written.",
         button="Send it",
         done="Thank you. The person who wrote the minutes will look at it.",
@@ -255,6 +264,7 @@ def answer_correction(request, correction):
         act,
         title="Is this correction right?",
         rows=[(str(correction.made_by), correction.text)],
+        happens=[CORRECTION_IS_SHOWN, "If it says something confidential, answer no and explain that in your reply"],
         refusal="Someone has already answered it." if correction.accepted_at or correction.declined_at else "",
         button="Answer",
         done=done,

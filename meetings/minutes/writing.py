@@ -183,6 +183,9 @@ def follow_button(meeting, sent, *, by):
         return f"{page}?line={sent['do']}#id_line-text"  # which puts the cursor there
     if what in ("here", "away") and about.isdecimal():
         attendance.record(meeting, get_object_or_404(School, pk=about[:18]), is_here=what == "here", by=by)
+    elif what == "drop" and about.isdecimal():
+        actions.remove_item(meeting, about[:18], by=by)
+        return address
     elif what == "begin":
         actions.begin(meeting, by=by)
     elif what == "gone":

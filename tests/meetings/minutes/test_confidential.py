@@ -10,7 +10,8 @@ from pypdf import PdfReader
 
 from clusters.models import HistoryLine
 from documents.models import Document
-from meetings.minutes.actions import set_readers, write_confidential_part
+from meetings.answers.actions import answer
+from meetings.minutes.actions import possible_readers, set_readers, write_confidential_part
 from meetings.models import CalendarAddress, ConfidentialPart, Minutes
 from outbox.models import Email, News
 from tests.pages import press, text
@@ -162,3 +163,20 @@ def test_whoever_leaves_the_text_alone_keeps_a_colleagues_change_without_being_a
     press(client, opened, title="Complaint")
 
     assert ConfidentialPart.objects.values_list("title", "text").get() == ("Complaint", "Upheld.")
+
+
+def test_those_who_said_they_would_come_can_be_readers_before_anything_is_saved(cast, meeting, now):
+    answer(meeting, cast.moss_bank, choice="coming", by=cast.member)
+    now.move_to(meeting.starts_at)
+
+    assert cast.member in possible_readers(ConfidentialPart(meeting=meeting), by=cast.organiser)
+
+
+def test_only_a_reader_is_warned_that_corrections_are_not_confidential(cast, sign_in, begun, minutes):
+    begun.confidential_parts.create(title="A move", changed_by=cast.organiser).readers.add(cast.member)
+    url = reverse("meetings:correct_minutes", args=[begun.pk])
+
+    for person in (cast.member, cast.sbm):
+        said = text(sign_in(person).get(url))
+        assert "these words stay below the minutes" in said
+        assert ("confidential" in said) == (person == cast.member)

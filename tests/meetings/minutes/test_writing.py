@@ -1,5 +1,6 @@
 """Minutes are written while the meeting runs, by several people at once, with and without JavaScript."""
 
+import io
 import re
 from datetime import date
 
@@ -7,11 +8,13 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
+from pypdf import PdfReader
 
+from home.search.results import Search
 from meetings.decisions import actions as decisions
 from meetings.followups import actions as followups
-from meetings.minutes.actions import send, write
-from meetings.models import Note
+from meetings.minutes.actions import accept_correction, add_item, send, suggest_correction, write
+from meetings.models import Meeting, Note
 from tests.pages import hidden, press, queries, text, words
 from tests.together import at_once
 
@@ -306,3 +309,46 @@ def test_two_who_change_one_decision_are_asked_what_to_keep(cast, sign_in, begun
     assert begun.decisions.get().text == "We pay £40."
     press(client, asked, do="save")
     assert begun.decisions.get().text == "We pay £400 a year."
+
+
+def test_an_item_that_was_added_by_mistake_is_removed_once_it_is_empty(cast, sign_in, begun, page):
+    client, planned = sign_in(cast.organiser), list(begun.agenda.accepted())
+    wrong, right = (add_item(begun, text, by=cast.organiser) for text in ("Busses", "Buses"))
+    other_window = client.get(page)
+
+    refused = press(client, client.get(page), do=f"drop-{wrong.pk}", **{f"note-{wrong.pk}": "Too few."})
+    assert "First remove the notes, decisions and actions" in text(refused)
+    press(client, refused, do=f"drop-{wrong.pk}", **{f"note-{wrong.pk}": ""})
+    client.post(page, {"do": f"drop-{planned[0].pk}"})
+
+    assert list(begun.agenda.accepted()) == [*planned, right]
+    assert begun.agenda.accepted().last().position == len(planned) + 1
+    late = press(client, other_window, do="save", **{f"note-{wrong.pk}": "And late."})
+    assert "Put “And late.” under another" in text(late)
+
+
+def test_the_minutes_say_who_sent_apologies_and_who_objected(cast, sign_in, begun):
+    decision = decisions.record(begun, text="We share a therapist.", by=cast.organiser)
+    begun.attendances.filter(school=cast.moss_bank).update(state="apologies")
+    send(begun, by=cast.organiser)
+    decision.refresh_from_db()
+    decisions.reply(decision, cast.moss_bank, choice="object", reason="Too dear", by=cast.member)
+    client = sign_in(cast.member)
+
+    shown = words(client.get(reverse("meetings:minutes", args=[begun.pk])))
+    printed = PdfReader(io.BytesIO(client.get(reverse("meetings:minutes_pdf", args=[begun.pk])).content))
+
+    for said in (shown, " ".join(printed.pages[0].extract_text().split())):
+        assert "Moss Bank wasn’t there, and objected afterwards." in said
+        assert re.search(r"Apologies\b.{0,9} Moss Bank", said)
+
+
+def test_only_an_accepted_correction_is_found(cast, sign_in, begun, minutes):
+    correction = suggest_correction(minutes, "We also decided to buy minibuses.", by=cast.member)
+
+    def is_found():
+        return bool(Search(cast.member, "minibus", show=9).results), Meeting.objects.mentioning("minibus").exists()
+
+    assert is_found() == (False, False)
+    accept_correction(correction, by=cast.organiser)
+    assert is_found() == (True, True)
