@@ -233,7 +233,8 @@ def _allowed_in_groups(role):
 @requires(Permission.POST_ANSWER, on=Post)
 def answer_post(request, post):
     """Accept or decline a post. Whoever takes it over from someone finds here what they need."""
-    is_handover = post.replaces and (post.is_held or not post.problem)
+    why_outside = post.replaces and not post.problem and posts.why_outside(post)
+    is_handover = post.replaces and (post.is_held or not (post.problem or why_outside))
     offered_by = f"{post.offered_by} invites you" if post.offered_by else "You are invited"
     happens = [f"You can accept until {dates.day(post.last_day_to_accept)}"]
     if post.replaces and not post.replaces.is_given_up_by(post.starts_on):
@@ -242,13 +243,14 @@ def answer_post(request, post):
         officers = ", and the governance officers," if post.has_term else ""
         happens.append(f"The people who lead {post.school} or manage its budget{officers} can see your qualifications")
     why_lapsed = not post.problem and members.why_not_in_force(post)
+    warning = why_lapsed or why_outside
     return form_page(
         request,
         None,
         lambda _: posts.accept(post, by=request.user),
         title=post.question,
         lead="" if post.is_over else f"{offered_by} as {post.title}, from {dates.day(post.starts_on)}.",
-        warnings=[why_lapsed] if why_lapsed else _ends_with_job(post),
+        warnings=[warning] if warning else _ends_with_job(post),
         happens=happens,
         refusal=post.problem,
         button="Accept",

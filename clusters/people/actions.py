@@ -135,7 +135,8 @@ def accept(post, *, by):
     if is_overtaken(post):
         raise ValidationError(f"Someone else is now {post.title}. Ask the governance officer to invite you.")
     if former and former.is_given_up_by(post.starts_on):
-        _refuse_unless_in_group(post)
+        if refusal := why_outside(post):
+            raise ValidationError(refusal)
         _refuse_second_successor(former)
         post.starts_on = max(post.starts_on, timezone.localdate())
     elif former:
@@ -418,14 +419,13 @@ def _refuse_second_successor(post):
         raise ValidationError(f"{taken.user} has already agreed to take over as {post.title}.")
 
 
-def _refuse_unless_in_group(post):
-    """Refuse the offered `post` if its person has left the group since, and won't be at one of its schools by then."""
+def why_outside(post):
+    """Says so if whoever was offered `post` has left its group, and won't be at one of its schools by then."""
     day = max(post.starts_on, timezone.localdate())
     then = post.user.posts.on(day).accepted().filter(school__in=members.member_schools(post.group, day))
-    if not (members.people_near(post.group).filter(pk=post.user_id).exists() or then.exists()):
-        raise ValidationError(
-            f"You’re no longer at a school in {post.group}. If you’ve been invited to one, accept that first."
-        )
+    if members.people_near(post.group).filter(pk=post.user_id).exists() or then.exists():
+        return ""
+    return f"You’re no longer at a school in {post.group}. If you’ve been invited to one, accept that first."
 
 
 def _refuse_outsider(group, to):

@@ -8,6 +8,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.permissions.table import Permission
 from common import dates
+from meetings.answers.models import FRESH
 from meetings.followups.models import Followup
 from meetings.invited import who_may_see
 from meetings.minutes.drafts import lock_draft, lock_minutes
@@ -126,9 +127,12 @@ def drop(followup, *, reason, by):
 
 @transaction.atomic
 def reopen(followup, *, by):
-    """Undo `finish` and `drop`."""
+    """Undo `finish` and `drop`. Raises ValidationError for an owner who has left the group, unless it was just now."""
     followup = _locked(followup)
     if not followup.is_open:
+        is_fresh = timezone.now() - (followup.done_at or followup.dropped_at) < FRESH
+        if not (is_fresh or by.has_perm(Permission.AGENDA_SUGGEST, followup.meeting)):
+            raise ValidationError("You’ve left the group, so ask its organiser to reopen this action.")
         followup.done_at, followup.dropped_at, followup.why_dropped = None, None, ""
         followup.save()
         _record(f"reopened “{followup}”", followup, by=by)

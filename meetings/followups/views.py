@@ -47,7 +47,7 @@ def followup(request, followup):
 
     group = followup.meeting.group
     # Who has left passes it on to an organiser, and doesn't learn who is in the group today.
-    is_there = request.user.has_perm(Permission.MEETING_VIEW, followup)
+    is_there = request.user.has_perm(Permission.AGENDA_SUGGEST, followup.meeting)
     people = members.who_is_told(group) if is_there else members.organisers(group)
     button = "Pass it on" if followup.accepted_at else "Accept or pass it on"
     whom = "you" if followup.owner == request.user else followup.owner

@@ -82,7 +82,7 @@ def test_it_takes_few_queries(cast, sign_in, count):
         factories.meeting(cast.cluster, cast.organiser, cast.brook_lane)
     offered = actions.hand_over(cast.organiser.posts.in_groups().get(), cast.member, by=cast.organiser)
 
-    assert queries(sign_in(cast.member), offered.answer_url) == 11
+    assert queries(sign_in(cast.member), offered.answer_url) == 12
 
 
 @pytest.mark.parametrize(("left_on", "is_told"), [(None, True), ("2026-11-01", False)])

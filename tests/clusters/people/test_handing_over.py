@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 from django.core.exceptions import ValidationError
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
@@ -247,3 +248,17 @@ def test_a_job_at_a_school_that_left_the_group_long_ago_cuts_no_role_short(cast)
     leaves(cast.sbm, in_days=20, by=cast.member)
 
     assert actions.accept(invite_to_manage_money(cast), by=cast.sbm).ends_on is None
+
+
+def test_whoever_has_left_since_an_offer_no_longer_reads_the_handover(cast, sign_in):
+    offer = actions.hand_over(
+        cast.organiser.posts.get(group=cast.cluster), cast.member, note="Mind the gap", by=cast.organiser
+    )
+    url = reverse("answer_post", args=[offer.pk])
+    assert "Mind the gap" in text(sign_in(cast.member).get(url))
+
+    cast.member.posts.filter(school=cast.moss_bank).update(ends_on=timezone.localdate())
+
+    said = text(sign_in(cast.member).get(url))
+    assert "You’re no longer at a school in" in said
+    assert "Mind the gap" not in said

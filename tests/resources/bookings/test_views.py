@@ -301,3 +301,14 @@ def test_a_booking_that_was_moved_meanwhile_can_be_approved_from_the_page_that_s
 
     press(client, warned)
     assert Booking.objects.get().state == "booked"
+
+
+def test_whoever_booked_and_now_only_governs_the_school_cannot_change_the_booking(cast, booking, sign_in):
+    cast.sbm.posts.update(ends_on=timezone.localdate())
+    factories.post(cast.sbm, cast.moss_bank, "governor")
+    client = sign_in(cast.sbm)
+
+    for name in ("move", "cancel"):
+        answer = client.post(reverse(f"resources:{name}", args=[booking.pk]), {"reason": "No"})
+        assert "Only the head teacher or business manager" in text(answer)
+    assert Booking.objects.live().exists()
