@@ -27,8 +27,9 @@ def warnings(meeting, invited, *, by, closed=None):
 def _about_leaving(meeting, invited, day):
     """A school that only becomes an academy can still host."""
     host = meeting.host_school
-    memberships = list(meeting.group.memberships.of_school(host).not_ended()) if host in invited.posts else []
-    if memberships and all(each.ends_on and each.ends_on <= day and not each.ended_with_school for each in memberships):
+    if host not in invited.posts or meeting.group.memberships.of_school(host).on(day).exists():
+        return
+    if not meeting.group.memberships.on(day).filter(school__in=host.successions.confirmed().values("successor")):
         yield f"{host} will have left the group by then. Please ask them whether you can still meet there."
 
 

@@ -152,15 +152,16 @@ class _Open:
         """Those whose reference the line says, with or without the hyphen."""
         named = [self.by_code[code] for code in _codes(line) if code in self.by_code]
         paid = [recharge for recharge in named if self.left[recharge]]
-        if paid and self._names_another(line, named):
-            return paid, "It names another school than its reference does"
-        return paid, "It’s more than is left to pay" if pence > self._total(paid) else ""
+        if pence > self._total(paid):
+            return paid, "It’s more than is left to pay"
+        return paid, "It may name another school than its reference does" if self._names_another(line, named) else ""
 
     def _names_another(self, line, recharges):
-        """Whether `line` names a neighbour, and none that pays or is paid for `recharges`."""
-        said = {school for school, name in self.neighbours.items() if _fit(name, set(line.words))}
+        """Whether `line` says a neighbour's name better than that of anyone who pays or is paid for `recharges`."""
         parties = {party for recharge in recharges for party in (recharge.payer, recharge.payee)}
-        return bool(said) and not said & parties
+        words = set(line.words)
+        best = max((_fit(set(words_of(plain_name_of(party))), words) for party in parties), default=())
+        return any(_fit(name, words) > best for name in self.neighbours.values())
 
     def by_name(self, line, pence):
         """What the school owes that the line names: one recharge of this amount, or all together."""

@@ -84,8 +84,10 @@ def written(offer, *, by):
 
 def kept_private(offer, school, *, by):
     """The other school, which wrote it or was asked about it."""
+    Email.objects.about(offer).filter(template="partnerships/support/emails/written").withdraw()
     other = offer.other(school)
-    outbox.tell(_keeps_private(school), to=heads_by_school([other])[other.pk], about=offer, must_act=True, by=by)
+    to = [*heads_by_school([other])[other.pk], *(who_offered(offer) if other == offer.school else [])]
+    outbox.tell(_keeps_private(school), to=set(to), about=offer, must_act=True, by=by)
 
 
 def _keeps_private(school):

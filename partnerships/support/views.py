@@ -116,7 +116,8 @@ def help_offer(request, offer):
         heads = heads_by_school([asked.school, offer.school])
         both = dict.fromkeys([*heads[asked.school_id], *heads[offer.school_id], *who_offered(offer)])
         people = [person for person in both if person != request.user]
-        return render(request, "partnerships/support/detail.html", {"offer": offer, "people": people})
+        context = {"offer": offer, "people": people, "may_write": not actions.why_not_written(offer)}
+        return render(request, "partnerships/support/detail.html", context)
 
     def act(form):
         actions.offer(offer, text=form.cleaned_data["text"], by=request.user)

@@ -64,7 +64,7 @@ def test_a_school_leaves_and_reads_what_it_still_owes(cast, sign_in, membership,
     left = text(send(client, page, **today_in("ends_on")))
 
     assert "to Brook Lane Primary School for" in opened
-    assert "once the recharges are issued, for" in opened
+    assert "if the recharges are issued, for" in opened
     assert "Minibus" in opened
     assert all(lost in opened for lost in ("what it lends", "funding panels", "waiting lists"))
     assert "unless a course is also for another group that it’s in" in opened

@@ -15,6 +15,7 @@ from meetings.models import ClosedDay, Meeting
 from meetings.series import actions as series
 from outbox.models import Email
 from tests import factories
+from tests.closing import converts
 from tests.meetings.changing import change, lines
 from tests.pages import press, text
 from tests.together import at_once
@@ -297,6 +298,16 @@ def test_the_page_warns_of_a_host_that_will_have_left_the_group(cast, sign_in, b
     for day, is_warned in (("2027-01-13", False), ("2027-01-14", True)):
         looked = press(client, client.get(booking), "look", day=day, host_school=cast.moss_bank.pk)
         assert (f"{cast.moss_bank} will have left the group by then" in text(looked)) == is_warned
+
+
+def test_a_host_that_only_becomes_an_academy_can_still_host(cast, sign_in, booking):
+    converts(cast.moss_bank, by=cast.officer)
+    client = sign_in(cast.organiser)
+
+    looked = press(client, client.get(booking), "look", day="2027-01-14", host_school=cast.moss_bank.pk)
+
+    assert looked.context["form"].instance.host_school == cast.moss_bank
+    assert "will have left" not in text(looked)
 
 
 def test_neither_a_college_nor_a_school_at_which_nobody_would_know_is_proposed_as_host(cast, sign_in, booking):

@@ -44,6 +44,8 @@ def found(recharges, *lines):
         ("{0}", 200_00, [(0, 178_58, False)]),
         ("ST AIDANS PRIM {0}", 178_58, [(0, 178_58, True)]),
         ("UPPER HOLME {0}", 178_57, [(0, 178_57, False)]),
+        ("UPPER HOLME {1}", 178_57, [(1, 178_57, True)]),
+        ("UPPER HOLME {2}", 178_57, [(2, 178_57, False)]),
         ("ST AIDANS PRIM", 178_58, [(0, 178_58, True)]),
         ("ST AIDANS PRIM 101-0099", 178_58, [(0, 178_58, False)]),
         ("upper holme", 178_57, [(1, 178_57, True)]),
@@ -53,7 +55,7 @@ def found(recharges, *lines):
     ],
 )
 def test_a_line_pays_what_its_reference_or_its_school_and_amount_say(recharges, said, pence, expected):
-    said = said.format(recharges[0].reference, recharges[1].reference.replace("-", " "))
+    said = said.format(recharges[0].reference, recharges[1].reference.replace("-", " "), recharges[2].reference)
 
     assert found(recharges, (said, pence)) == expected
 

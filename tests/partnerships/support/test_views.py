@@ -500,15 +500,17 @@ def test_the_school_that_wrote_can_take_it_back_until_the_other_agrees(cast, wri
     assert "We’re waiting for Brook Lane to agree." in text(waiting)
 
     press(writer, waiting, instead="yes")
+    assert Email.objects.get(template__endswith="written").state == "withdrawn"
     press(other, to_agree)
 
     assert not Story.objects.exists()
     assert f"{cast.moss_bank} would rather not share" in news_to(cast.organiser)[-1]
 
 
-def test_nobody_is_asked_to_write_once_a_school_has_left(cast, writing, sign_in):
+def test_nobody_is_asked_to_write_once_a_school_has_left(cast, offer, writing, sign_in):
     school_leaves(cast.moss_bank, cast.cluster, by=cast.member)
 
+    assert writing not in text(sign_in(cast.organiser).get(offer.get_absolute_url()))
     assert "so this can’t be shared there" in text(sign_in(cast.organiser).get(writing))
 
 
