@@ -340,14 +340,14 @@ def close_group(request, group):
 @requires(Permission.GROUP_CLOSE, on=Group)
 def reopen_group(request, group):
     """Open a closed group again. Its meetings were cancelled and stay so."""
-    elsewhere = ", ".join(f"{each.school} ({each.group})" for each in members.in_other_clusters(group))
+    elsewhere = ", ".join(f"{each.school} (now in {each.group})" for each in members.in_other_clusters(group))
     return form_page(
         request,
         None,
         lambda _: groups.reopen(group, by=request.user),
         title=f"Reopen {group}",
         lead=f"It closed on {dates.day(group.closed_at)}." if group.closed_at else "",
-        warnings=[f"In another cluster too, until you remove them from one: {elsewhere}"] if elsewhere else [],
+        warnings=[f"{elsewhere} will be in two clusters, until you change that."] if elsewhere else [],
         happens=[
             "Its schools and organisers rejoin straight away",
             "Meetings, courses and events that were cancelled when it closed stay cancelled",

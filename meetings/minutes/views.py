@@ -37,7 +37,7 @@ REMOVED_FOR_GOOD = "Someone has removed the open line, and the minutes have gone
 HAVE_CHANGED = "The minutes have changed since you opened this page, so nothing was done. Read them again first."
 GROUP_HAS_CLOSED = "The group has closed, so its schools can’t open the minutes or object. They can ask you for a copy"
 SHARE_AGAIN = " Governors still have the earlier copy, so please share them again."
-CORRECTION_IS_SHOWN = "If it’s accepted, these words stay below the minutes for all who read them, governors too"
+CORRECTION_IS_SHOWN = "An accepted correction stays below the minutes, word for word. All who read them can see it"
 NOT_CONFIDENTIAL = "Corrections aren’t confidential. About a confidential part, talk to whoever wrote it instead."
 WITH_MINUTES = Meeting.objects.for_guard().with_minutes()
 

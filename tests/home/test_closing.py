@@ -211,4 +211,4 @@ def test_reopening_a_cluster_warns_of_schools_that_are_in_another(cast, sign_in)
 
     said = text(sign_in(cast.officer).get(reverse("reopen_group", args=[cast.cluster.slug])))
 
-    assert f"until you remove them from one: {cast.moss_bank} (South)</p>" in said
+    assert f"<p>{cast.moss_bank} (now in South) will be in two clusters" in said

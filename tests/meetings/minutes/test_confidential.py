@@ -178,5 +178,5 @@ def test_only_a_reader_is_warned_that_corrections_are_not_confidential(cast, sig
 
     for person in (cast.member, cast.sbm):
         said = text(sign_in(person).get(url))
-        assert "these words stay below the minutes" in said
+        assert "correction stays below the minutes" in said
         assert ("confidential" in said) == (person == cast.member)
