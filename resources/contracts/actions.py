@@ -284,13 +284,13 @@ def end_with_school(member):
     """Take a school that has closed out of its contract, and tell its managers. A second run does nothing."""
     contract = Contract.objects.locked(member.contract)
     if member := ContractMember.objects.of_closed_schools().for_guard().filter(pk=member.pk).first():
-        member.ends_on = member.school.closes_on + DAY
+        had_given_notice, member.ends_on = bool(member.ends_on), member.school.closes_on + DAY
         if member.starts_on < member.ends_on:
             member.save()
         else:
             member.delete()
         _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
-        emails.closed(member)
+        emails.closed(member, had_given_notice=had_given_notice)
 
 
 def _vat_on(pence, contract):

@@ -45,7 +45,7 @@ def left(member, owed_pence, *, by):
     if member.ends_on:
         line = f"{member.school} is leaving on {dates.day(member.last_day)}"
     if owed_pence:
-        line += f". It still owes {pounds(owed_pence)} for the rest of the contract"
+        line += f". It still owes {member.contract.plus_vat(owed_pence)} for the rest of the contract"
         line += ", which it pays the supplier itself" if member.pays_supplier else ": add a shared invoice for it"
     if member.is_payer:
         line += ". It goes on paying the supplier for the others, unless an organiser changes who pays"
@@ -91,6 +91,7 @@ def who_is_owed_now(member, before):
     to = "the supplier" if member.pays_supplier else member.contract.payer
     line = f"What {member.school} owes for leaving early ({pounds(member.owed_for_leaving)}) now goes to {to}"
     if before.is_paid_for(member):
+        line += f", except for days that {before.payer} has already paid the supplier for"
         return f"{line}. If it was invoiced for that, an organiser corrects the invoice"
     return f"{line}. Unless it has paid the supplier, an organiser adds a shared invoice for it"
 
@@ -98,14 +99,19 @@ def who_is_owed_now(member, before):
 def price_lowered(member, text, *, by):
     """Also the school that pays the supplier, which would bear a difference."""
     payers = members.budget_holders(filter(None, [member.contract.payer]))
-    tell_members(f"{by} {text}", to=[*who_is_told(member), *payers], about=member.contract, by=by)
+    owes_less = bool(member.owed_for_leaving) and not member.pays_supplier
+    line = f"{by} {text}. {OWES_LESS.format(member.school)}" if owes_less else f"{by} {text}"
+    tell_members(line, to=[*who_is_told(member), *payers], about=member.contract, must_act=owes_less, by=by)
 
 
-def closed(member):
+def closed(member, *, had_given_notice):
     """The school may have paid for days after it closed."""
     line = f"{member.school} has closed, so it left on {dates.day(member.last_day)}"
     if member.invoiced_until and member.invoiced_until > member.ends_on:
-        line += ". It was invoiced for longer: correct that shared invoice if another school takes its place"
+        line += ". It was invoiced for longer. If another school joins in its place, that one gets its own invoice"
+        line += ": then lower the old school’s share and the total by as much"
+    if had_given_notice:
+        line += ". If it was invoiced for leaving early, cancel that invoice"
     if member.is_payer:
         line += ". It paid the supplier for the others: change who pays"
     outbox.tell(line, to=people_with(MONEY_MANAGERS, on=member.contract), about=member.contract, must_act=True)

@@ -190,6 +190,10 @@ class Contract(Dated, models.Model):
             f"{pounds(self.together_pence)} a year for each school{vat}; alone it would be {pounds(self.alone_pence)}"
         )
 
+    def plus_vat(self, pence):
+        """ "£600.00 plus 20% VAT", as far as it has any."""
+        return pounds(pence) + (f" plus {self.vat_percent}% VAT" if pence and self.vat_percent else "")
+
     @property
     def who_pays(self):
         """ "Brook Lane Primary School, which the others pay their part each year"."""

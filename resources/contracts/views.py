@@ -255,7 +255,7 @@ def leave_contract(request, member):
             "title": "Check before you leave",
             "rows": [
                 ("Your school’s last day", dates.day(last_day)),
-                ("Still owed for days not yet invoiced", pounds(owed)),
+                ("Still owed for days not yet invoiced", contract.plus_vat(owed)),
             ],
             "happens": [
                 "Invoices that your school has already been sent stay as they are",
@@ -286,7 +286,7 @@ def _leave_before_starting(request, member):
         None,
         lambda _: actions.leave(member, by=request.user),
         title=f"Leave “{contract}”",
-        rows=[("Still owed for days not yet invoiced", pounds(actions.owed(member, None)))],
+        rows=[("Still owed for days not yet invoiced", contract.plus_vat(actions.owed(member, None)))],
         happens=[
             f"{school} won’t start on {dates.day(member.starts_on)}",
             *([STILL_PAYS] if member.is_payer else []),

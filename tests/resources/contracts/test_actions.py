@@ -385,3 +385,18 @@ def test_its_schools_hear_of_other_terms(cast, contract, member, news_to):
 
     assert news_to(cast.sbm)[-1].endswith(f"payer is now {cast.ferndale}; tax is now 5% VAT; supplier is now Other Ltd")
     assert HistoryLine.objects.latest("pk").text.endswith(": payer, tax, supplier")
+
+
+def test_the_managers_hear_when_a_leaver_comes_to_owe_less(cast, contract, member, news_to):
+    Contract.objects.update(payer=cast.brook_lane, vat_percent=20)
+    actions.leave(member, last_day=date(2027, 3, 31), by=cast.sbm)
+    assert "It still owes £251.51 plus 20% VAT" in news_to(cast.organiser)[-1]
+
+    contract.refresh_from_db()
+    contract.together_pence = 50_000
+    actions.change(contract, seen=contract.version, lowers_prices=True, by=cast.officer)
+    assert "now owes less for leaving early" in news_to(cast.organiser)[-1]
+
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2026-11-20")
+    actions.end_with_school(member)
+    assert "If it was invoiced for leaving early, cancel that invoice" in news_to(cast.organiser)[-1]

@@ -205,8 +205,12 @@ def test_a_leaver_owes_less_once_the_contract_is_cut_short(cast, contract, membe
     ("was", "payer", "news"),
     [
         ("moss_bank", "brook_lane", "to Brook Lane Primary School. Unless it has paid the supplier, an organiser adds"),
-        ("brook_lane", "ferndale", "to Ferndale Primary School. If it was invoiced for that, an organiser corrects"),
-        ("brook_lane", "moss_bank", "to the supplier. If it was invoiced for that, an organiser corrects"),
+        (
+            "brook_lane",
+            "ferndale",
+            "to Ferndale Primary School, except for days that Brook Lane Primary School has already paid",
+        ),
+        ("brook_lane", "moss_bank", "to the supplier, except for days that Brook Lane Primary School has already paid"),
     ],
 )
 def test_another_payer_changes_whom_a_leaver_owes(cast, contract, member, now, sign_in, news_to, was, payer, news):
