@@ -66,6 +66,7 @@ def invite(event, groups, *, by):
     """Let the people of other `groups` come too. They are told if the event is published."""
     course, new = courses.add_groups(event.course, groups, by=by)
     if new and course.opened_at:
+        _count_for_schools(Event.objects.for_guard().get(pk=event.pk))
         emails.published(event, new, by=by)
     return event
 
@@ -115,6 +116,7 @@ def change(event, items, *, seen, by):
     _record(f"changed “{course}”{': ' if for_all else ''}{describe_changes(for_all)}", course, by=by)
     if (stored.is_public, stored.jobs) != (event.is_public, event.jobs):
         tickets.turn_away(event)
+        _count_for_schools(event)
     told = ticket_emails.changed(event, changed, lost, chose_moved, new_options)
     tickets.fill(event)
     return bool(told)
@@ -132,9 +134,18 @@ def cancel(event, *, reason, by):
     _record(f"cancelled “{course}”: {reason}", course, by=by)
     ticket_emails.cancelled(event, event.tickets.confirmed().for_page(), why=reason)
     cancelled_since_shared(course, by=by)
+    event.tickets.update(needs="")
     course.places.update(attendance="", marked_at=None, marked_by=None)  # check-in opens before it begins
     course.places.update(person=None)  # they're free for other training at that time
     return event
+
+
+def _count_for_schools(event):
+    """Let the places of those who booked as members of the public count for their schools, once these are invited."""
+    for ticket in event.tickets.filter(user__isnull=False, place__isnull=False, place__school=None).select_related(
+        "user"
+    ):
+        Place.objects.filter(pk=ticket.place_id).update(school=event.school_of(ticket.user))
 
 
 def _fit(course, session):

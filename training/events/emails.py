@@ -5,8 +5,8 @@ from outbox import actions as outbox
 
 def published(event, groups=None, *, by):
     """The people of `groups`, by default all that are invited, whose jobs invite them. Not those whom an earlier group
-    invited."""
-    to = event.invited(groups)
+    invited, nor those who have booked."""
+    to = event.invited(groups).exclude(tickets__event=event)
     if groups:
         earlier = [group for group in event.course.groups if group not in groups]
         to = to.exclude(pk__in=event.invited(earlier).order_by().values("pk"))

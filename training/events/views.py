@@ -1,5 +1,7 @@
 """Pages of events: what anyone or those invited see, and what organisers do."""
 
+import re
+
 from django.contrib import messages
 from django.core.cache import caches
 from django.http import HttpResponse
@@ -59,7 +61,8 @@ def event(request, pk):
         said = {name: value for name, value in form.cleaned_data.items() if not name.startswith("at_")}
         if user.is_authenticated:
             return tickets.book(event, form.items, **said, by=user)
-        attempts.refuse_too_many(request, "book_event", f"{event.pk}:{said['email']}")
+        mailbox = re.sub(r"\+[^@]*", "", said["email"])  # ann+1@ and ann+2@ are one
+        attempts.refuse_too_many(request, "book_event", f"{event.pk}:{mailbox}")
         tickets.ask(event, form.items, **said)  # only its owner may open the ticket
         return redirect(f"{event.get_absolute_url()}?asked=yes")
 

@@ -34,7 +34,7 @@ def ask(event, items, *, name, email, organisation="", needs=""):
     if ticket is None:
         ticket, _ = Ticket.objects.select_for_update().get_or_create(event=event, email=email, defaults=said)
     if ticket.confirmed_at:
-        emails.ticket(ticket)
+        emails.ticket(ticket, was_asked_again=True)
         return ticket
     Ticket.objects.filter(pk=ticket.pk).update(**said)
     _choose(ticket, items)

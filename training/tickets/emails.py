@@ -10,9 +10,10 @@ def please_confirm(ticket):
     _send("please_confirm", ticket.event, [ticket])
 
 
-def ticket(ticket, *, has_moved_up=False):
+def ticket(ticket, *, has_moved_up=False, was_asked_again=False):
     """What they have or wait for, with the day for their calendar."""
-    _send("ticket", ticket.event, [ticket], has_moved_up=has_moved_up, in_calendar=ticket.place is not None)
+    why = {"has_moved_up": has_moved_up, "was_asked_again": was_asked_again}
+    _send("ticket", ticket.event, [ticket], in_calendar=ticket.place is not None, **why)
 
 
 def place_passed_on(ticket):

@@ -47,6 +47,11 @@ class TicketForm(forms.Form):
             raise forms.ValidationError("The programme has just changed. Check it, then press the button again")
 
     @property
+    def full(self):
+        """The ids of the options that are full. Whoever chooses one gives up what they had, and waits."""
+        return [pk for pk, item in self.options.items() if item.is_full]
+
+    @property
     def items(self):
         """What was chosen."""
         return self.kept + [self.options[value] for name, value in self.cleaned_data.items() if name.startswith("at_")]

@@ -39,11 +39,13 @@ def ticket(request, token):
             ),
             **_about(ticket),
         )
+    form = TicketForm(request.POST or None, event=ticket.event, ticket=ticket)
     return form_page(
         request,
-        TicketForm(request.POST or None, event=ticket.event, ticket=ticket),
+        form,
         lambda form: actions.change(ticket, form.items, needs=form.cleaned_data["needs"]),
         title=f"Your ticket: {ticket.event}",
+        shows=(checksum(*form.full), "Nothing was saved, because a session has just filled up or has room again."),
         **_about(ticket),
     )
 

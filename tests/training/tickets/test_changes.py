@@ -8,7 +8,8 @@ from django.urls import reverse
 from django.utils import timezone
 
 from outbox.models import Email
-from tests.pages import press
+from tests import factories
+from tests.pages import press, send, text
 from tests.training.changing import name
 from training import actions as courses
 from training.events import actions as events
@@ -88,3 +89,57 @@ def test_the_address_of_a_guest_who_never_confirmed_goes_from_the_emails_too(eve
 
     assert not Email.objects.filter(address="guest@example.org").exists()
     assert Email.objects.exists()
+
+
+def test_whoever_booked_before_their_group_was_invited_counts_for_their_school(cast, event, emails_to):
+    factories.post(early := factories.person(), school := factories.school())
+    actions.book(event, [], by=early)
+
+    events.invite(event, [factories.cluster("South", school)], by=cast.officer)
+
+    assert event.session.places.get().school == school
+    assert len(emails_to(early)) == 1
+
+
+def test_whoever_books_again_is_told_that_what_they_entered_was_not_saved(event):
+    guest = {"name": "A guest", "email": "guest@example.org"}
+    actions.confirm(actions.ask(event, [], **guest))
+    assert "already booked" not in Email.objects.latest("pk").body
+
+    actions.ask(event, [], **guest, needs="No nuts")
+
+    assert "we haven’t saved what was just entered" in Email.objects.latest("pk").body
+
+
+def test_nobody_gives_up_a_session_for_one_that_has_just_filled_up(cast, event, choices, client):
+    small, large = choices
+    ticket = actions.book(event, [large], by=cast.member)
+    opened = client.get(ticket.link)
+    actions.book(event, [small], by=cast.sbm)
+
+    assert "a session has just filled up" in text(press(client, opened, at_1100=str(small.pk)))
+    assert ticket.choices.get().item == large
+
+
+def test_on_the_day_a_guest_can_be_removed_until_it_begins(cast, event, sign_in, now):
+    ticket = actions.confirm(actions.ask(event, [], name="A guest", email="guest@example.org"))
+
+    for hours, can in ((-1, True), (1, False)):
+        now.move_to(event.session.starts_at + timedelta(hours=hours))
+        shown = text(sign_in(cast.organiser).get(reverse("training:guests", args=[event.pk])))
+        assert (f"?ticket={ticket.pk}" in shown, "guest@example.org" in shown) == (can, can)
+
+
+def test_needs_are_deleted_when_the_event_is_cancelled(cast, event):
+    actions.book(event, [], needs="No nuts", by=cast.member)
+
+    events.cancel(event, reason="Snow", by=cast.organiser)
+
+    assert event.tickets.get().needs == ""
+
+
+def test_addresses_with_a_plus_count_as_one_mailbox(event, client, no_earlier_attempts, choices):
+    for number in range(5):
+        send(client, event.get_absolute_url(), name="Ann", email=f"ann+{number}@example.org", at_1100=choices[1].pk)
+
+    assert Email.objects.filter(address__startswith="ann+").count() == 3
