@@ -92,3 +92,8 @@ def who_may_see(meeting, people):
 def who_booked(meeting):
     """Who hears what schools answer: whoever booked `meeting` or, once they have left, those who run it."""
     return who_may_see(meeting, [meeting.booked_by]) or who_runs(meeting)
+
+
+def takes_part(user, meeting):
+    """Whether `user` belongs to the group of `meeting`. Someone who has left may still read its papers, by a grant."""
+    return user.has_perm(Permission.AGENDA_SUGGEST, meeting)

@@ -212,10 +212,10 @@ def _has_left_since(email):
 @transaction.atomic
 def release(*, sent_until=None):
     """Let emails go out again after a backup was restored. Those queued before `sent_until` are dropped: the original
-    has sent them. Of those queued since the restore, it can only have sent what the portal writes to its users by
-    itself, such as reminders. Return how many were dropped."""
+    has sent them. Of those queued since the restore, it can only have sent reminders: those that are sent
+    `once`. Return how many were dropped."""
     restored = Q(created_at__lt=Subquery(Hold.objects.order_by("-since").values("since")[:1]))
-    sent = Email.objects.filter(restored | Q(sender=None, recipient__isnull=False))
+    sent = Email.objects.filter(restored | Q(sender=None) & ~Q(once=""))
     number = sent.filter(created_at__lt=sent_until).withdraw() if sent_until else 0
     Text.objects.withdraw()  # they were for that day
     Hold.objects.all().delete()

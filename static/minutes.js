@@ -45,7 +45,7 @@ form.addEventListener("htmx:afterRequest", ({ target, detail }) => {
   for (const box of notes) {
     // What was typed since stays in the box, and the next save says that it is new.
     const isUntouched = box.value === sent.get(box);
-    if (isUntouched) show(box, page.getElementById(box.id).value);
+    if (isUntouched) show(box, page.getElementById(box.id)?.value ?? ""); // Its item may have been removed.
     base(box).value = isUntouched ? box.value : sent.get(box);
     for (const each of unanswered(box)) each.value = "";
   }

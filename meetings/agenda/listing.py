@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 
 from clusters.models import School
-from clusters.permissions.table import Permission
 from meetings.agenda.models import AgendaItem
 from meetings.answers.models import Answer
+from meetings.invited import takes_part
 
 
 @dataclass(frozen=True)
@@ -23,7 +23,7 @@ class Agenda:
 
     def __init__(self, meeting, rows, reader, *, may_arrange):
         self._meeting, self._reader, self._may_arrange = meeting, reader, may_arrange
-        self._may_suggest = reader.has_perm(Permission.AGENDA_SUGGEST, meeting)
+        self._takes_part = takes_part(reader, meeting)
         self._schools = {post.user_id: row.school for row in rows for post in row.posts}
         self._answers = {row.school.pk: row.answer for row in rows}
         lines = [self._line(item) for item in meeting.agenda.for_listing()]
@@ -46,7 +46,7 @@ class Agenda:
         return max(planned - int(length), 0)
 
     def _line(self, item):
-        may_change = self._may_arrange or (self._may_suggest and item.brought_by_id == self._reader.pk)
+        may_change = self._may_arrange or (self._takes_part and item.brought_by_id == self._reader.pk)
         views = [(view, self._from(view.school)) for view in item.views.all()]
         return AgendaLine(item, self._schools.get(item.brought_by_id), may_change and self._meeting.is_open, views)
 

@@ -19,6 +19,7 @@ from meetings.agenda.pack import pack_of
 from meetings.answers.links import read_link
 from meetings.answers.questions import answers_to, questions_for
 from meetings.answers.views import closed
+from meetings.invited import takes_part
 from meetings.models import Meeting
 
 
@@ -114,7 +115,7 @@ def remove_item(request, item):
 
 def _refuse_onlookers(request, item):
     """Whoever brought `item` may have left the group since, and only be allowed to read its papers."""
-    if not request.user.has_perm(Permission.AGENDA_SUGGEST, item.meeting):
+    if not takes_part(request.user, item.meeting):
         raise PermissionDenied
 
 

@@ -96,10 +96,9 @@ class Decision(models.Model):
 
     @property
     def objected(self):
-        """ "Moss Bank wasn’t there, and objected afterwards."; empty if nobody did. Needs `objections`."""
+        """ "Moss Bank objected afterwards."; empty if nobody did. Needs `objections`."""
         schools = [each.school.short_name for each in self.objections]
-        was = "wasn’t" if len(schools) == 1 else "weren’t"
-        return f"{listed(schools)} {was} there, and objected afterwards." if schools else ""
+        return f"{listed(schools)} objected afterwards." if schools else ""
 
     @property
     def why_closed(self):

@@ -8,9 +8,8 @@ from django.utils import timezone
 from clusters import history
 from clusters.permissions.table import Permission
 from common import dates
-from meetings.answers.models import FRESH
-from meetings.followups.models import Followup
-from meetings.invited import who_may_see
+from meetings.followups.models import FRESH, Followup
+from meetings.invited import takes_part, who_may_see
 from meetings.minutes.drafts import lock_draft, lock_minutes
 from meetings.models import Meeting
 from outbox import actions as outbox
@@ -131,7 +130,7 @@ def reopen(followup, *, by):
     followup = _locked(followup)
     if not followup.is_open:
         is_fresh = timezone.now() - (followup.done_at or followup.dropped_at) < FRESH
-        if not (is_fresh or by.has_perm(Permission.AGENDA_SUGGEST, followup.meeting)):
+        if not (is_fresh or takes_part(by, followup.meeting)):
             raise ValidationError("You’ve left the group, so ask its organiser to reopen this action.")
         followup.done_at, followup.dropped_at, followup.why_dropped = None, None, ""
         followup.save()

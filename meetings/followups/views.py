@@ -11,6 +11,7 @@ from common import dates
 from common.pages import form_page, press
 from meetings.followups import actions
 from meetings.followups.forms import DropForm, OwnerForm
+from meetings.invited import takes_part
 from meetings.models import Followup
 
 answers = requires(
@@ -47,7 +48,7 @@ def followup(request, followup):
 
     group = followup.meeting.group
     # Who has left passes it on to an organiser, and doesn't learn who is in the group today.
-    is_there = request.user.has_perm(Permission.AGENDA_SUGGEST, followup.meeting)
+    is_there = takes_part(request.user, followup.meeting)
     people = members.who_is_told(group) if is_there else members.organisers(group)
     button = "Pass it on" if followup.accepted_at else "Accept or pass it on"
     whom = "you" if followup.owner == request.user else followup.owner

@@ -91,7 +91,7 @@ def write(meeting, notes, *, unanswered=(), by):
         raise ValidationError(f"A note can have {LONGEST_NOTE:,} characters. Shorten it, or put the rest into a paper.")
     meeting = lock_minutes(meeting, by=by)
     items = meeting.agenda.accepted().select_related("note").in_bulk(typed)
-    if lost := [typed[pk][1] for pk in typed if pk not in items]:
+    if lost := [typed[pk][1] for pk in typed if pk not in items and typed[pk][1].strip()]:
         raise ValidationError(ITEM_HAS_MOVED.format(lost[0]))
     for item in items.values():
         note = item.note if hasattr(item, "note") else Note(item=item)
@@ -199,7 +199,7 @@ def remove_item(meeting, pk, *, by):
     if meeting.minutes.sent_at:
         raise ValidationError("The minutes have gone out, so their items stay.")
     if (hasattr(item, "note") and item.note.text.strip()) or item.decisions.exists() or item.followups.exists():
-        raise ValidationError(f"First remove the notes, decisions and actions under “{item}”, or move them.")
+        raise ValidationError(f"First remove the notes, decisions and actions under “{item}”.")
     item.delete()
     agenda.renumber(meeting.agenda.accepted())
 

@@ -13,6 +13,7 @@ from common import dates, pdf
 from common.pages import checksum, form_page, press
 from common.wording import listed
 from meetings.attendance.register import was_there
+from meetings.invited import takes_part
 from meetings.minutes import actions, emails, printed, reading, writing
 from meetings.minutes.drafts import why_not_written
 from meetings.minutes.forms import (
@@ -155,7 +156,6 @@ def contents(meeting, user):
     attendances = sorted(meeting.attendances.for_listing(), key=lambda each: str(each.school))
     parts = parts_of(meeting)
     add_objections(parts)
-    takes_part = user.has_perm(Permission.AGENDA_SUGGEST, meeting)  # a reader who has left may have a grant now
     return {
         "meeting": meeting,
         "minutes": minutes,
@@ -164,7 +164,7 @@ def contents(meeting, user):
         "came": [each for each in attendances if each.state == each.State.PRESENT],
         "apologies": [each for each in attendances if each.state == each.State.APOLOGIES],
         "missed": [each for each in attendances if each.state == each.State.ABSENT],
-        "confidential": meeting.confidential_parts.read_by(user) if takes_part else [],
+        "confidential": meeting.confidential_parts.read_by(user) if takes_part(user, meeting) else [],
         "corrections": [each for each in corrections if each.accepted_at],
         "to_answer": [each for each in corrections if not each.accepted_at and not each.declined_at],
     }

@@ -78,6 +78,7 @@ class DraftLine:
                 self._actions.change(self.row, **self.form.cleaned_data, by=by)
             else:
                 self.row = self._actions.record(self.item.meeting, item=self.item, **self.form.cleaned_data, by=by)
+                self.name = f"{self.name.partition('-')[0]}-{self.item.pk}-{self.row.pk}"
         except ValidationError as refusal:
             self.form.add_error(None, refusal)
         except (Decision.DoesNotExist, Followup.DoesNotExist):

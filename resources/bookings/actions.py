@@ -7,6 +7,8 @@ from django.db import transaction
 from django.utils import timezone
 
 from clusters import history
+from clusters.permissions.roles import roles_of
+from clusters.permissions.table import Permission
 from common import constraints, dates, editing
 from outbox import actions as outbox
 from resources.bookings import emails, times, weekly
@@ -187,6 +189,19 @@ def _withdraw_emails(booking, *, changed_weeks=()):
     """Those that haven't gone out, unless they may also be about other weeks that stay as they were."""
     if all(each in (booking, *changed_weeks) for each in Booking.objects.all_weeks(booking).live()):
         outbox.withdraw(about=booking)
+
+
+def why_not_changed(booking, *, by):
+    """Why `by`, who may see `booking`, can't move or cancel it; empty if they can. Whoever booked as a member of staff
+    and now only governs the school needs a seat for it in a group that may book the resource."""
+    roles = roles_of(by)
+    if booking.school_id in roles.only_governed and not (
+        booking.held_for or by.has_perm(Permission.BOOKING_DECIDE, booking)
+    ):
+        seats = [group for group, schools in roles.seats.items() if booking.school_id in schools]
+        if not booking.resource.shared_with.filter(pk__in=seats).exists():
+            return f"Only the head teacher or business manager of {booking.school} can change this now."
+    return booking.why_closed
 
 
 def _refuse_closed(booking):

@@ -8,7 +8,6 @@ from django.utils import timezone
 
 from clusters.models import School
 from clusters.permissions.guard import requires
-from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import dates, school_days
 from common.facts import facts
@@ -192,7 +191,7 @@ def move(request, booking):
         told=emails.who_is_told(booking),
         button="Move it",
         check=check,
-        refusal=_why_not_changed(booking, request.user),
+        refusal=actions.why_not_changed(booking, by=request.user),
         done=_state_of,
         back=booking,
     )
@@ -251,7 +250,7 @@ def cancel(request, booking):
         told=emails.who_is_told(booking),
         button="Cancel the booking",
         stops=True,
-        refusal=_why_not_changed(booking, request.user),
+        refusal=actions.why_not_changed(booking, by=request.user),
         done="The booking is cancelled.",
         back=booking,
     )
@@ -261,15 +260,6 @@ def cancel(request, booking):
 def used(request, booking):
     """Say how much was used, or confirm what the other school said."""
     return used_page(request, booking, title=f"{booking.resource}: how much was it?", rows=booking.rows)
-
-
-def _why_not_changed(booking, user):
-    """Whoever booked as a member of staff, and now only governs the school, no longer spends its money."""
-    if booking.school_id in roles_of(user).only_governed and not user.has_perm(
-        Permission.RESOURCE_BOOK, booking.resource
-    ):
-        return f"Only the head teacher or business manager of {booking.school} can change this now."
-    return booking.why_closed
 
 
 def _rows(booking, also):

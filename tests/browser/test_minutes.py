@@ -7,7 +7,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from meetings.decisions.actions import record
-from meetings.minutes.actions import send, suggest_correction, write, write_confidential_part
+from meetings.minutes.actions import add_item, remove_item, send, suggest_correction, write, write_confidential_part
 from meetings.models import ConfidentialPart, Note
 from tests import factories
 from tests.browser.axe import PHONE, look
@@ -211,3 +211,18 @@ def test_saving_by_itself_does_not_press_the_name_that_has_the_focus(cast, page,
         page.locator("#minutes").dispatch_event("input")
 
     assert meeting.attendances.get(school=cast.moss_bank).state == "present"
+
+
+def test_notes_are_still_saved_after_someone_else_removes_an_item(cast, open_page, sign_in_page, meeting):
+    wrong, right = (add_item(meeting, text, by=cast.organiser) for text in ("Busses", "Parking"))
+    write(meeting, {wrong.pk: ("", "Too few.")}, by=cast.organiser)
+    page = sign_in_page(open_page(), cast.organiser)
+    page.goto(reverse("meetings:write_minutes", args=[meeting.pk]))
+    write(meeting, {wrong.pk: ("Too few.", "")}, by=cast.officer)
+    remove_item(meeting, wrong.pk, by=cast.officer)
+
+    page.locator(f"#note-{wrong.pk}").fill("")
+    page.locator(f"#note-{right.pk}").fill("The gate is shut.")
+
+    expect(page.locator(f"[name=base-{right.pk}]")).to_have_value("The gate is shut.", timeout=15_000)
+    assert Note.objects.get().text == "The gate is shut."

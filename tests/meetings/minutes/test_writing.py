@@ -339,7 +339,7 @@ def test_the_minutes_say_who_sent_apologies_and_who_objected(cast, sign_in, begu
     printed = PdfReader(io.BytesIO(client.get(reverse("meetings:minutes_pdf", args=[begun.pk])).content))
 
     for said in (shown, " ".join(printed.pages[0].extract_text().split())):
-        assert "Moss Bank wasn’t there, and objected afterwards." in said
+        assert "Moss Bank objected afterwards." in said
         assert re.search(r"Apologies\b.{0,9} Moss Bank", said)
 
 
@@ -352,3 +352,14 @@ def test_only_an_accepted_correction_is_found(cast, sign_in, begun, minutes):
     assert is_found() == (False, False)
     accept_correction(correction, by=cast.organiser)
     assert is_found() == (True, True)
+
+
+def test_a_decision_that_was_saved_by_a_refused_press_can_be_removed_at_once(cast, sign_in, begun, page):
+    client, item = sign_in(cast.organiser), add_item(begun, "Busses", by=cast.organiser)
+    opened = press(client, client.get(page), do=f"decision-{item.pk}")
+    refused = press(client, opened, do=f"drop-{item.pk}", **{"line-text": "We share a bus."})
+    assert begun.decisions.exists()
+
+    press(client, refused, do="remove")
+
+    assert not begun.decisions.exists()

@@ -306,6 +306,8 @@ def test_a_booking_that_was_moved_meanwhile_can_be_approved_from_the_page_that_s
 def test_whoever_booked_and_now_only_governs_the_school_cannot_change_the_booking(cast, booking, sign_in):
     cast.sbm.posts.update(ends_on=timezone.localdate())
     factories.post(cast.sbm, cast.moss_bank, "governor")
+    factories.membership(cast.cluster, next_school := factories.school())
+    factories.post(cast.sbm, next_school, "sbm")
     client = sign_in(cast.sbm)
 
     for name in ("move", "cancel"):
