@@ -19,7 +19,7 @@ from common.wording import cut
 from meetings import emails
 from meetings.agenda import actions as agenda_actions
 from meetings.answers.models import Answer
-from meetings.invited import invited_to, seated_since
+from meetings.invited import invited_to, school_counted_in, seated_since
 from meetings.minutes import emails as minutes_emails
 from meetings.models import Meeting, Minutes, Reminder
 from meetings.series import emails as series_emails
@@ -103,13 +103,14 @@ def change(meeting, *, seen, by):
     if before.join_link and not meeting.join_link:
         meeting.answers.update(is_online=False)
     notes_request = is_asked_again and minutes_emails.unsent_request(meeting)
+    going = emails.who_else_goes(meeting)  # before one of their answers is replaced
     if is_asked_again:
         meeting.reminders.waiting().delete()
         _plan_reminders(meeting)
         outbox.withdraw(about=meeting, news_url=meeting.answers_url)
         _count_in(meeting, by)
     _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
-    emails.changed(meeting, changed, by=by)
+    emails.changed(meeting, changed, going, by=by)
     if notes_request:  # withdrawn above, with all that may name the old time
         minutes_emails.take_notes(meeting, by=notes_request.sender or by)
     return changed
@@ -126,7 +127,7 @@ def name_room(meeting, room, *, by):
     meeting.save()
     changed = differences(before, meeting)
     _record(f"changed “{meeting}” of {dates.moment(meeting.starts_at)}: {describe_changes(changed)}", meeting, by=by)
-    emails.changed(meeting, changed, by=by)
+    emails.changed(meeting, changed, emails.who_else_goes(meeting), by=by)
 
 
 def differences(before, after):
@@ -270,6 +271,9 @@ def invite_newcomers(meeting):
         if user.pk not in told_on or told_on[user.pk] < max(changed_on, since.get(user.pk, date.min))
     ]
     if newcomers:
+        _forget_apologies_of_leavers(
+            meeting, [each for user in newcomers for each in invited.schools_of.get(user.pk, [])]
+        )
         by = meeting.booked_by if meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting) else None
         together = list(meeting.series.meetings.open().unchanged()) if meeting.is_unchanged_in_series else []
         if len(together) > 1:
@@ -279,6 +283,14 @@ def invite_newcomers(meeting):
         names = ", ".join(map(str, newcomers)) if len(newcomers) <= 7 else f"{len(newcomers)} people"
         text = f"invited {names} to “{meeting}”, who came in, came back or changed their address after it was booked"
         _record(text, meeting, by=None)
+
+
+def _forget_apologies_of_leavers(meeting, schools):
+    """Someone who was leaving said that they can't come. Whoever has taken over at one of `schools` is asked afresh."""
+    for given in meeting.answers.filter(school__in=schools, choice=Answer.Choice.CANT_COME).select_related("given_by"):
+        if given.school_id not in roles_of(given.given_by).jobs:
+            given.delete()
+            _record(f"asked {given.school} about “{meeting}” again, as {given.given_by} has left", meeting, by=None)
 
 
 def _refuse_unless_open(meeting):
@@ -293,14 +305,8 @@ def _refuse_unless_possible(meeting):
         members.refuse_outsiders(meeting.group, [meeting.host_school], field="host_school")
 
 
-def school_counted_in(meeting, person):
-    """The id of the school that is coming if `person` chooses when to meet; None if they answer for several or none."""
-    schools = roles_of(person).seats.get(meeting.group_id, ())
-    return min(schools) if len(schools) == 1 else None
-
-
 def _count_in(meeting, person):
-    if school := school_counted_in(meeting, person):
+    if school := school_counted_in(meeting.group_id, person):
         _keep_answer(meeting, school, Answer.Choice.COMING, by=person)
 
 

@@ -26,27 +26,32 @@ def invitation(meeting, invited=None, *, to=None, by):
     _send("invitation", meeting, invited, to=to, by=by)
 
 
-def changed(meeting, changes, *, by):
-    """Say what changed; after another time, place or link, the schools are asked again."""
-    _send("changed", meeting, by=by, changes=changes.values())
+def who_else_goes(meeting):
+    """The answers by which someone who isn't invited may be going: a deputy who gave one, or a substitute."""
+    return list(meeting.answers.exclude(choice=Answer.Choice.CANT_COME).select_related("given_by"))
+
+
+def changed(meeting, changes, going, *, by):
+    """Say what changed; after another time, place or link, the schools are asked again. `going`: `who_else_goes`."""
+    _send("changed", meeting, by=by, going=going, changes=changes.values())
     said = [f"{by} changed this meeting", *(f"{each.label}: {each.after or 'none'}" for each in changes.values())]
     if meeting.schedule_version == meeting.sequence:
         said.insert(1, "Your school is asked to answer again")
-    _tell_deputies(". ".join(said), meeting, by=by)
+    _tell_deputies(". ".join(said), meeting, going, by=by)
 
 
 def cancelled(meeting, *, moves_agenda=False, by):
     """Say that the meeting won’t take place, and remove it from calendars."""
-    _send("cancelled", meeting, by=by, moves_agenda=moves_agenda)
+    going = who_else_goes(meeting)
+    _send("cancelled", meeting, by=by, going=going, moves_agenda=moves_agenda)
     why = f": {meeting.cancel_reason}" if meeting.cancel_reason else ""
-    _tell_deputies(f"{by} cancelled the meeting of {dates.moment(meeting.starts_at)}{why}", meeting, by=by)
+    _tell_deputies(f"{by} cancelled the meeting of {dates.moment(meeting.starts_at)}{why}", meeting, going, by=by)
 
 
-def _tell_deputies(line, meeting, *, by):
+def _tell_deputies(line, meeting, going, *, by):
     """Email deputies and business managers who said that their school takes part. They aren't invited, but may be the
     ones who go."""
-    said_yes = meeting.answers.exclude(choice=Answer.Choice.CANT_COME).select_related("given_by")
-    to = who_may_see(meeting, {each.given_by for each in said_yes} - set(invited_to(meeting).people))
+    to = who_may_see(meeting, {each.given_by for each in going} - set(invited_to(meeting).people))
     if to:
         today = timezone.localdate()
         outbox.tell(line, to=to, about=meeting, must_act=True, day=today, expires_at=meeting.ends_at, by=by)
@@ -107,7 +112,7 @@ def host_is_gone(meeting):
     )
 
 
-def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires_at=None, **context):
+def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires_at=None, going=(), **context):
     """Send a `template`, by default to everyone invited, also to whoever did it: the meeting goes into calendars."""
     agenda = meeting.agenda.accepted()
     invited, event = invited or invited_to(meeting), event_of(meeting, agenda)
@@ -115,6 +120,7 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires
     to = invited.people if to is None else to
     followups = Followup.objects.open_in(meeting.group, to)
     answers = {row.school: row.answer for row in rows}
+    sending = {each.school_id: each.substitute or "someone" for each in going if each.choice == Answer.Choice.SENDING}
     booker = meeting.booked_by
     contact = booker if booker in invited.people else who_runs(meeting).first() or booker
     sender = by if by and by != booker else contact
@@ -125,6 +131,7 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires
         return {
             "questions": [(school, answers.get(school), answer_link(meeting, school, user)) for school in schools],
             "ask": _ask([school.short_name for school in schools if not answers.get(school)]),
+            "substitutes": [sending[school.pk] for school in schools if school.pk in sending],
             "followups": followups.get(user.pk, []),
             "reason": "you booked the meeting" if user == meeting.booked_by else reason,
             "attachments": []

@@ -10,6 +10,7 @@ from accounts.models import User
 from clusters import members
 from clusters.models import Post, School
 from clusters.permissions.people import people_with
+from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission, Role
 
 
@@ -97,3 +98,11 @@ def who_booked(meeting):
 def takes_part(user, meeting):
     """Whether `user` belongs to the group of `meeting`. Someone who has left may still read its papers, by a grant."""
     return user.has_perm(Permission.AGENDA_SUGGEST, meeting)
+
+
+def school_counted_in(group, person):
+    """The id of the school that is coming if `person` chooses when `group` (its id) meets. None if they answer for
+    several, or only for someone else, as a business manager does for the head teacher."""
+    roles = roles_of(person)
+    schools = roles.seats.get(group, ())
+    return min(schools) if len(schools) == 1 and Role.MEMBER in roles.group.get(group, ()) else None

@@ -76,7 +76,7 @@ class SchoolRow:
             if not self.person:
                 return members.why_nobody(self.posts)
             return "Sending someone" if self.is_sending and not self.attendance else ""
-        instead = f", for {self.person}" if self.person and self.who == self.substitute else ""
+        instead = f", for {self.person}" if self.person and self.who == self.substitute != str(self.person) else ""
         return f"{self.school.short_name}{', hosting' if self.is_host else ''}{instead}"
 
 

@@ -8,12 +8,12 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group
-from clusters.permissions.roles import roles_of
 from common import dates
 from common.facts import simple_fields
 from common.wording import cut, listed
 from meetings import actions as meetings
 from meetings.answers.models import FRESH
+from meetings.invited import school_counted_in
 from meetings.models import Answer, Meeting, Poll, PollAnswer, PollDate
 from meetings.polls import emails
 from meetings.polls.grid import Grid
@@ -254,10 +254,9 @@ def _tell(poll):
 
 
 def _count_in(offered, person):
-    """The dates suit the school of `person`, who offers them. Who answers for several schools is asked."""
-    schools = roles_of(person).seats.get(offered[0].poll.group_id, ())
-    if len(schools) == 1:
+    """The dates suit the school of `person`, who offers them."""
+    if school := school_counted_in(offered[0].poll.group_id, person):
         PollAnswer.objects.bulk_create(
-            [PollAnswer(date=date, school_id=min(schools), choice="yes", given_by=person) for date in offered],
+            [PollAnswer(date=date, school_id=school, choice="yes", given_by=person) for date in offered],
             ignore_conflicts=True,
         )

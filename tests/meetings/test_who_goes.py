@@ -1,0 +1,63 @@
+"""The one who books or answers isn't always the one who goes."""
+
+from django.urls import reverse
+from django.utils import timezone
+
+from clusters.permissions.table import Job
+from meetings import actions
+from meetings.answers.actions import answer
+from tests import factories
+from tests.meetings.changing import move
+from tests.pages import text
+
+
+def test_a_business_manager_who_books_does_not_answer_for_the_head_teacher(cast, draft):
+    factories.post(cast.sbm, cast.cluster)
+    meeting = actions.schedule(draft(), by=cast.sbm)
+    assert not meeting.answers.exists()
+
+    move(meeting, by=cast.sbm, hours=24)
+
+    assert not meeting.answers.exists()
+
+
+def test_a_new_head_teacher_is_asked_although_the_last_one_could_not_come(cast, meeting, emails_to):
+    answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    factories.post(factories.person(), cast.moss_bank, Job.HEAD)
+    actions.invite_newcomers(meeting)
+    assert meeting.answers.of_school(cast.moss_bank).exists()
+
+    cast.member.posts.update(ends_on=timezone.localdate())
+    factories.post(successor := factories.person(), cast.moss_bank, Job.HEAD)
+    actions.invite_newcomers(meeting)
+
+    assert "is Moss Bank coming?" in emails_to(successor)[-1].subject
+
+
+def test_a_school_that_sends_someone_is_asked_to_tell_them(cast, meeting, emails_to):
+    answer(meeting, cast.moss_bank, choice="sending", substitute="Kasia Nowak", by=cast.member)
+
+    move(meeting, by=cast.organiser, hours=24)
+    assert "sending Kasia Nowak. Please tell them." in emails_to(cast.member)[-1].text
+    actions.cancel(meeting, reason="Snow", by=cast.organiser)
+    assert "sending Kasia Nowak. Please tell them." in emails_to(cast.member)[-1].text
+
+    assert not any("Please tell them" in each.body for each in emails_to(cast.organiser))
+
+
+def test_a_deputy_who_answered_is_told_when_their_own_head_teacher_moves_it(cast, draft, told):
+    factories.post(cast.member, cast.cluster)
+    meeting = actions.schedule(draft(), by=cast.member)
+    answer(meeting, cast.moss_bank, choice="sending", by=cast.deputy)
+    told()
+
+    move(meeting, by=cast.member, hours=24)
+
+    assert cast.deputy.email in told()
+
+
+def test_whoever_runs_a_small_meeting_can_remind_those_who_have_not_answered(cast, meeting, sign_in):
+    remind = reverse("meetings:remind", args=[meeting.pk])
+
+    assert remind in text(sign_in(cast.organiser).get(meeting.get_absolute_url()))
+    assert remind not in text(sign_in(cast.member).get(meeting.get_absolute_url()))
