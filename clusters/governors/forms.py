@@ -59,7 +59,7 @@ class GovernorsForm(ListForm):
     HEADINGS = {
         "by": r"awarded by|provider|trainer",
         "category": r"(?<!school )type(?! of school)|category|appointed by|appointing body",
-        "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid until)",
+        "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid (until|till|to)|\bdue)",
         "awarded": r"awarded|completed|attended|(course|training|certificate) date"
         r"|^date( of (the )?(course|training|certificate))?$",
         "certificate": r"certificate|qualification|course|training",
@@ -215,7 +215,7 @@ class GovernorsForm(ListForm):
             self.problems.append(f"The renewal date of {person.called} must be after the date of the certificate")
             return
         if post and post.accepted_at:
-            holder = {"user": post.user}
+            holder = {"user": post.user, "school": post.school}
         else:  # an invitation alone puts nothing on someone's own record
             holder = {
                 "name": post.holder if post else person.name,

@@ -108,8 +108,9 @@ def _mark(place, attendance, name, by):
     """Keep the attendance of one place; whether that changed something."""
     if attendance == place.attendance and (place.is_named or not name):
         return False
-    if not place.is_named:
-        place.typed_name = " ".join(name.split())
+    if not place.is_named and (name := " ".join(name.split())):
+        place.person = _person_called(name, place)
+        place.typed_name = "" if place.person else name
     if attendance == Place.Attendance.ATTENDED:
         if not place.is_named:
             raise ValidationError(f"Enter who came for {place.school}.")
@@ -119,5 +120,6 @@ def _mark(place, attendance, name, by):
         place.result = None
     place.attendance, place.marked_at, place.marked_by = attendance, timezone.now(), by
     place.version += 1
-    place.save()
+    with constraints.checked(Place):
+        place.save()
     return True

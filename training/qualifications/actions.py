@@ -36,11 +36,8 @@ def award_or_withdraw(place, *, by):
         return None
     if not course.award or Qualification.objects.filter(source=source).exists():
         return None
-    if place.person:
-        holder = {"user": place.person}
-    else:
-        holder = {"name": place.typed_name, "job": place.job, "school": place.school}
-    qualification = Qualification.objects.create(**_award_at(place), source=source, **holder)
+    holder = {"user": place.person} if place.person else {"name": place.typed_name, "job": place.job}
+    qualification = Qualification.objects.create(**_award_at(place), source=source, school=place.school, **holder)
     emails.awarded(qualification, place, by=by)
     return qualification
 
@@ -128,6 +125,8 @@ def enter(session, entered, *, by):
         awarded[place] = Qualification.objects.select_for_update(no_key=True).filter(source=label_of(place)).first()
         if new.get("number") or new.get("file"):
             if awarded[place] is None:
+                if place.has_passed and course.award:
+                    raise ValidationError(f"The school has deleted the qualification of {place.who}. Leave them out.")
                 raise ValidationError(f"{place.who} hasn’t passed, so there is no certificate yet.")
             files[place] = new.get("file")
         if "number" in new and awarded[place]:
@@ -142,11 +141,12 @@ def enter(session, entered, *, by):
 
 
 def _keep_result(place, result, *, by):
-    has_changed = result != place.result  # a list is pasted again once it has the certificates' numbers
+    if result == place.result:
+        return  # a list is pasted again once it has the certificates' numbers
     place.result, place.version = result, place.version + 1
     place.save()
     newly_awarded = award_or_withdraw(place, by=by)
-    if has_changed and result is not None and not newly_awarded:
+    if result is not None and not newly_awarded:
         emails.result(place, by=by)
 
 
@@ -159,7 +159,9 @@ def keep(qualification, file=None, *, school, by):
     if qualification.user == by or (qualification.name and comparable(qualification.name) == comparable(str(by))):
         raise ValidationError(OWN)
     if qualification.pk:  # saving would bring back one that someone has just deleted
-        Qualification.objects.select_for_update(no_key=True).get(pk=qualification.pk)
+        before = Qualification.objects.select_for_update(no_key=True).get(pk=qualification.pk)
+        if before.user_id != qualification.user_id:  # the wrong person was reminded
+            RenewalReminder.objects.filter(qualification=before).delete()
     _remind_afresh(qualification.pk, qualification.renew_by)
     qualifications.record(qualification, school=school, by=by)
     if file:

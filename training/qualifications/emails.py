@@ -5,7 +5,6 @@ from datetime import datetime, time
 from django.urls import reverse
 from django.utils import timezone
 
-from clusters import members
 from clusters.models import School
 from clusters.permissions.table import Permission
 from common import dates
@@ -16,7 +15,7 @@ from training.helpers.emails import who_books
 def awarded(qualification, place, *, by):
     """In the daily summary."""
     until = f", to renew by {dates.day(qualification.renew_by)}" if qualification.renew_by else ""
-    to = [*members.budget_holders([place.school]), *filter(None, [place.person])]
+    to = [*who_books([place.school]), *filter(None, [place.person])]
     result = f" with {place.result}%" if place.result is not None else ""
     line = f"{qualification.holder} has a new qualification: {qualification}{result}{until}"
     _tell(line, place.course, to=to, by=by)
@@ -24,14 +23,14 @@ def awarded(qualification, place, *, by):
 
 def withdrawn(qualification, place, *, by):
     """The same people, if it was given by mistake."""
-    to = [*members.budget_holders([place.school]), *filter(None, [qualification.user])]
+    to = [*who_books([place.school]), *filter(None, [qualification.user])]
     line = f"The record was corrected: {qualification.holder} doesn’t have the qualification {qualification}"
     _tell(line, place.course, to=to, by=by)
 
 
 def result(place, *, by):
     """The same people, of a result that brings no new qualification: it's too low, or corrects an earlier pass."""
-    to = [*members.budget_holders([place.school]), *filter(None, [place.person])]
+    to = [*who_books([place.school]), *filter(None, [place.person])]
     if place.has_passed:
         line = f"The result was corrected: {place.who} has {place.result}%"
     else:
@@ -40,9 +39,9 @@ def result(place, *, by):
 
 
 def name_corrected(place, before, *, by):
-    """Tell the school's leaders, who can check the new spelling."""
+    """Tell whoever books for the school, who can check the new spelling."""
     line = f"{by} corrected the name {before} to {place.typed_name}"
-    _tell(line, place.course, to=members.budget_holders([place.school]), by=by)
+    _tell(line, place.course, to=who_books([place.school]), by=by)
 
 
 def _tell(line, course, *, to, by):

@@ -1,0 +1,63 @@
+"""Whose record a qualification goes on, and who hears of it."""
+
+from datetime import date, timedelta
+
+from django.utils import timezone
+
+from clusters.models import Qualification
+from tests import factories
+from tests.training.changing import name
+from training.attendance.actions import record_attendance, record_everyone
+from training.models import RenewalReminder
+from training.places.actions import reserve as reserve_places
+from training.qualifications import actions
+from training.tasks import remind_of_renewals
+
+
+def test_a_name_typed_on_the_day_goes_on_that_persons_record(cast, session, reserve, now):
+    factories.post(deputy := factories.person(name="Dee Deputy"), cast.moss_bank, "deputy")
+    known, unknown = reserve(cast.moss_bank, 2)
+    now.move_to(session.ends_at)
+
+    record_attendance(session, {known: ("attended", "dee  deputy"), unknown: ("attended", "Al Day")}, by=cast.organiser)
+
+    assert set(Qualification.objects.values_list("user", "name")) == {(deputy.pk, ""), (None, "Al Day")}
+
+
+def test_it_counts_at_the_school_that_sent_its_governor_who_works_elsewhere(cast, session, reserve, now):
+    factories.post(cast.site_manager, cast.brook_lane, "governor")
+    name(reserve(cast.brook_lane)[0], person=cast.site_manager, by=cast.organiser)
+    now.move_to(session.ends_at)
+
+    record_everyone(session, by=cast.organiser)
+
+    counts_at = Qualification.objects.get().counts_at(cast.site_manager.posts.all())
+    assert counts_at == {cast.brook_lane.pk, cast.moss_bank.pk}
+
+
+def test_the_right_person_is_reminded_once_the_holder_is_corrected(cast, told):
+    days = {"awarded_on": date(2023, 12, 5), "renew_by": timezone.localdate() + timedelta(days=12)}
+    wrong = Qualification(user=cast.site_manager, title="First aid", **days)
+    actions.keep(wrong, school=cast.moss_bank, by=cast.sbm)
+    remind_of_renewals()
+    assert RenewalReminder.objects.exists()
+    told()
+
+    wrong.user = cast.deputy
+    actions.keep(wrong, school=cast.moss_bank, by=cast.sbm)
+    remind_of_renewals()
+
+    assert cast.deputy.email in told()
+
+
+def test_pasting_the_same_result_again_does_not_bring_back_what_the_school_deleted(cast, opened, on, now):
+    course = opened(on(), pass_mark=60)
+    (place,), session = reserve_places(course, cast.moss_bank, by=cast.sbm), course.sessions.get()
+    now.move_to(session.ends_at)
+    record_attendance(session, {place: ("attended", "Al Day")}, by=cast.organiser)
+    actions.enter(session, {place: {"result": 80}}, by=cast.organiser)
+    actions.remove(Qualification.objects.get(), school=cast.moss_bank, by=cast.sbm)
+
+    actions.enter(session, {place: {"result": 80}}, by=cast.organiser)
+
+    assert not Qualification.objects.exists()
