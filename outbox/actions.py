@@ -212,8 +212,8 @@ def _has_left_since(email):
 @transaction.atomic
 def release(*, sent_until=None):
     """Let emails go out again after a backup was restored. Those queued before `sent_until` are dropped: the original
-    has sent them. Of those queued since the restore, it can only have sent reminders: those that are sent
-    `once`. Return how many were dropped."""
+    has sent them. Of those queued since the restore, it can only have sent those that the portal itself sends
+    `once`, such as reminders. Return how many were dropped."""
     restored = Q(created_at__lt=Subquery(Hold.objects.order_by("-since").values("since")[:1]))
     sent = Email.objects.filter(restored | Q(sender=None) & ~Q(once=""))
     number = sent.filter(created_at__lt=sent_until).withdraw() if sent_until else 0

@@ -292,7 +292,7 @@ def _follow(link, school_before, successor_before, *, by):
     _move(link, was, day, by=by)
     return (
         f"{successor} now takes the place of {school} on {short_day(day)}, not on {short_day(was)}. Their groups "
-        "follow the new day. People’s roles and contracts don’t: please check them at both schools"
+        "follow the new day. Contracts with suppliers and people’s roles don’t: please check them at both schools"
     )
 
 

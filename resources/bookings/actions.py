@@ -195,9 +195,7 @@ def why_not_changed(booking, *, by):
     """Why `by`, who may see `booking`, can't move or cancel it; empty if they can. Whoever booked as a member of staff
     and now only governs the school needs a seat for it in a group that may book the resource."""
     roles = roles_of(by)
-    if booking.school_id in roles.only_governed and not (
-        booking.held_for or by.has_perm(Permission.BOOKING_DECIDE, booking)
-    ):
+    if booking.school_id in roles.only_governed and not by.has_perm(Permission.BOOKING_DECIDE, booking):
         seats = [group for group, schools in roles.seats.items() if booking.school_id in schools]
         if not booking.resource.shared_with.filter(pk__in=seats).exists():
             return f"Only the head teacher or business manager of {booking.school} can change this now."

@@ -89,10 +89,10 @@ def pays_another(member, before, *, by):
 def who_is_owed_now(member, before):
     """Who gets what `member` owes for leaving, now that the payer isn't that of the contract `before`."""
     to = "the supplier" if member.pays_supplier else member.contract.payer
-    line = f"What {member.school} owes for leaving early ({pounds(member.owed_for_leaving)}) now goes to {to}"
+    line = f"What {member.school} owes for leaving early ({member.cost_of_leaving}) now goes to {to}"
     if before.is_paid_for(member):
         line += f", except for days that {before.payer} has already paid the supplier for"
-        return f"{line}. If it was invoiced for that, an organiser corrects the invoice"
+        return f"{line}. If it was invoiced for the other days, an organiser corrects the invoice"
     return f"{line}. Unless it has paid the supplier, an organiser adds a shared invoice for it"
 
 

@@ -348,6 +348,11 @@ class ContractMember(Dated, models.Model):
         """Pence of `owed_after` for a school that has left or is leaving. Needs the contract and `for_listing()`."""
         return self.owed_after(self.last_day, comes_back_on=self.comes_back_on) if self.ends_on else 0
 
+    @property
+    def cost_of_leaving(self):
+        """`owed_for_leaving` in words: "£600.00 plus 20% VAT"."""
+        return self.contract.plus_vat(self.owed_for_leaving)
+
     def price_of(self, days, of):
         """Its price for `days` of a year that has `of` days, in pence."""
         return int((Decimal(self.together_pence) * days / of).quantize(Decimal(1), ROUND_HALF_UP))

@@ -66,10 +66,11 @@ def test_only_emails_on_hold_can_be_released(db):
 
 def test_of_what_was_queued_since_the_restore_only_reminders_are_dropped(held, cast):
     outbox.send("outbox/emails/foot", to=[cast.sbm], once="a week before")
+    outbox.send("outbox/emails/foot", to=[cast.governor], once="asked today", by=cast.member)
     outbox.tell("Something changed", to=[cast.officer], about=cast.cluster, by=cast.member)
     outbox.summarise(cast.officer, until=(soon := timezone.now() + timedelta(minutes=1)))
 
     call_command("release_emails", sent_until=soon)
     deliver()
 
-    assert {email.to[0] for email in mail.outbox} == {cast.organiser.email, cast.officer.email}
+    assert {email.to[0] for email in mail.outbox} == {cast.organiser.email, cast.governor.email, cast.officer.email}

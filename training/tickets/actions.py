@@ -53,7 +53,7 @@ def confirm(ticket):
     if user := User.objects.who_joined().filter(email=ticket.email).first():
         if booked := event.tickets.for_page().of_person(user).first():
             ticket.delete()  # they signed in and booked before they read our email
-            emails.ticket(booked)
+            emails.ticket(booked, was_asked_again=True)
             return booked
         ticket.user, ticket.name, ticket.email = user, "", ""
     if not (event.is_public or (user and event.school_of(user))):  # it was public when they asked

@@ -40,16 +40,12 @@ class TicketForm(forms.Form):
             elif items[0].pk in chosen:  # it was one of several
                 self.kept += items
             self.day.append((at, items, self[name] if name else None))
+        self.full = {pk for pk, item in self.options.items() if item.is_full and item.pk not in chosen}
         self.order_fields([name for name in self.fields if name.startswith("at_")])
 
     def clean(self):
         if any(name.startswith("at_") and name not in self.fields for name in self.data):
             raise forms.ValidationError("The programme has just changed. Check it, then press the button again")
-
-    @property
-    def full(self):
-        """The ids of the options that are full. Whoever chooses one gives up what they had, and waits."""
-        return [pk for pk, item in self.options.items() if item.is_full]
 
     @property
     def items(self):

@@ -15,6 +15,10 @@ from training.tickets import actions
 from training.tickets.forms import LetInForm, TicketForm
 from training.tickets.models import Choice
 
+HAS_FILLED_UP = (
+    "The session that you chose has just filled up, so nothing was saved. Check your choice, then save again."
+)
+
 
 @public
 @never_cache
@@ -45,7 +49,7 @@ def ticket(request, token):
         form,
         lambda form: actions.change(ticket, form.items, needs=form.cleaned_data["needs"]),
         title=f"Your ticket: {ticket.event}",
-        shows=(checksum(*form.full), "Nothing was saved, because a session has just filled up or has room again."),
+        shows=(_full_when_shown(request, form), HAS_FILLED_UP),
         **_about(ticket),
     )
 
@@ -73,6 +77,15 @@ def cancel_ticket(request, token):
         done="It’s cancelled, and we’ve deleted your booking.",
         **_about(ticket) | {"about": ""},
     )
+
+
+def _full_when_shown(request, form):
+    """The options that the page showed as full; those that are now, if one that was chosen has filled up since. Whoever
+    chooses that gives up what they had, and waits."""
+    now = " ".join(["full", *sorted(form.full)])
+    shown = request.POST.get("shown", now)
+    chosen = {value for name, value in request.POST.items() if name.startswith("at_")}
+    return now if chosen & form.full - set(shown.split()) else shown
 
 
 def _about(ticket):

@@ -12,6 +12,7 @@ from meetings.terms.models import ClosedDay
 from outbox.models import Email
 from resources import actions as resources
 from resources.bookings import actions
+from resources.bookings.actions import why_not_changed
 from resources.models import Booking, Resource
 from tests import factories
 from tests.pages import confirm, day_in, hidden, press, queries, send, text, words
@@ -314,3 +315,14 @@ def test_whoever_booked_and_now_only_governs_the_school_cannot_change_the_bookin
         answer = client.post(reverse(f"resources:{name}", args=[booking.pk]), {"reason": "No"})
         assert "Only the head teacher or business manager" in text(answer)
     assert Booking.objects.live().exists()
+
+
+@pytest.mark.parametrize("has", ["a seat", "the resource"])
+def test_a_governor_can_change_a_booking_by_a_seat_or_as_the_lender(cast, booking, has):
+    person = cast.governor if has == "a seat" else cast.organiser
+    if has == "a seat":
+        booking.resource.shared_with.add(cast.governors)
+    else:
+        factories.post(person, cast.moss_bank, "governor")
+
+    assert why_not_changed(booking, by=person) == ""

@@ -330,7 +330,7 @@ def test_a_school_that_converts_after_it_was_invoiced_leaves_and_the_managers_ar
     invoices("2027-03-02")
 
     assert ContractMember.objects.get().last_day == date(2027, 2, 28)
-    assert sum("It was invoiced for longer" in line for line in news_to(cast.organiser)) == 1
+    assert sum("in its place, that one gets its own invoice" in line for line in news_to(cast.organiser)) == 1
 
 
 def test_nobody_is_asked_to_pay_a_school_that_has_closed(cast, member, invoices, news_to):

@@ -108,7 +108,7 @@ def test_whoever_books_again_is_told_that_what_they_entered_was_not_saved(event)
 
     actions.ask(event, [], **guest, needs="No nuts")
 
-    assert "we haven’t saved what was just entered" in Email.objects.latest("pk").body
+    assert "we haven’t saved what was entered" in Email.objects.latest("pk").body
 
 
 def test_nobody_gives_up_a_session_for_one_that_has_just_filled_up(cast, event, choices, client):
@@ -117,8 +117,14 @@ def test_nobody_gives_up_a_session_for_one_that_has_just_filled_up(cast, event, 
     opened = client.get(ticket.link)
     actions.book(event, [small], by=cast.sbm)
 
-    assert "a session has just filled up" in text(press(client, opened, at_1100=str(small.pk)))
+    again = press(client, opened, at_1100=str(small.pk))
+    assert "that you chose has just filled up" in text(again)
     assert ticket.choices.get().item == large
+
+    press(client, opened, needs="No nuts")
+    assert event.tickets.get(pk=ticket.pk).needs == "No nuts"
+    press(client, again)
+    assert ticket.choices.get().item == small
 
 
 def test_on_the_day_a_guest_can_be_removed_until_it_begins(cast, event, sign_in, now):
@@ -143,3 +149,13 @@ def test_addresses_with_a_plus_count_as_one_mailbox(event, client, no_earlier_at
         send(client, event.get_absolute_url(), name="Ann", email=f"ann+{number}@example.org", at_1100=choices[1].pk)
 
     assert Email.objects.filter(address__startswith="ann+").count() == 3
+
+
+def test_whoever_booked_before_their_job_was_invited_counts_for_their_school(cast, plan, sign_in):
+    event = plan(jobs=["head"])
+    actions.book(event, [], by=cast.sbm)
+    assert event.session.places.get().school is None
+
+    change(sign_in(cast.organiser), event, jobs=["head", "sbm"])
+
+    assert event.session.places.get().school == cast.moss_bank
