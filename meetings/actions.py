@@ -75,7 +75,8 @@ def put_in_diary(meeting, *, agenda=(), said=None, by):
         meeting.save()
     agenda_actions.write(meeting, agenda)
     _plan_reminders(meeting)
-    _count_in(meeting, by)
+    if own := school_counted_in(meeting.group_id, by):
+        _keep_answer(meeting, own, Answer.Choice.COMING, by=by)
     for school, (choice, person) in (said or {}).items():
         _keep_answer(meeting, school.pk, choice, by=person)
     _record(f"booked “{meeting}” for {dates.moment(meeting.starts_at)}", meeting, by=by)
@@ -96,6 +97,7 @@ def change(meeting, *, seen, by):
         return changed
     _refuse_unless_possible(meeting)
     is_asked_again = asks_again(before, meeting)
+    counted_in = is_asked_again and school_still_coming(before, meeting, by=by)
     meeting.sequence, meeting.changed_at = before.sequence + 1, timezone.now()
     meeting.schedule_version = meeting.sequence if is_asked_again else before.schedule_version
     meeting.full_clean()
@@ -108,7 +110,8 @@ def change(meeting, *, seen, by):
         meeting.reminders.waiting().delete()
         _plan_reminders(meeting)
         outbox.withdraw(about=meeting, news_url=meeting.answers_url)
-        _count_in(meeting, by)
+        if counted_in:
+            _keep_answer(meeting, counted_in, Answer.Choice.COMING, by=by)
     _record(f"changed “{before}” of {dates.moment(before.starts_at)}: {describe_changes(changed)}", meeting, by=by)
     emails.changed(meeting, changed, going, by=by)
     if notes_request:  # withdrawn above, with all that may name the old time
@@ -147,6 +150,14 @@ def asks_again(before, after):
     if before.host_school_id and before.host_school_id == after.host_school_id:
         changed.pop("where", None)
     return not Meeting.ASKED_AGAIN_ABOUT.isdisjoint(changed)
+
+
+def school_still_coming(before, after, *, by):
+    """The id of the school that isn't asked again, because `by` makes the change; None if there is none. Someone who
+    couldn't come themselves may only be mending the link for the others."""
+    school = school_counted_in(before.group_id, by)
+    apologies = before.answers.of_school(school).exclude(choice=Answer.Choice.COMING)
+    return school if "when" in differences(before, after) or not apologies.exists() else None
 
 
 @transaction.atomic
@@ -303,11 +314,6 @@ def _refuse_unless_possible(meeting):
         raise ValidationError("The meeting must start in the future.")
     if meeting.host_school:
         members.refuse_outsiders(meeting.group, [meeting.host_school], field="host_school")
-
-
-def _count_in(meeting, person):
-    if school := school_counted_in(meeting.group_id, person):
-        _keep_answer(meeting, school, Answer.Choice.COMING, by=person)
 
 
 def _keep_answer(meeting, school, choice, *, by):

@@ -18,7 +18,7 @@ from home.booking.availability import Availability, is_near
 from home.booking.forms import OTHER, moments
 from meetings import actions, clashes
 from meetings.calendars import busy, month
-from meetings.invited import invited_to, school_counted_in
+from meetings.invited import invited_to
 from meetings.models import Meeting
 
 MORE_DAYS = timedelta(days=14)
@@ -285,7 +285,7 @@ class Preview:
     @cached_property
     def counted_in(self):
         """The school that is coming because its own person chooses when to meet; None if there is none."""
-        own = school_counted_in(self.meeting.group_id, self.by)
+        own = actions.school_still_coming(self.before, self.meeting, by=self.by)
         return next((school for school in self.schools if school.pk == own), None)
 
     @property

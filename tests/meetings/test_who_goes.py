@@ -7,7 +7,7 @@ from clusters.permissions.table import Job
 from meetings import actions
 from meetings.answers.actions import answer
 from tests import factories
-from tests.meetings.changing import move
+from tests.meetings.changing import change, move
 from tests.pages import text
 
 
@@ -61,3 +61,16 @@ def test_whoever_runs_a_small_meeting_can_remind_those_who_have_not_answered(cas
 
     assert remind in text(sign_in(cast.organiser).get(meeting.get_absolute_url()))
     assert remind not in text(sign_in(cast.member).get(meeting.get_absolute_url()))
+
+
+def test_whoever_cannot_come_is_not_counted_in_for_mending_the_link_but_for_moving_it(cast, draft):
+    factories.post(cast.member, cast.cluster)
+    meeting = actions.schedule(draft(), by=cast.member)
+    answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+
+    for link in ("https://teams.example.org/first", "https://teams.example.org/second"):
+        change(meeting, by=cast.member, join_link=link)
+        assert not meeting.answers.up_to_date().exists()
+
+    move(meeting, by=cast.member, hours=24)
+    assert meeting.answers.up_to_date().get().choice == "coming"
