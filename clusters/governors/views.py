@@ -11,7 +11,7 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.pages import form_page
 from common.school_days import ONE_DAY
-from common.wording import count, listed
+from common.wording import count, cut, listed
 
 SHOWN = 20
 
@@ -32,6 +32,12 @@ def import_governors(request, authority):
     )
 
 
+def _unread(headings):
+    """Such a column may hold dates under a heading that wasn't recognised."""
+    named = [f"“{cut(heading.strip(), 40)}”" for heading in headings]
+    return [f"We haven’t read {listed(named)}. If you need that, go back and say what it holds"] if named else []
+
+
 def _check(form):
     """What the page says before the list is saved."""
     rows = [(f"{post.holder}, {post.school}", _describe_term(term)) for post, term in form.terms.items()]
@@ -47,6 +53,7 @@ def _check(form):
             *_cut_short(form.terms),
             *(f"A date is left out. {sentence}" for sentence in form.left_out),
             *form.unknown_types(),
+            *_unread(form.unread_headings),
         ],
         "rows": rows[:SHOWN],
         "about": "clusters/lists/_all.html",

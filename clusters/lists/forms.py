@@ -37,7 +37,7 @@ class ListForm(forms.Form):
 
     def __init__(self, data=None, files=None, *, authority):
         self.people, self.unreadable, self.doubt, self.has_hidden_rows = [], None, "", False
-        self.headings, self.name_heading = [], ""
+        self.headings, self.name_heading, self.unread_headings = [], "", []
         if data is not None:
             try:
                 data, rows = _rows(data, files)
@@ -68,6 +68,7 @@ class ListForm(forms.Form):
         self.helper = FormLayout(*asked_first, Row(*columns))
         kinds = [self.data[name] for name in columns]
         self.name_heading = dict(zip(kinds, self.headings, strict=False)).get("name", "").strip()
+        self.unread_headings = [each for kind, each in zip(kinds, self.headings, strict=False) if each and not kind]
         self.people = people.people_of(rows[has_headings:][: self.MOST + 1], kinds, self.authority, self.usual_job)
         self._move_answers()
         for person in self.people:

@@ -161,6 +161,7 @@ def booking(request, booking):
     """One booking: when, for whom, what it costs, whether it's approved."""
     context = {
         "booking": booking,
+        "why_not_changed": actions.why_not_changed(booking, by=request.user),
         "later_weeks": Booking.objects.later_weeks(booking),
         "answers_for": booking.answers_for(request.user),
         "delivery": booking.booked_by == request.user and Email.objects.about(booking).delivery(),

@@ -372,3 +372,10 @@ def test_the_term_of_someone_invited_does_not_reveal_the_name_of_their_account(c
 
     assert HistoryLine.objects.latest("pk").text.startswith("set the term of office of Ann Lee as")
     assert news_to(cast.outsider) == []
+
+
+def test_a_column_that_is_not_read_is_named_before_anything_is_saved(cast, sign_in, page):
+    client = sign_in(cast.officer)
+    pasted = f"Email,Course,Date,Lapses\n{cast.governor.email},Safer recruitment,3/10/2025,October 2030"
+
+    assert "We haven’t read “Lapses”" in text(press(client, client.get(page), text=pasted))

@@ -315,6 +315,9 @@ def test_whoever_booked_and_now_only_governs_the_school_cannot_change_the_bookin
         answer = client.post(reverse(f"resources:{name}", args=[booking.pk]), {"reason": "No"})
         assert "Only the head teacher or business manager" in text(answer)
     assert Booking.objects.live().exists()
+    page = text(client.get(booking.get_absolute_url()))
+    assert "Only the head teacher or business manager" in page
+    assert "Move it" not in page
 
 
 @pytest.mark.parametrize("has", ["a seat", "the resource"])
