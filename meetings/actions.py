@@ -11,7 +11,6 @@ from django.utils import timezone
 
 from clusters import history, members
 from clusters.models import Group
-from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
 from common import constraints, dates, editing
 from common.facts import Change, changes, describe_changes, simple_fields
@@ -282,11 +281,10 @@ def invite_newcomers(meeting):
         if user.pk not in told_on or told_on[user.pk] < max(changed_on, since.get(user.pk, date.min))
     ]
     if newcomers:
-        _forget_apologies_of_leavers(
-            meeting, [each for user in newcomers for each in invited.schools_of.get(user.pk, [])]
-        )
         by = meeting.booked_by if meeting.booked_by.has_perm(Permission.MEETING_VIEW, meeting) else None
         together = list(meeting.series.meetings.open().unchanged()) if meeting.is_unchanged_in_series else []
+        posts = {school: invited.posts[school] for user in newcomers for school in invited.schools_of.get(user.pk, [])}
+        _forget_apologies_of_leavers(together or [meeting], posts)
         if len(together) > 1:
             series_emails.invitation(meeting.series, together, to=newcomers, by=by)
         else:
@@ -296,12 +294,17 @@ def invite_newcomers(meeting):
         _record(text, meeting, by=None)
 
 
-def _forget_apologies_of_leavers(meeting, schools):
-    """Someone who was leaving said that they can't come. Whoever has taken over at one of `schools` is asked afresh."""
-    for given in meeting.answers.filter(school__in=schools, choice=Answer.Choice.CANT_COME).select_related("given_by"):
-        if given.school_id not in roles_of(given.given_by).jobs:
-            given.delete()
-            _record(f"asked {given.school} about “{meeting}” again, as {given.given_by} has left", meeting, by=None)
+def _forget_apologies_of_leavers(meetings, posts):
+    """A school that can't come is asked afresh if, by then, everyone who sat for it when it said so has left. `posts`:
+    {school: those by which people sit for it now}."""
+    apologies = Answer.objects.to(meetings).filter(school__in=posts, choice=Answer.Choice.CANT_COME)
+    for given in apologies.select_related("school", "meeting__group"):
+        meeting, given_on = given.meeting, timezone.localdate(given.given_at)
+        day = timezone.localdate(meeting.starts_at)
+        staying = [post for post in posts[given.school] if not post.ends_on or post.ends_on > day]
+        if not any(post.user_id == given.given_by_id or post.starts_on <= given_on for post in staying):
+            apologies.filter(pk=given.pk, given_at=given.given_at).delete()  # unless it has just answered again
+            _record(f"asked {given.school} about “{meeting}” again, as someone has taken over", meeting, by=None)
 
 
 def _refuse_unless_open(meeting):

@@ -33,10 +33,11 @@ def who_else_goes(meeting):
 
 def changed(meeting, changes, going, *, by):
     """Say what changed; after another time, place or link, the schools are asked again. `going`: `who_else_goes`."""
-    _send("changed", meeting, by=by, going=going, changes=changes.values())
+    is_moved = not meeting.ASKED_AGAIN_ABOUT.isdisjoint(changes)
+    _send("changed", meeting, by=by, going=going if is_moved else (), changes=changes.values())
     said = [f"{by} changed this meeting", *(f"{each.label}: {each.after or 'none'}" for each in changes.values())]
     if meeting.schedule_version == meeting.sequence:
-        said.insert(1, "Your school is asked to answer again")
+        said.insert(1, "Your answer no longer counts: please check who is going")
     _tell_deputies(". ".join(said), meeting, going, by=by)
 
 
@@ -131,7 +132,7 @@ def _send(template, meeting, invited=None, *, to=None, by=None, once="", expires
         return {
             "questions": [(school, answers.get(school), answer_link(meeting, school, user)) for school in schools],
             "ask": _ask([school.short_name for school in schools if not answers.get(school)]),
-            "substitutes": [sending[school.pk] for school in schools if school.pk in sending],
+            "substitutes": [(school, sending[school.pk]) for school in schools if school.pk in sending],
             "followups": followups.get(user.pk, []),
             "reason": "you booked the meeting" if user == meeting.booked_by else reason,
             "attachments": []

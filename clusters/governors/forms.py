@@ -59,7 +59,8 @@ class GovernorsForm(ListForm):
     HEADINGS = {
         "by": r"awarded by|provider|trainer",
         "category": r"(?<!school )type(?! of school)|category|appointed by|appointing body",
-        "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid (until|till|to)|\bdue)",
+        "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid until)"
+        r"|^(valid (till|to)|((next|date|refresher|training) )?due( date)?)$",
         "awarded": r"awarded|completed|attended|(course|training|certificate) date"
         r"|^date( of (the )?(course|training|certificate))?$",
         "certificate": r"certificate|qualification|course|training",

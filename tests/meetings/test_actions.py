@@ -464,4 +464,4 @@ def test_whoever_answered_without_being_invited_hears_of_changes(cast, meeting, 
     sent += [email.text for email in emails_to(cast.sbm)[len(sent) :]]
 
     assert len(sent) == number
-    assert all(said in email for said, email in zip(["asked to answer again", ": Snow"], sent, strict=False))
+    assert all(said in email for said, email in zip(["answer no longer counts", ": Snow"], sent, strict=False))

@@ -108,9 +108,8 @@ def _mark(place, attendance, name, by):
     """Keep the attendance of one place; whether that changed something."""
     if attendance == place.attendance and (place.is_named or not name):
         return False
-    if not place.is_named and (name := " ".join(name.split())):
-        place.person = _person_called(name, place)
-        place.typed_name = "" if place.person else name
+    if not place.is_named:
+        place.typed_name = " ".join(name.split())
     if attendance == Place.Attendance.ATTENDED:
         if not place.is_named:
             raise ValidationError(f"Enter who came for {place.school}.")
@@ -120,6 +119,5 @@ def _mark(place, attendance, name, by):
         place.result = None
     place.attendance, place.marked_at, place.marked_by = attendance, timezone.now(), by
     place.version += 1
-    with constraints.checked(Place):
-        place.save()
+    place.save()
     return True

@@ -36,8 +36,13 @@ def award_or_withdraw(place, *, by):
         return None
     if not course.award or Qualification.objects.filter(source=source).exists():
         return None
-    holder = {"user": place.person} if place.person else {"name": place.typed_name, "job": place.job}
-    qualification = Qualification.objects.create(**_award_at(place), source=source, school=place.school, **holder)
+    if not place.person:
+        holder = {"name": place.typed_name, "job": place.job, "school": place.school}
+    elif place.person.posts.current().of_staff().filter(school=place.school).exists():
+        holder = {"user": place.person}
+    else:  # it counts for the school that sent its governor, who may work at another
+        holder = {"user": place.person, "school": place.school}
+    qualification = Qualification.objects.create(**_award_at(place), source=source, **holder)
     emails.awarded(qualification, place, by=by)
     return qualification
 

@@ -379,3 +379,16 @@ def test_a_column_that_is_not_read_is_named_before_anything_is_saved(cast, sign_
     pasted = f"Email,Course,Date,Lapses\n{cast.governor.email},Safer recruitment,3/10/2025,October 2030"
 
     assert "We haven’t read “Lapses”" in text(press(client, client.get(page), text=pasted))
+
+
+@pytest.mark.parametrize(
+    ("heading", "holds"), [("Valid to", "renewal"), ("Due", "renewal"), ("Due to end", "term"), ("DBS due", "neither")]
+)
+def test_a_date_that_is_due_is_not_always_the_renewal(cast, sign_in, page, heading, holds):
+    client, day = sign_in(cast.officer), date(2029, 8, 31)
+    pasted = f"Email,{heading},Course,Date\n{cast.governor.email},31/8/2029,Safeguarding,3/10/2025"
+
+    press(client, press(client, client.get(page), text=pasted))
+
+    assert (Qualification.objects.get().renew_by == day) == (holds == "renewal")
+    assert (cast.governor.posts.get().last_day == day) == (holds == "term")

@@ -14,14 +14,26 @@ from training.qualifications import actions
 from training.tasks import remind_of_renewals
 
 
-def test_a_name_typed_on_the_day_goes_on_that_persons_record(cast, session, reserve, now):
-    factories.post(deputy := factories.person(name="Dee Deputy"), cast.moss_bank, "deputy")
-    known, unknown = reserve(cast.moss_bank, 2)
+def test_a_name_typed_on_the_day_does_not_go_on_the_record_of_a_namesake(cast, session, reserve, now):
+    factories.post(factories.person(name="Sam Jones"), cast.moss_bank, "governor")
+    (place,) = reserve(cast.moss_bank)
     now.move_to(session.ends_at)
 
-    record_attendance(session, {known: ("attended", "dee  deputy"), unknown: ("attended", "Al Day")}, by=cast.organiser)
+    record_attendance(session, {place: ("attended", "Sam Jones")}, by=cast.organiser)
 
-    assert set(Qualification.objects.values_list("user", "name")) == {(deputy.pk, ""), (None, "Al Day")}
+    assert Qualification.objects.values_list("user", "name").get() == (None, "Sam Jones")
+
+
+def test_what_someone_got_as_staff_does_not_count_where_they_now_only_govern(cast, session, reserve, now):
+    name(reserve(cast.moss_bank)[0], person=(person := cast.site_manager), by=cast.sbm)
+    now.move_to(session.ends_at)
+    record_everyone(session, by=cast.organiser)
+
+    person.posts.update(ends_on=timezone.localdate())
+    factories.post(person, cast.moss_bank, "governor")
+    factories.post(person, cast.far_away, "teacher")
+
+    assert Qualification.objects.get().counts_at(person.posts.current()) == {cast.far_away.pk}
 
 
 def test_it_counts_at_the_school_that_sent_its_governor_who_works_elsewhere(cast, session, reserve, now):
