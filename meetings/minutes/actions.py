@@ -57,8 +57,8 @@ def name_note_taker(meeting, person, *, by):
         raise ValidationError({"person": f"{person} isn’t invited to this meeting. Choose someone else."})
     if meeting.note_taker:
         emails.no_longer_takes_notes(meeting, by=by)
-    meeting.note_taker = person
-    meeting.save(update_fields=["note_taker"])
+    meeting.note_taker, meeting.version = person, meeting.version + 1
+    meeting.save(update_fields=["note_taker", "version"])
     history.record(
         f"asked {person or 'nobody else'} to take the notes at “{meeting}”", by=by, group=meeting.group, about=meeting
     )

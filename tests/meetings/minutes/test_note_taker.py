@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from accounts.models import User
+from common.editing import Overtaken
 from common.todo import AT_MOST
 from meetings import home
 from meetings.minutes.actions import accept_correction, name_note_taker, send, suggest_correction, write
@@ -204,3 +205,10 @@ def test_a_page_left_open_doesnt_remove_whoever_was_asked_since(cast, sign_in, m
 
     meeting.refresh_from_db()
     assert meeting.note_taker == cast.member
+
+
+def test_a_change_at_the_same_moment_does_not_forget_who_takes_the_notes(cast, meeting):
+    name_note_taker(meeting, cast.member, by=cast.organiser)
+
+    with pytest.raises(Overtaken):
+        change(meeting, title="Another name", seen=meeting.version, by=cast.organiser)
