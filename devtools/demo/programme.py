@@ -28,6 +28,8 @@ SPEECH = ["Speech therapy: who’s waiting, and for how long", "Moderation in th
 SWIMMING = ["Welcome", "News from each school", "Swimming: one teacher for all three schools"]
 ATTENDANCE = ["Attendance in Year 9", "Small A level classes", "Summer exams: sharing invigilators"]
 SITES = ["Site safety: who checks what", "Retreats for Year 6"]
+TERMLY = ["News from the council", "Special needs: waiting times for assessments", "Falling rolls in Reception"]
+GENERAL = ["What we achieved this year", "Next year’s priorities", "The fee and the accounts"]
 PLANNING = ["What each school plans", "Who does what"]
 GOVERNORS = ["Safeguarding: questions to ask", "Vacancies on our governing bodies", "Dates for training"]
 # (group, meeting, when it is and when it was booked in school days from today, host, agenda). None: it's booked just
@@ -50,9 +52,9 @@ AHEAD = [
     ("North governors’ group", "Governors’ briefing", 17, -4, 990001, GOVERNORS),
     ("Secondary cluster", "Secondary heads’ meeting", 14, -5, 990021, BUDGETS),
     ("Northmoor Learning Partnership", "Partnership board", 22, -9, 990024, BUDGETS),
-    ("Northmoor Primary Heads", "Termly meeting", 32, -3, 990014, HEADS),
+    ("Northmoor Primary Heads", "Termly meeting", 32, -3, 990014, TERMLY),
     ("Catholic Schools Partnership", "Head teachers’ meeting", 18, -7, 990023, HEADS),
-    ("Northmoor Together", "General meeting", 50, -2, 990021, HEADS),
+    ("Northmoor Together", "General meeting", 50, -2, 990021, GENERAL),
     ("Westfold cluster", "Head teachers’ meeting", 10, -4, 990025, HEADS),
 ]
 ONLINE = {"Secondary cluster", "North primary cluster"}
@@ -91,7 +93,7 @@ def book(groups, *, officer):
         _prepare(soon)
         for meeting in others:
             _st_brigids_comes(meeting)
-    days, answer_by = _four_days(24), school_day(9)
+    days, answer_by = _four_days(34), school_day(9)
     with on(school_day(-1)):
         _answer(_ask(groups["North primary cluster"], "Planning the spring training day", days, answer_by=answer_by))
 
@@ -170,11 +172,12 @@ def _file(name, content):
 
 
 def _hold(meeting, number, *, is_written_up=True):
-    """Let most schools answer and come, on the school day `number`. Each fifth sends apologies."""
+    """Let most schools answer and come, on the school day `number`. Each fifth sends apologies: lately, the one that
+    the demo signs in as, so that it has a decision to reply to."""
     with on(school_day(number - 4)):
         for place, (at, posts) in enumerate(invited_to(meeting).posts.items()):
             person = next((post.user for post in posts if post.accepted_at), None)
-            if person and place % 5 == 3:
+            if person and place % 5 == (3 if number > -5 else 4):
                 answer(meeting, at, choice=Answer.Choice.CANT_COME, by=person)
                 give_views(meeting, at, {meeting.agenda.accepted().last().pk: REGRETS}, by=person)
             elif person:

@@ -3,7 +3,7 @@
 from datetime import time
 
 from clusters.permissions.table import Job
-from devtools.demo.lookup import day, heads, holder, on, put_in_post, school, school_day, schools
+from devtools.demo.lookup import heads, holder, on, put_in_post, school, school_day, school_day_in, schools
 from resources.models import Absence, SharedPerson, WeeklyTime
 from resources.staff import actions
 from resources.staff.models import DAY
@@ -33,7 +33,7 @@ def build(group):
             job_title="Speech therapist",
             work="specialist",
             starts_on=starts_on,
-            ends_on=day(220),
+            ends_on=school_day_in(190) + DAY,
             rate_pence=38_00,
             rate_unit="hour",
         )
