@@ -19,7 +19,7 @@ from common import dates, todo
 from common.wording import listed, names_of
 from home import area
 from meetings.calendars import month
-from meetings.models import Decision
+from meetings.models import Decision, Meeting
 from resources.models import Booking
 
 DATES = 5
@@ -109,6 +109,8 @@ def still_on(days, school, user):
         return ""
     going = [entry for entry in _diary(user, at_most=None) if entry.kind in ("yes", "wait")]
     things = [(str(entry), entry.starts_at) for entry in going if dates.in_london(entry.starts_at).date() in days]
+    hosted = Meeting.objects.where(user, may=Permission.MEETING_VIEW).hosted_on(days, school)
+    things += [each for meeting in hosted if (each := (str(meeting), meeting.starts_at)) not in things]
     things += [(str(booking.resource), booking.starts_at) for booking in Booking.objects.of_school_on(days, school)]
     named = [f"{name} ({dates.near_day(starts_at)})" for name, starts_at in things]
     return f"Still booked: {listed(named)}." if named else ""

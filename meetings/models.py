@@ -78,6 +78,9 @@ class MeetingQuerySet(ScopedQuerySet):
         minutes = self.select_related("minutes__agreed_in", "minutes__started_by")
         return minutes.annotate(to_agree=Subquery(earlier.values("meeting")[:1]))
 
+    def hosted_on(self, days, school):
+        return self.open().filter(host_school=school, starts_at__date__in=days).order_by("starts_at", "pk")
+
     def at_closed_schools(self):
         """Those to come whose host has closed, unless a school follows it that has its postcode, as an academy does,
         or isn't imported yet."""

@@ -317,6 +317,9 @@ class TermDates:
     def _add(self, first, last, meaning=None):
         if last - first > A_YEAR:
             raise ValueError("That’s more than a year. Check the weekdays and the years")
+        is_inside = any(term[0] < first and last < term[1] for term in self._terms)
+        if meaning == "term" and is_inside and last - first < THREE_WEEKS:  # "Haf term" would replace the whole term
+            raise ValueError("Those days are within another term. Do you mean half term?")
         if meaning == "term" or (last - first >= THREE_WEEKS and not _is_summer(first, last)):
             self._terms = [term for term in self._terms if term[1] < first or last < term[0]] + [(first, last)]
         elif meaning == "inset":

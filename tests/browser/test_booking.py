@@ -237,6 +237,18 @@ def test_the_focus_stays_with_the_months_at_the_earliest_one(page, sign_in_page,
     expect(page.locator("#month-after")).to_be_focused()
 
 
+def test_the_keyboard_goes_from_the_next_month_into_its_first_day(page, sign_in_page, cast):
+    sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
+    page.locator("#month-after").press("Enter")
+    expect(page.locator("#id_day_elsewhere_1")).to_be_checked()
+
+    page.locator("#month-after").press("Tab")
+    expect(page.locator("#id_day_elsewhere_1")).to_be_focused()
+    page.keyboard.press("ArrowRight")
+
+    expect(page.locator(".cal--pick input").first).to_be_checked()
+
+
 def test_screen_readers_hear_the_weekday_and_each_warning_once(page, sign_in_page, cast):
     sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
     expect(page.get_by_role("radio", name=re.compile(r"^\w+day \d+ \w+ ?,"), checked=True)).to_have_count(1)

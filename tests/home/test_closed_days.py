@@ -8,6 +8,7 @@ from django.urls import reverse
 from common.school_days import weekdays
 from home.actions import set_closed_days
 from meetings import actions as meetings
+from meetings.answers.actions import answer
 from meetings.models import Meeting
 from resources.bookings import actions as bookings
 from resources.models import Booking, Resource
@@ -92,3 +93,14 @@ def test_a_school_is_asked_before_its_terms_are_saved_as_closed_days(cast, sign_
     assert not cast.moss_bank.closed_days.exists()
     confirm(client, asked)
     assert cast.moss_bank.closed_days.exists()
+
+
+@pytest.mark.parametrize("choice", ["coming", "cant_come"])
+def test_a_meeting_that_the_school_hosts_is_named_once_whoever_comes(cast, sign_in, choice):
+    times = {"starts_at": at(14, 13), "ends_at": at(14, 15)}
+    meeting = Meeting(group=cast.cluster, title="Moderation", host_school=cast.moss_bank, **times)
+    answer(meetings.schedule(meeting, by=cast.organiser), cast.moss_bank, choice=choice, by=cast.member)
+
+    saved = send(sign_in(cast.member), reverse("closed_days", args=[cast.moss_bank.pk]), closed="14 January 2027")
+
+    assert "Still booked: Moderation (Thursday 14 January)." in text(saved)

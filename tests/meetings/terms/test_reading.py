@@ -396,3 +396,12 @@ def test_the_year_may_stand_before_the_season():
 def test_a_day_that_has_just_passed_isnt_taken_for_next_years():
     with pytest.raises(ValueError, match="Do you mean Tuesday 4 January 2028"):
         closed_days_in("4 January, 12 February INSET", today=date(2027, 1, 5))
+
+
+def test_a_misspelt_half_term_does_not_replace_its_term():
+    typo = "Haf term: 15 February to 19 February 2027"
+
+    found = read(f"Spring term: 4 January to 25 March 2027\n{typo}")
+
+    assert [(term.first_day, term.last_day) for term in found.terms] == [(date(2027, 1, 4), date(2027, 3, 25))]
+    assert found.left_out == [(typo, "Those days are within another term. Do you mean half term?")]
