@@ -72,7 +72,7 @@ def test_a_restored_portal_has_everything_and_writes_to_nobody_until_it_may(orig
     began = time.monotonic()
     backup = original.manage("backup", tmp_path / "backups").strip()
     backed_up = time.monotonic()
-    copy.manage("restore", backup)
+    assert "lacks" not in copy.manage("restore", backup)
     print(f"backed up in {backed_up - began:.1f} s, restored in {time.monotonic() - backed_up:.1f} s")
 
     assert copy.rows() == original.rows() | {"outbox_hold": 1}
@@ -105,3 +105,10 @@ def test_documents_take_no_room_twice_and_old_backups_are_deleted(original, tmp_
     assert {folder.name for folder in tmp_path.iterdir()} == {first.name, second.name}
     for name in named_files():
         assert (second / "files" / name).samefile(first / "files" / name)
+
+
+def test_restoring_says_so_if_the_backup_has_lost_a_file(original, copy, tmp_path):
+    backup = Path(original.manage("backup", tmp_path / "backups").strip())
+    (backup / "files" / min(named_files())).unlink()
+
+    assert "the backup lacks 1 uploaded file." in copy.manage("restore", backup)

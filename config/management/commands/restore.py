@@ -9,7 +9,8 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import connection
 
-from config.copies import run_postgres, stored_files
+from common.wording import count
+from config.copies import named_files, run_postgres, stored_files
 
 SKIP_IDS = """
     SELECT setval(quote_ident(sequencename), coalesce(last_value, 0) + 100000) FROM pg_sequences
@@ -60,3 +61,7 @@ class Command(BaseCommand):
             with file.open("rb") as content:
                 default_storage.save(str(file.relative_to(backup / "files")), File(content))
         self.stdout.write(f"Restored, with {len(files)} files. Emails are on hold until `manage.py release_emails`.")
+        if missing := named_files() - set(stored_files()):
+            self.stdout.write(
+                f"Warning: the backup lacks {count(len(missing), 'uploaded file')}. `reconcile` says which."
+            )

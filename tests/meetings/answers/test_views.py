@@ -276,6 +276,11 @@ def test_only_its_reader_signed_in_sees_what_else_waits(cast, client, sign_in, d
     assert "Summer meeting" not in text(sign_in(cast.organiser).get(f"{link}done/"))
 
 
+@pytest.mark.parametrize(("choice", "is_offered"), [("coming", True), ("cant_come", False)])
+def test_a_calendar_entry_is_offered_unless_the_school_cannot_come(client, link, choice, is_offered):
+    assert ("Add to your calendar" in text(client.post(link, {"answer": choice}, follow=True))) == is_offered
+
+
 def test_the_link_gives_the_meeting_for_ones_calendar_until_it_is_over(client, link, meeting, now):
     assert b"SUMMARY:Spring meeting" in client.get(f"{link}meeting.ics").content
 
