@@ -295,16 +295,17 @@ def invite_newcomers(meeting):
 
 
 def _forget_apologies_of_leavers(meetings, posts):
-    """A school that can't come is asked afresh if, by then, everyone who sat for it when it said so has left. `posts`:
+    """A school that can't come is asked afresh if, by then, only people who came since it said so sit for it. `posts`:
     {school: those by which people sit for it now}."""
     apologies = Answer.objects.to(meetings).filter(school__in=posts, choice=Answer.Choice.CANT_COME)
     for given in apologies.select_related("school", "meeting__group"):
         meeting, given_on = given.meeting, timezone.localdate(given.given_at)
         day = timezone.localdate(meeting.starts_at)
-        staying = [post for post in posts[given.school] if not post.ends_on or post.ends_on > day]
-        if not any(post.user_id == given.given_by_id or post.starts_on <= given_on for post in staying):
+        staying = [post for post in posts[given.school] if post.accepted_at and (post.ends_on or date.max) > day]
+        sat_then = [post for post in staying if post.starts_on <= given_on and post.accepted_at <= given.given_at]
+        if staying and not sat_then and all(post.user_id != given.given_by_id for post in staying):
             apologies.filter(pk=given.pk, given_at=given.given_at).delete()  # unless it has just answered again
-            _record(f"asked {given.school} about “{meeting}” again, as someone has taken over", meeting, by=None)
+            _record(f"asked {given.school} about “{meeting}” again, as someone new answers for it", meeting, by=None)
 
 
 def _refuse_unless_open(meeting):

@@ -60,7 +60,7 @@ class GovernorsForm(ListForm):
         "by": r"awarded by|provider|trainer",
         "category": r"(?<!school )type(?! of school)|category|appointed by|appointing body",
         "renew": r"^(?!.*(term|appoint|office)).*(renew\w*|expir\w*|valid until)"
-        r"|^(valid (till|to)|((next|date|refresher|training) )?due( date)?)$",
+        r"|^(?!.*(term|appoint|office|\bend|dbs|declar)).*(valid (till|to)|\bdue)",
         "awarded": r"awarded|completed|attended|(course|training|certificate) date"
         r"|^date( of (the )?(course|training|certificate))?$",
         "certificate": r"certificate|qualification|course|training",

@@ -239,14 +239,20 @@ def test_the_focus_stays_with_the_months_at_the_earliest_one(page, sign_in_page,
 
 def test_the_keyboard_goes_from_the_next_month_into_its_first_day(page, sign_in_page, cast):
     sign_in_page(page, cast.organiser).goto(reverse("book_meeting", args=[cast.cluster.slug]))
-    page.locator("#month-after").press("Enter")
-    expect(page.locator("#id_day_elsewhere_1")).to_be_checked()
+    for _ in range(2):  # the next month may begin with the last days of this one
+        month = page.locator("#which-month").inner_text()
+        page.locator("#month-after").press("Enter")
+        expect(page.locator("#which-month")).not_to_have_text(month)
+    below_heading = "table => table.offsetTop - document.querySelector('.cal-head').offsetTop"
+    before = page.locator(".cal--pick").evaluate(below_heading)
 
     page.locator("#month-after").press("Tab")
     expect(page.locator("#id_day_elsewhere_1")).to_be_focused()
     page.keyboard.press("ArrowRight")
 
     expect(page.locator(".cal--pick input").first).to_be_checked()
+    expect(page.locator("#id_day_elsewhere_1")).to_have_count(0)
+    assert page.locator(".cal--pick").evaluate(below_heading) == before
 
 
 def test_screen_readers_hear_the_weekday_and_each_warning_once(page, sign_in_page, cast):

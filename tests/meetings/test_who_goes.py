@@ -54,6 +54,28 @@ def test_a_new_head_teacher_is_asked_about_every_date_of_a_series_after_the_last
     assert not Answer.objects.to(later).of_school(cast.moss_bank).exists()
 
 
+def test_a_new_head_teacher_who_was_invited_before_the_apologies_is_asked(cast, meeting, now):
+    answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    now.shift(timedelta(hours=1))
+    cast.member.posts.update(ends_on=timezone.localdate())
+    factories.post(factories.person(), cast.moss_bank, Job.HEAD, accepted_at=timezone.now())
+
+    actions.invite_newcomers(meeting)
+
+    assert not meeting.answers.of_school(cast.moss_bank).exists()
+
+
+def test_a_leavers_apologies_stand_until_someone_takes_over(cast, meeting):
+    answer(meeting, cast.moss_bank, choice="cant_come", by=cast.member)
+    cast.member.posts.update(ends_on=date(2027, 1, 1))
+    cast.member.email = "new@mossbank.example"
+    cast.member.save()
+
+    actions.invite_newcomers(meeting)
+
+    assert meeting.answers.of_school(cast.moss_bank).exists()
+
+
 def test_apologies_stand_when_only_whoever_sent_them_for_the_head_teacher_has_left(cast, meeting):
     answer(meeting, cast.moss_bank, choice="cant_come", by=cast.sbm)
     cast.sbm.posts.update(ends_on=timezone.localdate())

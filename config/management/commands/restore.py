@@ -62,6 +62,5 @@ class Command(BaseCommand):
                 default_storage.save(str(file.relative_to(backup / "files")), File(content))
         self.stdout.write(f"Restored, with {len(files)} files. Emails are on hold until `manage.py release_emails`.")
         if missing := named_files() - set(stored_files()):
-            self.stdout.write(
-                f"Warning: the backup lacks {count(len(missing), 'uploaded file')}. `reconcile` says which."
-            )
+            lacks = count(len(missing), "uploaded file")
+            self.stdout.write(f"Warning: the backup lacks {lacks}. `reconcile` says which.")

@@ -382,7 +382,8 @@ def test_a_column_that_is_not_read_is_named_before_anything_is_saved(cast, sign_
 
 
 @pytest.mark.parametrize(
-    ("heading", "holds"), [("Valid to", "renewal"), ("Due", "renewal"), ("Due to end", "term"), ("DBS due", "neither")]
+    ("heading", "holds"),
+    [("Valid to", "renewal"), ("Next training due", "renewal"), ("Due to end", "term"), ("DBS due", "neither")],
 )
 def test_a_date_that_is_due_is_not_always_the_renewal(cast, sign_in, page, heading, holds):
     client, day = sign_in(cast.officer), date(2029, 8, 31)
