@@ -60,7 +60,8 @@ class Command(BaseCommand):
         for file in files:
             with file.open("rb") as content:
                 default_storage.save(str(file.relative_to(backup / "files")), File(content))
-        self.stdout.write(f"Restored, with {len(files)} files. Emails are on hold until `manage.py release_emails`.")
+        loaded = count(len(files), "file")
+        self.stdout.write(f"Restored, with {loaded}. Emails are on hold until `manage.py release_emails`.")
         if missing := named_files() - set(stored_files()):
             lacks = count(len(missing), "uploaded file")
             self.stdout.write(f"Warning: the backup lacks {lacks}. `reconcile` says which.")
