@@ -97,7 +97,7 @@ def name_two_people(page, course, first):
 def ask_for_help(page, school):
     """The head teacher of a small school lets the cluster's business manager book its training."""
     page.goto("/training/")
-    follow(page, "Let your cluster’s business manager book it")
+    follow(page, "Choose whether your cluster’s business manager books it")
     look(page)
     press(page, "Ask them")
 
