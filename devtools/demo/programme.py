@@ -52,7 +52,7 @@ AHEAD = [
     ("North governors’ group", "Governors’ briefing", 17, -4, 990001, GOVERNORS),
     ("Secondary cluster", "Secondary heads’ meeting", 14, -5, 990021, BUDGETS),
     ("Northmoor Learning Partnership", "Partnership board", 22, -9, 990024, BUDGETS),
-    ("Northmoor Primary Heads", "Termly meeting", 32, -3, 990014, TERMLY),
+    ("Northmoor Primary Heads", "Termly meeting", 42, -3, 990014, TERMLY),
     ("Catholic Schools Partnership", "Head teachers’ meeting", 18, -7, 990023, HEADS),
     ("Northmoor Together", "General meeting", 50, -2, 990021, GENERAL),
     ("Westfold cluster", "Head teachers’ meeting", 10, -4, 990025, HEADS),
@@ -93,7 +93,7 @@ def book(groups, *, officer):
         _prepare(soon)
         for meeting in others:
             _st_brigids_comes(meeting)
-    days, answer_by = _four_days(34), school_day(9)
+    days, answer_by = _four_days(28), school_day(9)
     with on(school_day(-1)):
         _answer(_ask(groups["North primary cluster"], "Planning the spring training day", days, answer_by=answer_by))
 
