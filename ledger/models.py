@@ -44,10 +44,6 @@ class SharedInvoiceQuerySet(ScopedQuerySet):
         """The invoices about rows of another app, such as "training.course:17"."""
         return self.filter(about__in=rows)
 
-    def standing(self):
-        """Those that count or may yet count: neither withdrawn nor cancelled, and no credit notes."""
-        return self.filter(withdrawn_at__isnull=True, cancels__isnull=True, credit_note__isnull=True)
-
     def of_group(self, group):
         return self.filter(group=group)
 
@@ -137,7 +133,12 @@ class SharedInvoice(models.Model):
     FACTS = ["total", "supplier", "invoice_reference", "invoiced_on", "cfr_code", "into_fund", "how_it_is_split"]
     FACTS += ["decision", "reason_for_the_correction"]
 
-    SCOPE = Scope(author="drafted_by_id", group="group_id", shared_by=("shares", "paid_lines"))
+    SCOPE = Scope(
+        author="drafted_by_id",
+        group="group_id",
+        shared_by=("shares", "paid_lines"),
+        insiders_need=Permission.ACCOUNTS_VIEW,
+    )
     MAY_SEE = Permission.INVOICE_VIEW
 
     class Split(models.TextChoices):

@@ -85,7 +85,7 @@ class CourseQuerySet(ScopedQuerySet):
         """With `paid`, the number of places that share the cost, and `has_invoice`: whether that has been shared."""
         label = Concat(Value(f"{self.model._meta.label_lower}:"), OuterRef("pk"), output_field=models.CharField())
         # Without the group, PostgreSQL reads the invoices of the whole country.
-        invoices = SharedInvoice.objects.standing().filter(group=OuterRef("group"), about=label)
+        invoices = SharedInvoice.objects.not_cancelled().filter(group=OuterRef("group"), about=label)
         return self.annotate(paid=_number_of(Place.objects.paid()), has_invoice=Exists(invoices))
 
     def locked(self, course):

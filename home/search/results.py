@@ -146,7 +146,6 @@ def _open_to(user):
         "budgets": roles_of(user).places_with("school", WHO_MAY[Permission.INVOICE_VIEW]),
         "seated": roles_of(user).places_with("group", WHO_MAY[Permission.COURSE_VIEW] & BY_SEAT),
         "governed": roles_of(user).places_with("group", WHO_MAY[Permission.DOCUMENT_VIEW_AS_GOVERNOR]),
-        "user": user.pk,
         "jobs": [f"{kind} {job}" for kind in School.Kind.values for job in Job.values],
         "job_names": [job_name(job, kind) for kind in School.Kind.values for job in Job.values],
         "today": timezone.localdate(),

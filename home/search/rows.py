@@ -74,7 +74,6 @@ WITH meeting AS MATERIALIZED (
         SELECT id FROM ledger_sharedinvoice WHERE group_id = ANY(%(invoices)s)
         UNION ALL SELECT invoice_id FROM ledger_share WHERE school_id = ANY(%(budgets)s)
         UNION ALL SELECT invoice_id FROM ledger_paidline WHERE school_id = ANY(%(budgets)s)
-        UNION ALL SELECT id FROM ledger_sharedinvoice WHERE drafted_by_id = %(user)s AND group_id = ANY(%(courses)s)
     )
 
     UNION ALL

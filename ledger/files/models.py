@@ -12,7 +12,10 @@ class InvoiceFile(StoredFile):
     """The supplier's invoice or credit note as a file. Whoever may see the shared invoice may open it."""
 
     SCOPE = Scope(
-        author="invoice__drafted_by_id", group="invoice__group_id", shared_by=("invoice__shares", "invoice__paid_lines")
+        author="invoice__drafted_by_id",
+        group="invoice__group_id",
+        shared_by=("invoice__shares", "invoice__paid_lines"),
+        insiders_need=Permission.ACCOUNTS_VIEW,
     )
     MAY_SEE = Permission.INVOICE_VIEW
 

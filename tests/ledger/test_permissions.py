@@ -2,17 +2,20 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
+from accounts.models import User
 from clusters.models import Grant
-from clusters.permissions.table import Job, Permission
+from clusters.permissions.people import people_with
+from clusters.permissions.table import WHO_MAY, Job, Permission
 from ledger import actions
-from ledger.models import Share, SharedInvoice
+from ledger.models import InvoiceFile, Share, SharedInvoice
 from ledger.payments.actions import record
 from ledger.shares.actions import agree
 from tests import factories
 from tests.leaving import school_leaves
 from tests.ledger.pages import page
-from tests.pages import words
+from tests.pages import text, words
 
 
 @pytest.fixture
@@ -70,3 +73,19 @@ def test_a_school_that_left_opens_and_cancels_what_it_paid_for_others(seven, sig
     assert head.get(page("trail", invoice)).status_code == 403
     assert "Posting date" not in words(head.get(page("cancel", invoice)))
     assert "Posting date" in words(sign_in(seven.organiser).get(page("cancel", invoice)))
+
+
+def test_a_head_teacher_who_is_now_a_deputy_loses_the_invoices_that_they_added(seven, sign_in):
+    author = seven.heads[1]
+    invoice = actions.add(seven.invoice(), parts=seven.parts, payers=seven.payers, by=author)
+    file = InvoiceFile(invoice=invoice)
+    assert author in people_with(WHO_MAY[Permission.INVOICE_CHANGE], on=invoice)
+    author.posts.update(ends_on=timezone.localdate())
+    factories.post(author, seven.schools[2], Job.DEPUTY)
+    client, author = sign_in(author), User.objects.get(pk=author.pk)
+
+    assert client.get(invoice.get_absolute_url()).status_code == 404
+    assert client.get(page("withdraw", invoice)).status_code == 404
+    assert invoice.get_absolute_url() not in text(client.get(reverse("search"), {"q": "IOSH"}))
+    assert not author.has_perm(file.MAY_SEE, file)
+    assert author not in people_with(WHO_MAY[Permission.INVOICE_CHANGE], on=invoice)

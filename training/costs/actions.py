@@ -87,7 +87,7 @@ def course_as_source(invoice):
 
 def invoice_of(course):
     """The shared invoice of `course` that counts or may yet count, or None."""
-    return SharedInvoice.objects.about(label_of(course)).standing().order_by("pk").first()
+    return SharedInvoice.objects.about(label_of(course)).not_cancelled().order_by("pk").first()
 
 
 def same_invoices(supplier, reference, user):
