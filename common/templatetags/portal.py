@@ -73,13 +73,13 @@ def back(label, url):
 
 
 @register.simple_tag(takes_context=True)
-def tab(context, label, url, icon, pages="", except_page=""):
+def tab(context, label, url, icon, pages="", except_pages=""):
     """A tab of the main menu, marked when the page is at `url` or below it, or one of `pages`: names of pages, or of
-    apps for all of theirs other than `except_page`. It depends only on the page's route and name, by which base.html
+    apps for all of theirs other than `except_pages`. It depends only on the page's route and name, by which base.html
     caches the menu."""
     page = getattr(context.get("request"), "resolver_match", None)
     path, names = (f"/{page.route}", {page.view_name, page.namespace}) if page else ("", set())
-    is_named = names & set(pages.split()) and page.view_name != except_page
+    is_named = names & set(pages.split()) and page.view_name not in except_pages.split()
     is_here = path == url or (url != "/" and path.startswith(url)) or is_named
     here = format_html(' aria-current="{}"', "page" if path == url else "true") if is_here else ""
     return format_html('<li><a href="{}"{}>{}{}</a></li>', url, here, kit.icon(icon), label)

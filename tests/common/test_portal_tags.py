@@ -92,6 +92,17 @@ def test_costs_sharing_and_term_dates_are_under_groups_for_an_officer(cast, sign
     assert re.findall(r'aria-current="true"><svg.*?</svg>(\w+)</a></li>', page) == ["Groups"]
 
 
+def test_an_officer_is_under_groups_or_schools_by_what_the_page_is_about(cast, sign_in):
+    client = sign_in(cast.officer)
+
+    def marked(name, *args):
+        return re.findall(r'aria-current="\w+"><svg.*?</svg>(\w+)</a></li>', client.get(reverse(name, args=args)).text)
+
+    assert marked("clusters:put_in", cast.cluster.slug) == ["Groups"]
+    assert marked("clusters:invite_to_school", cast.moss_bank.pk) == ["Schools"]
+    assert marked("clusters:clusters_and_schools") == ["Schools"]
+
+
 def test_details():
     options, golden = example("details", "default")
     tag = "{% details summary %}{{ text }}{% enddetails %}"
