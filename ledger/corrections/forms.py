@@ -7,7 +7,7 @@ from common.forms import PoundsField, ReasonField, VatField
 from common.money import pounds
 from ledger import totals
 from ledger.corrections.actions import ShareNow, last_correction, shares_now, totals_now
-from ledger.shares.table import SharesForm, Split, former_members, key_of, members_and
+from ledger.shares.table import SharesForm, Split, key_of, members_and
 from ledger.sources import source_of
 
 
@@ -39,8 +39,7 @@ class CorrectionForm(SharesForm, ReasonForm):
         self.sign = -1 if invoice.net_pence < 0 else 1
         self.initial |= dict(zip(("net", "vat"), map(abs, totals_now(invoice)), strict=True))
         self.initial["seen"] = last_correction(invoice)
-        self.former = [] if invoice.is_fee else former_members(invoice.group)
-        for school in members_and([*self.before, *source_of(invoice).schools, *self.former], invoice.group):
+        for school in members_and([*self.before, *source_of(invoice).schools], invoice.group):
             now, key = self.before.get(school, ShareNow(school)), key_of(school)
             self.initial |= {f"takes_{key}": now.takes_part, f"figure_{key}": self._figure(now)}
             self.add_row(school, pupils=school.pupils, now=now)

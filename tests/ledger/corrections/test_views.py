@@ -1,7 +1,6 @@
 """The pages on which an issued invoice is shared anew."""
 
 import re
-from datetime import timedelta
 
 import pytest
 from django.urls import reverse
@@ -14,7 +13,6 @@ from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.payments.actions import confirm as confirm_payment
 from ledger.payments.actions import record
-from ledger.refusals import why_not_issued
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
 from tests.pages import confirm, most_joins_around_a_union, press, queries, text, words
@@ -42,7 +40,7 @@ def test_the_form_opens_with_the_shares_as_they_are(seven, sign_in, invoice, lat
 
     assert text(response).count('value="2"') == 7
     assert row_of(response, "School 102") == "School 102 Shares £178.58 now Places of School 102"
-    assert row_of(response, "School 107").startswith("School 107 (has left) Shares £178.57 now")
+    assert row_of(response, "School 107").startswith("School 107 Shares £178.57 now")
     assert row_of(response, "School 108") == "School 108 Shares nothing now Places of School 108"
     assert len(re.findall(r'name="takes_school_\d+"[^>]* checked', text(response))) == 7
     assert "Total places: 14." in text(response)
@@ -166,7 +164,7 @@ def test_what_cannot_be_corrected_says_why_and_offer_no_form(seven, sign_in):
 def test_queries_of_correcting(seven, sign_in, late, schools, django_assert_num_queries):
     parts, client = dict.fromkeys(seven.schools[1 : 1 + schools], 1), sign_in(seven.organiser)
     invoice = seven.issued(parts=parts)
-    assert queries(client, page("correct", invoice)) == 11
+    assert queries(client, page("correct", invoice)) == 10
 
     seven.issued(correct(invoice, parts=parts, totals=(700, 140), reason="Less", by=seven.organiser))
     with django_assert_num_queries(13) as captured:
@@ -248,18 +246,3 @@ def test_an_academy_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, s
     shown = words(sign_in(seven.heads[1]).get(change.get_absolute_url()))
 
     assert ("Only the VAT changes: £36.00" in shown, "Agree £0.00" in shown) == (True, False)
-
-
-def test_a_school_that_was_forgotten_and_has_left_since_can_be_added_but_must_answer(seven, sign_in, invoice, late):
-    today = timezone.localdate()
-    seven.cluster.memberships.filter(school=late).update(starts_on=today - timedelta(days=9), ends_on=today)
-    client = sign_in(seven.organiser)
-    form = client.get(page("correct", invoice))
-    assert row_of(form, "School 108").startswith("School 108 (has left) Shares nothing now")
-
-    confirm(client, press(client, form, reason="Forgotten", takes_school_108="on", figure_school_108="2"))
-
-    change = SharedInvoice.objects.get(corrects=invoice)
-    share = change.shares.get(school=late)
-    assert share.net_pence == 15_625
-    assert "only an answer counts" in why_not_issued(change, [share])
