@@ -25,12 +25,13 @@ def why_not_issued(invoice, shares):
         return f"{wording.listed(questions)} asked a question and hasn’t agreed yet."
     if not invoice.is_asked:
         return "Ask the schools to agree first."
+    change = "withdraw this correction, make it again" if invoice.corrects_id else "change the shared invoice"
     if closed := [share.school for share in missing if is_deserted(share.school)]:
-        return f"{closed[0]} has closed, so nobody there can agree. Change the shared invoice, and leave it out."
+        return f"{closed[0]} has closed, so nobody there can agree. {change.capitalize()}, and leave it out."
     inside = set(members.member_schools(invoice.group))
     if outside := [share.school for share in missing if share.school not in inside]:
         why = f"{outside[0]} isn’t in {invoice.group}, so only an answer counts"
-        return f"{why}. Wait for it to agree, or change the shared invoice and leave it out."
+        return f"{why}. Wait for it to agree, or {change} and leave it out."
     return f"Wait for {wording.listed(str(share.school) for share in missing)} to agree."
 
 

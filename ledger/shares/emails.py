@@ -4,6 +4,7 @@ from clusters import members
 from clusters.permissions.people import people_with
 from clusters.permissions.table import WHO_MAY, Permission
 from common.facts import facts
+from ledger.emails import nobody_issues
 from outbox import actions as outbox
 
 ALL_AGREED = "Every school has agreed: the recharges can be issued"
@@ -32,7 +33,9 @@ def queried(share, *, by):
     the last day to answer, in an email."""
     invoice, to = share.invoice, managers_of(share.invoice)
     no_longer_agreed(invoice)
-    if invoice.has_time_to_answer:
+    if not to:
+        nobody_issues(invoice)
+    elif invoice.has_time_to_answer:
         line = f"{share.school} asked about its share: {share.answer.reason}"
         outbox.tell(line, to=to, about=invoice, must_act=True, by=by)
     else:

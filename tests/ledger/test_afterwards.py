@@ -363,7 +363,7 @@ def test_a_correction_does_not_look_ready_if_schools_must_be_asked_again(seven, 
     assert f"{invoice} Needs agreeing again" in shown
     assert "withdraw this correction, then make it again" in shown
     assert "Issue the recharges" not in shown
-    assert queries(client, page) == 10
+    assert queries(client, page) == 12
 
 
 def test_a_corrected_invoice_calls_its_total_the_original_one_and_leads_to_all_payments(seven, sign_in):

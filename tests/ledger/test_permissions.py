@@ -11,7 +11,8 @@ from clusters.permissions.table import WHO_MAY, Job, Permission
 from ledger import actions
 from ledger.models import InvoiceFile, Share, SharedInvoice
 from ledger.payments.actions import record
-from ledger.shares.actions import agree
+from ledger.shares.actions import agree, query
+from outbox.models import News
 from tests import factories
 from tests.leaving import school_leaves
 from tests.ledger.pages import page
@@ -89,3 +90,14 @@ def test_a_head_teacher_who_is_now_a_deputy_loses_the_invoices_that_they_added(s
     assert invoice.get_absolute_url() not in text(client.get(reverse("search"), {"q": "IOSH"}))
     assert not author.has_perm(file.MAY_SEE, file)
     assert author not in people_with(WHO_MAY[Permission.INVOICE_CHANGE], on=invoice)
+
+
+def test_an_officer_hears_if_a_school_has_a_question_and_nobody_is_left_to_reply(seven):
+    officer = factories.person()
+    factories.post(officer, seven.cluster.authority)
+    invoice = seven.asked()
+    seven.organiser.posts.update(ends_on=timezone.localdate())
+
+    query(invoice.shares.get(school=seven.schools[1]), reason="We sent one person", by=seven.heads[1])
+
+    assert "Invite an organiser" in News.objects.get(reader=officer).line

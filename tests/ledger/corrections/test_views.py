@@ -13,6 +13,7 @@ from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.payments.actions import confirm as confirm_payment
 from ledger.payments.actions import record
+from ledger.refusals import why_not_issued
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
 from tests.pages import confirm, most_joins_around_a_union, press, queries, text, words
@@ -246,3 +247,16 @@ def test_an_academy_reads_what_it_agrees_when_only_the_vat_is_corrected(seven, s
     shown = words(sign_in(seven.heads[1]).get(change.get_absolute_url()))
 
     assert ("Only the VAT changes: £36.00" in shown, "Agree £0.00" in shown) == (True, False)
+
+
+def test_a_school_that_only_shares_the_correction_and_leaves_is_not_led_nowhere(seven, sign_in, invoice, late):
+    parts = dict.fromkeys([*seven.schools, late], 2)
+    change = ask(correct(invoice, parts=parts, reason="Joined late", by=seven.organiser), by=seven.organiser)
+    seven.cluster.memberships.filter(school=late).update(ends_on=timezone.localdate())
+    share, link = change.shares.get(school=late), f'href="{invoice.get_absolute_url()}"'
+    head, organiser = sign_in(late.posts.get().user), sign_in(seven.organiser)
+
+    for address in (change.get_absolute_url(), reverse("ledger:why", args=[share.pk])):
+        assert "number 1" in words(head.get(address))
+        assert (link in text(head.get(address)), link in text(organiser.get(address))) == (False, True)
+    assert why_not_issued(change, [share]).endswith("withdraw this correction, make it again and leave it out.")
