@@ -33,7 +33,7 @@ def queried(share, *, by):
     the last day to answer, in an email."""
     invoice, to = share.invoice, managers_of(share.invoice)
     no_longer_agreed(invoice)
-    if not to:
+    if not to and not invoice.group.is_closed:
         nobody_issues(invoice)
     elif invoice.has_time_to_answer:
         line = f"{share.school} asked about its share: {share.answer.reason}"

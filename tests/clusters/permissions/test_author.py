@@ -57,7 +57,9 @@ def test_who_went_to_another_school_of_the_group_still_does(cast, left, invoice)
     assert len(what_may(left, invoice)) == 3
 
 
-@pytest.mark.parametrize(("job", "is_told"), [(Job.DEPUTY, True), (Job.TEACHER, False), (Job.GOVERNOR, False)])
+@pytest.mark.parametrize(
+    ("job", "is_told"), [(Job.HEAD, True), (Job.DEPUTY, False), (Job.TEACHER, False), (Job.GOVERNOR, False)]
+)
 def test_an_author_with_another_job_hears_only_of_what_they_can_open(cast, left, invoice, news_to, job, is_told):
     factories.post(left, cast.moss_bank, job)
     actions.ask(invoice, by=cast.member)
@@ -136,7 +138,7 @@ def test_who_booked_a_meeting_reads_no_corrections_once_the_group_has_closed(cas
     assert ("It was Tim" in str(news_to(cast.organiser))) == is_closed
 
 
-def test_a_school_reads_that_nobody_is_left_to_answer_its_question(cast, invoice, sign_in):
+def test_a_school_reads_that_nobody_is_left_to_answer_its_question(cast, invoice, sign_in, news_to):
     actions.ask(invoice, by=cast.member)
     cast.cluster.posts.update(ends_on=timezone.localdate())
     close_group(cast.cluster, reason="Merged", by=cast.officer)
@@ -145,3 +147,4 @@ def test_a_school_reads_that_nobody_is_left_to_answer_its_question(cast, invoice
     page = submit(sign_in(cast.lender), "ledger:agree", share.pk, answer="query", reason="Why so much?")
 
     assert "nobody in North cluster can answer it" in words(page)
+    assert "Invite an organiser" not in str(news_to(cast.officer))
