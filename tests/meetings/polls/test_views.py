@@ -363,3 +363,10 @@ def test_nobody_is_asked_about_a_suggested_date_once_it_has_passed(cast, client,
     assert soon.day not in text_of(Email.objects.filter(recipient=cast.third).latest("pk").body)
     actions.say_all_suit(poll, cast.ferndale, seen="3", by=cast.third)
     assert PollAnswer.objects.filter(school=cast.ferndale).count() == 3
+
+
+def test_the_time_the_place_and_the_last_day_come_before_the_dates(cast, sign_in, client, poll, link):
+    overview = words(sign_in(cast.member).get(poll.get_absolute_url())).partition("Say which dates suit")[0]
+
+    assert f"1:30pm to 3:30pm. {poll.where}. Schools can answer until Wednesday 6 January." in overview
+    assert f"{poll.where}. Please answer by Wednesday 6 January." in words(client.get(link))
