@@ -77,7 +77,7 @@ class Statement:
     @cached_property
     def _amounts(self):
         """A few columns of each recharge, read once for the list and the sums: a year may have thousands."""
-        amounts = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence")
+        amounts = ("debtor_school", "route", "net_pence", "vat_pence", "left_pence", "to_confirm_pence")
         side = Case(When(included_in__lt=F("pk"), then="included_in__net_pence"), default="net_pence")
         return list(self.recharges.values_list("pk", side, *amounts))
 
@@ -89,16 +89,18 @@ class Statement:
     @cached_property
     def sums(self):
         """In pence: what the school pays others (`we_pay`) and gets (`they_pay`), and what is left of each
-        (`to_pay`, `to_get`). A credit that was taken off lowers what it was taken off, as in `Recharge.sides`. So a
-        cancellation counts in its own year, and a year that is closed stays as it was."""
-        sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get"), 0)
+        (`to_pay`, `to_get`), including payments that aren't confirmed (`sent`, `arriving`). A credit that was taken off
+        lowers what it was taken off, as in `Recharge.sides`. So a cancellation counts in its own year, and a year that
+        is closed stays as it was."""
+        sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get", "sent", "arriving"), 0)
         school, journal = self.school.pk, Recharge.Route.JOURNAL.value
-        for _, net_for_side, debtor, route, net, vat, left in self._amounts:
+        for _, net_for_side, debtor, route, net, vat, left, to_confirm in self._amounts:
             sign = 1 if debtor == school else -1
             pays, still_pays = sign * (net if route == journal else net + vat), sign * left
             is_ours = (debtor == school) != (net_for_side < 0)
             sums["we_pay" if is_ours else "they_pay"] += pays if is_ours else -pays
             sums["to_pay" if still_pays > 0 else "to_get"] += abs(still_pays)
+            sums["sent" if still_pays > 0 else "arriving"] += abs(to_confirm)
         return sums
 
     @property

@@ -17,6 +17,7 @@ from ledger.corrections.actions import correct
 from ledger.finance.files import file_of
 from ledger.models import PaymentTerms, Recharge, Share, SharedInvoice
 from ledger.payment_terms.actions import set_terms
+from ledger.payments.actions import record
 from ledger.statements.statement import Statement, Year, years
 from ledger.vat import cost_of
 from tests import factories
@@ -26,13 +27,16 @@ from tests.pages import queries, words
 
 def test_a_statement_says_what_each_side_pays_and_what_is_open(seven, sign_in):
     seven.pay(seven.issued().recharges.get(debtor_school=seven.schools[1]))
-    seven.issued(title="First aid", net_pence=7_000, vat_pence=0)
+    first_aid = seven.issued(title="First aid", net_pence=7_000, vat_pence=0)
+    record(first_aid.recharges.get(debtor_school=seven.schools[1]), reference="J2", by=seven.heads[1])
 
     debtor = words(sign_in(seven.heads[1]).get(page("statement", seven.schools[1])))
     creditor = words(sign_in(seven.heads[0]).get(page("statement", seven.schools[0])))
 
     assert "you pay others £188.58" in debtor
     assert "you still owe from this year £10.00" in debtor
+    assert "£10.00 of what you owe is marked as paid. It counts once it’s confirmed." in debtor
+    assert "£10.00 of what you’re owed is marked as paid" in creditor
     assert "First aid" in debtor
     assert "others pay you £1,131.43" in creditor
     assert "£1,320.00 plus £250.00 VAT" in creditor
