@@ -278,6 +278,8 @@ def test_money_that_went_out_with_the_reference_of_a_fee_is_not_ticked(seven, st
             357_15,
             [(0, 178_58, False), (1, 178_57, False)],
         ),
+        (["Park Primary School"], "CAR PARK INCOME", 178_58, [(0, 178_58, False)]),
+        (["Park Primary School"], "PARK PRIMARY", 178_58, [(0, 178_58, True)]),
         (["Park Primary School", "Park View Academy"], "PARK VIEW PRIMARY SCHOOL", 178_57, [(1, 178_57, True)]),
     ],
 )
