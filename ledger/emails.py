@@ -40,12 +40,13 @@ def nobody_issues(invoice):
 def withdrawn(invoice, *, by):
     """The schools that were asked read in their daily summary that there is nothing to pay, and those that paid the
     supplier that nobody pays them."""
-    schools = [share.school for share in invoice.shares.by_member() if share.needs_agreement]
-    to = members.budget_holders(schools)
+    shares = list(invoice.shares.by_member())
+    schools = [share.school for share in shares if share.needs_agreement]
     line = "Withdrawn: there is nothing to agree or pay for this one"
     if invoice.corrects_id:
+        schools += [share.school for share in shares if not share.needs_agreement and cost_of(share) > 0]
         line = "The correction was withdrawn. The shared invoice stays as it was issued"
-    outbox.tell(line, to=to, about=invoice, by=by)
+    outbox.tell(line, to=members.budget_holders(schools), about=invoice, by=by)
     if schools and not invoice.corrects_id:
         payers = [paid.school for paid in invoice.paid_lines.by_member() if paid.school not in schools]
         line = "Withdrawn: the other schools won’t pay you for this one"
@@ -83,6 +84,14 @@ def changed_for_payers(invoice, shares, before, *, by):
         line += ", including any VAT"
         has_risen = now.get(school, 0) > was.get(school, 0)
         outbox.tell(line, to=leaders, about=invoice, url=invoice.shares_url, must_act=has_risen, by=by)
+
+
+def corrected_for_payers(correction, *, by):
+    """A school that paid the supplier reads in its daily summary that `correction` would raise its own share."""
+    costs = {share.school: cost_of(share) for share in correction.shares.by_member() if not share.needs_agreement}
+    for school, leaders in members.budget_holders_by_school([school for school, pence in costs.items() if pence > 0]):
+        line = f"A correction would add {pounds(costs[school])} to the share of {school}, which paid the supplier"
+        outbox.tell(line, to=leaders, about=correction, must_act=True, by=by)
 
 
 def left_out(invoice, shares, *, by):

@@ -15,12 +15,13 @@ from django.db import transaction
 from clusters import history
 from clusters.models import Group, School
 from common.money import pounds
+from ledger import emails
 from ledger.actions import ask, follow_up
 from ledger.allocation import allocate
 from ledger.models import PaidLine, Share, SharedInvoice
 from ledger.parties import is_deserted
 from ledger.recharges.calculation import new_recharges
-from ledger.shares.lines import new_shares, save_lines
+from ledger.shares.lines import new_shares, save_lines, with_payers
 from ledger.vat import cost_of
 
 ADD_AGAIN = "Cancel and credit it instead, then add it again."
@@ -51,8 +52,17 @@ class ShareNow:
 
 def shares_now(invoice):
     """{school: ShareNow} of the issued `invoice`."""
+    return _added_up(Share.objects.with_corrections(invoice))
+
+
+def shares_after(correction):
+    """{school: ShareNow} as `correction` leaves them, whatever became of it or came later."""
+    return _added_up(Share.objects.up_to(correction))
+
+
+def _added_up(lines):
     shares = {}
-    for line in sorted(Share.objects.with_corrections(invoice).by_member(), key=lambda line: line.invoice_id):
+    for line in sorted(lines.by_member(), key=lambda line: line.invoice_id):
         share = shares.setdefault(line.school, ShareNow(line.school))
         share.weight = line.weight
         share.net_pence += line.net_pence
@@ -83,6 +93,14 @@ def differences(invoice, totals, parts, before):
     if not any(line.net_pence or line.vat_pence for line in lines):
         raise ValidationError("These figures don’t change any shares. Change something, or go back.")
     return lines
+
+
+def who_is_asked(invoice, totals, lines):
+    """The schools that would have to agree if `invoice` were corrected to `totals` by `lines`, its `differences`."""
+    net, vat = (new - old for new, old in zip(totals, totals_now(invoice), strict=True))
+    correction = SharedInvoice(corrects=invoice, into_fund=invoice.into_fund, net_pence=net, vat_pence=vat)
+    shares = with_payers(correction, lines, _paid_differences(correction))
+    return [share.school for share in shares if share.needs_agreement]
 
 
 def last_correction(invoice):
@@ -131,7 +149,9 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
 @transaction.atomic
 def add(invoice, *, by, **correction):
     """`correct` the issued `invoice`, and ask the schools that would pay more to agree."""
-    return ask(correct(invoice, **correction, by=by), by=by)
+    correction = ask(correct(invoice, **correction, by=by), by=by)
+    emails.corrected_for_payers(correction, by=by)
+    return correction
 
 
 def why_not_corrected(invoice):

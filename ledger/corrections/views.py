@@ -5,6 +5,7 @@ from clusters.permissions.guard import requires
 from clusters.permissions.table import Permission
 from common.money import pounds
 from common.pages import form_page
+from common.wording import listed
 from ledger.corrections import actions
 from ledger.corrections.forms import CorrectionForm, ReasonForm
 from ledger.models import SharedInvoice
@@ -44,8 +45,6 @@ def _differences_to_check(form, user):
     lines.sort(key=lambda line: (line.school.is_partner, line.school.name))
     before = {line.school: form.before.get(line.school, actions.ShareNow(line.school)).cost for line in lines}
     net, vat = form.totals
-    pay_more = [line.school for line in lines if cost_of(line) > 0]
-    own = [line for line in lines if line.school in pay_more and speaks_for(line.school, user)]
     return {
         "title": "Check each difference",
         "lead": "",
@@ -57,10 +56,23 @@ def _differences_to_check(form, user):
         "differences": [(line, before[line.school], before[line.school] + cost_of(line)) for line in lines],
         "happens": [
             "Each school pays or gets back only the difference",
-            "Schools that would pay more, or refund others, are asked to agree. The rest are told when you issue it",
-            *(f"By saving, you agree that {line.school} pays {pounds(cost_of(line))} more" for line in own),
-            "Until then you can withdraw it",
-            *members.not_signed_up(members.budget_holders_by_school(pay_more)),
+            *_who_agrees(lines, actions.who_is_asked(form.instance, form.totals, lines), user),
+            "Every school whose share changes is told when it’s issued. Until then you can withdraw it",
         ],
         "button": "Save the correction",
     }
+
+
+def _who_agrees(lines, asked, user):
+    """Sentences about the schools that are `asked`, and those that aren't though `lines` cost them more."""
+    more = {line.school: pounds(cost_of(line)) for line in lines if cost_of(line) > 0}
+    others = [school for school in asked if not speaks_for(school, user)]
+    if others:
+        yield f"We ask {listed(school.short_name for school in others)} to agree"
+    for school in dict.fromkeys([*asked, *more]):
+        if speaks_for(school, user):
+            what = f"that {school} pays {more[school]} more" if school in more else f"this for {school}"
+            yield f"By saving, you agree {what}"
+        elif school not in asked:
+            yield f"{school} paid the supplier, so it isn’t asked. We tell it that its share rises by {more[school]}"
+    yield from members.not_signed_up(members.budget_holders_by_school(others))

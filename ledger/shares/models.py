@@ -56,6 +56,12 @@ class LineQuerySet(ScopedQuerySet):
         corrections = invoice.corrections.issued().not_cancelled()
         return self.any_of(Q(invoice=invoice), Q(invoice__in=corrections))
 
+    def up_to(self, correction):
+        """The lines of `correction`, of what it corrects, and of the corrections that counted when it was added."""
+        counted = Q(credit_note=None) | Q(credit_note__gt=correction.pk)
+        earlier = correction.corrects.corrections.issued().filter(counted, pk__lt=correction.pk)
+        return self.filter(invoice__in=[correction.corrects_id, correction.pk, *earlier.values_list("pk", flat=True)])
+
     def total(self):
         """(net, VAT) of all of them, in pence."""
         sums = {name: Coalesce(Sum(f"{name}_pence"), 0) for name in ("net", "vat")}

@@ -9,6 +9,7 @@ from clusters.permissions.table import Permission
 from common.pages import form_page, press
 from common.wording import count, listed, possessive
 from ledger.allocation import pennies_left, workings
+from ledger.corrections.actions import shares_after
 from ledger.models import Share, SharedInvoice
 from ledger.recharges.calculation import new_recharges, next_steps
 from ledger.shares import actions
@@ -97,6 +98,8 @@ def remind(request, invoice):
 @requires(Permission.SHARE_VIEW, on=Share)
 def why(request, share):
     """Why the share is that many pence."""
+    if share.invoice.corrects_id:
+        return render(request, "ledger/corrections/why.html", _why_corrected(share))
     invoice, shares = share.invoice, list(share.invoice.shares.all())
     net, vat = workings(invoice, share, shares)
     weights = [each.weight for each in shares]
@@ -111,6 +114,21 @@ def why(request, share):
         "vat_left": pennies_left(vat.total, weights),
     }
     return render(request, "ledger/shares/why.html", context)
+
+
+def _why_corrected(share):
+    """How the corrected invoice is split. A school that has joined or left may not be able to open that itself."""
+    shares = shares_after(share.invoice)
+    after = shares[share.school]
+    return {
+        "share": share,
+        "invoice": share.invoice,
+        "before": (after.net_pence - share.net_pence, after.vat_pence - share.vat_pence),
+        "after": after,
+        "total": (sum(each.net_pence for each in shares.values()), sum(each.vat_pence for each in shares.values())),
+        "weights": sum(each.weight for each in shares.values()),
+        "sharing": len([each for each in shares.values() if each.weight]),
+    }
 
 
 @requires(Permission.SILENCE_LIMIT_SET, on=School)

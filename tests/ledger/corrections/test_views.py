@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from clusters.models import School
 from common.money import pounds
-from ledger.actions import ask
+from ledger.actions import ask, cancel, withdraw
 from ledger.corrections.actions import correct
 from ledger.models import SharedInvoice
 from ledger.payments.actions import confirm as confirm_payment
@@ -196,7 +196,37 @@ def test_the_check_says_that_the_school_which_refunds_the_others_is_asked(seven,
     confirm(client, checked)
 
     assert [share.school for share in invoice.corrections.get().shares.needing_agreement()] == [seven.schools[0]]
-    assert "or refund others, are asked to agree" in words(checked)
+    assert "We ask School 101 to agree" in words(checked)
+
+
+def test_the_school_that_paid_is_told_that_its_share_rises(seven, sign_in, steward, invoice, typed, news_to):
+    client = sign_in(steward)
+    del typed["takes_school_108"], typed["figure_school_108"]
+
+    checked = client.post(page("correct", invoice), typed | {"net": "1,320", "vat": "264"})
+    confirm(client, checked)
+
+    assert "We ask School 102, School 103, School 104, School 105, School 106 and School 107 to" in words(checked)
+    assert "School 101 paid the supplier, so it isn’t asked. We tell it that its share rises by £10" in words(checked)
+    assert "A correction would add £10.00 to the share of School 101" in news_to(seven.heads[0])[-1]
+    withdraw(invoice.corrections.get(), by=steward)
+    assert "The correction was withdrawn" in news_to(seven.heads[0])[-1]
+
+
+def test_why_shows_the_split_that_a_correction_made_whatever_came_later(seven, sign_in, steward, invoice, late):
+    eight, by = dict.fromkeys([*seven.schools, late], 2), seven.organiser
+    cancel(seven.issued(correct(invoice, parts=eight | {late: 6}, reason="Six", by=by)), reason="Wrong", by=steward)
+    joined = seven.issued(correct(invoice, parts=eight, totals=(160_000, 0), reason="Joined", by=by))
+    more = seven.issued(correct(invoice, parts=eight | {late: 6}, reason="More", by=by))
+    for correction in (more, joined):
+        cancel(correction, reason="Wrong", by=steward)
+    head = sign_in(late.posts.get().user)
+
+    first, second = (words(head.get(each.shares.get(school=late).get_absolute_url())) for each in (joined, more))
+
+    assert "All shares, once corrected £1,600.00 How it is split By places booked This share 2 of 16" in first
+    assert "New share £200.00 Share before £0.00 Difference £200.00" in first
+    assert "This share 6 of 20 New share £480.00 Share before £200.00 Difference £280.00" in second
 
 
 def test_a_reason_is_shown_back_if_a_colleagues_correction_came_first(seven, late, sign_in):
