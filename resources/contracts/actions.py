@@ -84,8 +84,18 @@ def _changed_terms(before, contract):
     return changed | {name: change for name, change in changes(before, contract).items() if name in Contract.TERMS}
 
 
+def paying_more(contract):
+    """The members of `contract` whose price can be lowered to the usual one, by school. One that has left counts if it
+    owes for that."""
+    dearer = contract.members.for_listing().filter(together_pence__gt=contract.together_pence)
+    dearer = [] if contract.is_over else list(dearer.filter(starts_on__lt=contract.ends_on))
+    for member in dearer:
+        member.contract = contract  # its changes may not be saved yet
+    return [member for member in dearer if not member.is_over or member.owed_for_leaving]
+
+
 def _lower_prices(contract, *, by):
-    for member in contract.members.paying_more_than(contract.together_pence):
+    for member in paying_more(contract):
         was, member.together_pence = member.together_pence, contract.together_pence
         member.save(update_fields=["together_pence"])
         text = f"lowered the price of {member.school}"

@@ -259,13 +259,6 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         joined = self.not_ended().filter(starts_on__lt=F("contract__ends_on"))
         return joined.filter(contract__ends_on__gt=timezone.localdate()).select_related("contract").order_by("pk")
 
-    def paying_more_than(self, pence):
-        """Those that are `running` at a higher price, by school."""
-        return self.running().for_listing().filter(together_pence__gt=pence)
-
-    def starting_before(self, day):
-        return self.filter(starts_on__lt=day)
-
     def not_invoiced(self):
         """Those that are in their contract today, and have no shared invoice for today."""
         return self.current().filter(Q(invoiced_until=None) | Q(invoiced_until__lte=timezone.localdate()))

@@ -153,8 +153,7 @@ def change_contract(request, contract):
         if _changes_what_was_invoiced(new, contract):
             rows.append(("Schools that were invoiced", "Their invoice stays as it is"))
             happens.append("If that invoice now has the wrong dates, payer or VAT, change or correct it too")
-        dearer = contract.members.paying_more_than(new.together_pence).starting_before(new.ends_on)
-        if form.cleaned_data["lowers_prices"] and not new.is_over and dearer:
+        if form.cleaned_data["lowers_prices"] and (dearer := actions.paying_more(new)):
             price = pounds(new.together_pence)
             rows += [(each.school, f"{price} a year, instead of {pounds(each.together_pence)}") for each in dearer]
             happens.append("You can’t raise their prices again")

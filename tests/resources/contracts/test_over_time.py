@@ -224,3 +224,19 @@ def test_another_payer_changes_whom_a_leaver_owes(cast, contract, member, now, s
     confirm(organiser, checked)
 
     assert news in news_to(cast.member)[-1]
+
+
+@pytest.mark.parametrize(("invoiced_until", "pence"), [(None, 6_000), (date(2027, 9, 1), 60_000)])
+def test_the_price_of_a_school_that_left_is_lowered_if_it_owes_for_that(
+    cast, contract, member, now, sign_in, invoiced_until, pence
+):
+    actions.leave(member, last_day=date(2026, 12, 31), by=cast.sbm)
+    contract.members.update(invoiced_until=invoiced_until)
+    now.move_to("2027-01-04T09:00Z")
+    organiser = sign_in(cast.organiser)
+
+    shown = submit(organiser, "resources:change_contract", contract.pk, together_pence="60", lowers_prices="on")
+    if "£60.00 a year, instead of £600.00" in words(shown):
+        assert "Leaving early cost it £39.95" in words(confirm(organiser, shown))
+
+    assert contract.members.get().together_pence == pence
