@@ -325,11 +325,13 @@ class ContractMember(Dated, models.Model):
     def owed_after(self, last_day, *, comes_back_on=None):
         """Pence that the school still owes if it leaves after `last_day`, because the group has signed until the end:
         its price for the days that are left and not invoiced yet, year by year as they would be invoiced. Nothing if it
-        closes then. Needs the contract and the school."""
+        closes then, nor for days after it's certain to close. Needs the contract and the school."""
         if last_day == self.school.closes_on:
             return 0
         first = max(last_day + DAY, self.invoiced_until or last_day, self.contract.starts_on)
         after, pence = min(comes_back_on or self.contract.ends_on, self.contract.ends_on), 0
+        if last_day < (self.school.closes_on or last_day) < after and self.school.is_certain_to_close:
+            after = self.school.closes_on + DAY
         while first < after:
             year_starts, year_ends = self.contract.year_of(first)
             pence += self.price_of((min(after, year_ends) - first).days, (a_year_after(year_starts) - year_starts).days)

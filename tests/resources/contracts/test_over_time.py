@@ -6,6 +6,7 @@ import pytest
 from django.core.exceptions import ValidationError
 from django.utils import timezone
 
+from clusters.models import School
 from ledger.models import Share, SharedInvoice
 from resources import home, tasks
 from resources.contracts import actions
@@ -240,3 +241,16 @@ def test_the_price_of_a_school_that_left_is_lowered_if_it_owes_for_that(
         assert "Leaving early cost it £39.95" in words(confirm(organiser, shown))
 
     assert contract.members.get().together_pence == pence
+
+
+@pytest.mark.parametrize(("is_certain", "owed"), [(True, "£96.99"), (False, "£399.45")])
+def test_a_leaver_whose_conversion_is_postponed_owes_only_until_then(cast, contract, member, sign_in, is_certain, owed):
+    """£600.00 a year: 59 days of 365, and 243."""
+    school = School.objects.filter(pk=cast.moss_bank.pk)
+    school.update(status=School.Status.PROPOSED_TO_CLOSE, closes_on="2026-12-31")
+    cast.moss_bank.successions.create(successor_urn=140_000, confirmed_at=timezone.now() if is_certain else None)
+    actions.leave(member, last_day=date(2026, 12, 31), by=cast.sbm)
+
+    school.update(closes_on="2027-02-28")
+
+    assert f"leaving early costs {owed}" in words(sign_in(cast.organiser).get(contract.get_absolute_url()))
