@@ -71,13 +71,19 @@ def contract_csv(request, contract):
         [
             str(member.school),
             member.school.number,
-            member.starts_on,
+            _first_day(member, contract),
             member.last_day,
             *map(amount, (member.alone_pence, member.together_pence, member.saving_pence)),
         ]
         for member in _members_seen_by(request.user, contract)
     ]
     return csv_response(f"contract-{contract.pk}", header, rows)
+
+
+def _first_day(member, contract):
+    """No earlier than that of the contract, which may have been postponed since, unless the school leaves before."""
+    has_left_by_then = member.ends_on and member.ends_on <= contract.starts_on
+    return member.starts_on if has_left_by_then else max(member.starts_on, contract.starts_on)
 
 
 def _members_seen_by(user, contract):

@@ -254,3 +254,12 @@ def test_a_leaver_whose_conversion_is_postponed_owes_only_until_then(cast, contr
     school.update(closes_on="2027-02-28")
 
     assert f"leaving early costs {owed}" in words(sign_in(cast.organiser).get(contract.get_absolute_url()))
+
+
+def test_no_school_is_listed_as_in_a_postponed_contract_before_it_begins(cast, contract, member, sign_in):
+    contract.starts_on = date(2027, 1, 1)
+    actions.change(contract, seen=contract.version, by=cast.organiser)
+
+    listed = sign_in(cast.organiser).get(page("contract_csv", contract)).getvalue().decode()
+
+    assert "2027" in listed.splitlines()[1].split(",")[2]
