@@ -2,6 +2,8 @@
 
 from math import hypot
 
+from django.db.models import F
+
 from clusters.models import Group, Membership, School
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
@@ -62,6 +64,16 @@ def groups_of(school):
     """The groups that `school` is in and that still meet, by name."""
     memberships = Membership.objects.current().filter(school=school)
     return Group.objects.active().filter(pk__in=memberships.values("group")).order_by("name", "pk")
+
+
+def last_day_shared(resource, school):
+    """The last day on which `school` is in a group that may book `resource`. None if it stays in one, or owns it."""
+    if school.pk == resource.owner_id:
+        return None
+    groups = Group.objects.active().filter(resources=resource)
+    memberships = Membership.objects.not_ended().not_called_off().filter(school=school, group__in=groups)
+    last = memberships.order_by(F("ends_on").desc(nulls_first=True)).first()
+    return last and last.last_day
 
 
 def metres_between(one, other):

@@ -13,7 +13,7 @@ from common import constraints, dates, editing
 from outbox import actions as outbox
 from resources.bookings import emails, times, weekly
 from resources.models import Booking, Resource
-from resources.schools import groups_of
+from resources.schools import groups_of, last_day_shared
 
 State = Booking.State
 
@@ -43,6 +43,7 @@ def check(booking):
     _refuse_if_nobody_approves(booking)
     booking.copy_terms()
     times.refuse_unless_open(booking)
+    times.refuse_after_leaving(booking, last_day_shared(booking.resource, booking.school))
     booking.full_clean()
 
 
@@ -75,6 +76,7 @@ def move(booking, *, seen, by):
             gone = f"{booking.resource} is no longer shared with {booking.school}"
             raise ValidationError(f"{gone}, so it can’t be booked for longer or for another time.")
         times.refuse_unless_open(booking)
+        times.refuse_after_leaving(booking, last_day_shared(booking.resource, booking.school))
         is_longer = booking.ends_at - booking.starts_at > before.ends_at - before.starts_at
         if is_longer and booking.has_old_price and not booking.held_for:  # a meeting doesn't lose its room over it
             raise ValidationError("The price has risen since you booked. To have it for longer, cancel and book again.")

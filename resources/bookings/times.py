@@ -258,6 +258,14 @@ def refuse_unless_open(booking):
         raise ValidationError({"date": f"{notice}. Choose a time from {dates.moment(earliest(resource))}"})
 
 
+def refuse_after_leaving(booking, last_day):
+    """Raise ValidationError if `booking` is after `last_day`, which `last_day_shared` gave. A group's meeting or course
+    goes ahead without the school, so it keeps its room."""
+    if last_day and last_day < dates.in_london(booking.ends_at).date() and not booking.held_for:
+        shared = f"{booking.resource} is only shared with {booking.school} until {dates.day(last_day)}"
+        raise ValidationError({"date": f"{shared}, its last day in the group"})
+
+
 def _bookings(resources, first, last, *, rows=Booking.objects):
     """{resource's id: its live bookings among `rows` from the day `first` to `last`, in order}, with those of the day
     after, whose gap may begin before. One query."""

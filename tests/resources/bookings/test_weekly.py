@@ -17,7 +17,7 @@ from resources.models import Booking, Resource
 from resources.tasks import warn_of_closures
 from tests import factories
 from tests.pages import confirm, hidden, press, queries, send, text
-from tests.resources.helpers import at, boxes, page
+from tests.resources.helpers import at, boxes, page, refusal_of
 
 UNTIL = date(2027, 2, 12)
 
@@ -274,3 +274,15 @@ def test_a_cancelled_week_leads_to_the_later_ones_and_says_that_they_stay(cast, 
     assert stay in emails_to(cast.lender)[-1].text
     assert stay not in text(send(client, page("cancel", second), reason="No pool", later_too="on"))
     assert stay not in emails_to(cast.lender)[-1].text
+
+
+def test_a_school_books_nothing_for_after_it_has_left_the_group(cast, draft):
+    cast.moss_bank.memberships.update(ends_on="2027-01-22")
+    refusal = "Minibus is only shared with Moss Bank Primary School until Thursday 21 January 2027"
+
+    first = actions.book(draft(), until=UNTIL, by=cast.sbm)
+
+    assert days() == ["14 Jan", "21 Jan"]
+    assert refusal in refusal_of(actions.book, draft(day=22), by=cast.sbm)
+    first.starts_at, first.ends_at = at(22, 10), at(22, 12)
+    assert refusal in refusal_of(actions.move, first, seen=first.version, by=cast.sbm)
