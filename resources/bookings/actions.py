@@ -107,7 +107,8 @@ def approve(booking, *, seen="", by):
 
 @transaction.atomic
 def reject(booking, *, reason, by):
-    """Refuse what the school asked for, the following weeks included, tell both schools why, and free the time."""
+    """Refuse what the school asked for, tell both schools why, and free the time. The following weeks go with it,
+    unless it was moved: then it's only the new time that is refused."""
     return _decide(booking, State.REJECTED, "Rejected", reason=reason, by=by)
 
 
@@ -174,7 +175,8 @@ def _decide(booking, state, news, *, reason="", later_too=True, seen="", by):
         raise ValidationError("This booking has already been approved.")
     if seen and seen != str(times_of(booking)):
         raise ValidationError(f"{booking.school} has changed the times since. Open this page again.")
-    weeks = list(Booking.objects.later_weeks(booking).for_guard()) if later_too else []
+    is_alone = not later_too or (state == State.REJECTED and booking.sequence)
+    weeks = [] if is_alone else list(Booking.objects.later_weeks(booking).for_guard())
     weeks = [each for each in weeks if state == State.CANCELLED or each.is_asked]
     for each in [*weeks, booking]:
         each.state, each.reason, each.decided_by, each.decided_at = state, reason, by, timezone.now()

@@ -231,10 +231,12 @@ def decide(request, booking):
 
 
 def _if_rejected(booking, asked):
-    said = ["Your answer is for the later weeks too"] if len(asked) > 1 else []
-    if booking.sequence:
-        said.append(f"{booking.school} has moved this booking. If you reject it, it doesn’t get its earlier time back")
-    return said
+    has_later = len(asked) > 1
+    if not booking.sequence:
+        return ["Your answer is for the later weeks too"] if has_later else []
+    later = "If you approve it, the later weeks are approved too. If you reject it, they still wait for your answer"
+    moved = f"{booking.school} has moved this booking. If you reject it, it doesn’t get its earlier time back"
+    return [later, moved] if has_later else [moved]
 
 
 @requires(Permission.BOOKING_CANCEL, on=Booking)

@@ -286,3 +286,16 @@ def test_a_school_books_nothing_for_after_it_has_left_the_group(cast, draft):
     assert refusal in refusal_of(actions.book, draft(day=22), by=cast.sbm)
     first.starts_at, first.ends_at = at(22, 10), at(22, 12)
     assert refusal in refusal_of(actions.move, first, seen=first.version, by=cast.sbm)
+
+
+def test_a_week_that_was_moved_is_rejected_alone(cast, swimming, sign_in):
+    second, _ = Booking.objects.later_weeks(swimming)
+    second.ends_at = second.ends_at.replace(hour=13)
+    actions.move(second, seen=second.version, by=cast.sbm)
+    owner = sign_in(cast.lender)
+
+    asked = owner.get(page("decide", second))
+    press(owner, asked, decision="reject", reason="We need it at midday")
+
+    assert days(state="asked", school=cast.moss_bank) == ["14 Jan", "11 Feb"]
+    assert "If you reject it, they still wait for your answer" in text(asked)
