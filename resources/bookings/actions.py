@@ -75,7 +75,7 @@ def move(booking, *, seen, by):
         if not (booking.is_own or _group_of(booking)):
             gone = f"{booking.resource} is no longer shared with {booking.school}"
             raise ValidationError(f"{gone}, so it can’t be booked for longer or for another time.")
-        times.refuse_unless_open(booking)
+        times.refuse_unless_open(booking, had_notice=booking.starts_at == before.starts_at)
         times.refuse_after_leaving(booking, last_day_shared(booking.resource, booking.school))
         is_longer = booking.ends_at - booking.starts_at > before.ends_at - before.starts_at
         if is_longer and booking.has_old_price and not booking.held_for:  # a meeting doesn't lose its room over it

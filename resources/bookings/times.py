@@ -236,8 +236,9 @@ def refuse_unlikely(starts_at):
         raise ValidationError({"date": "The date must be within the next 2 years. Check the year"})
 
 
-def refuse_unless_open(booking):
-    """Raise ValidationError if the resource can't be used at the time of `booking`, whoever else wants it."""
+def refuse_unless_open(booking, *, had_notice=False):
+    """Raise ValidationError if the resource can't be used at the time of `booking`, whoever else wants it. The owner
+    has `had_notice` of a booking that keeps its start."""
     resource, starts, ends = booking.resource, dates.in_london(booking.starts_at), dates.in_london(booking.ends_at)
     if resource.why_closed:
         raise ValidationError(resource.why_closed)
@@ -253,7 +254,7 @@ def refuse_unless_open(booking):
     is_within_hours = resource.opens_at <= starts.time() and ends.time() <= resource.closes_at
     if not (resource.can_be_used_on(starts.date()) and starts.date() == ends.date() and is_within_hours):
         raise ValidationError({"date": f"{resource} can be booked {resource.hours}"})
-    if not booking.is_own and booking.starts_at < earliest(resource):
+    if not (booking.is_own or had_notice) and booking.starts_at < earliest(resource):
         notice = f"{resource} needs {resource.notice_hours} hours’ notice"
         raise ValidationError({"date": f"{notice}. Choose a time from {dates.moment(earliest(resource))}"})
 

@@ -113,3 +113,17 @@ def test_too_little_notice_and_papers_that_run_out_are_refused(cast, share, draf
     with pytest.raises(ValidationError, match="Insurance, valid until Friday 15 January 2027"):
         actions.book(draft(resource=coach, day=18), by=cast.sbm)
     assert actions.book(draft(resource=coach, day=15), by=cast.sbm).pk
+
+
+def test_within_the_notice_a_booking_can_end_later_but_not_start_earlier(cast, share, draft, now):
+    booking = actions.book(draft(resource=share(name="Coach", notice_hours=48)), by=cast.sbm)
+    now.move_to(at(13, 10))
+
+    booking.ends_at = at(14, 13)
+    actions.move(booking, seen=booking.version, by=cast.sbm)
+
+    booking.refresh_from_db()
+    assert booking.ends_at == at(14, 13)
+    booking.starts_at = at(14, 9)
+    with pytest.raises(ValidationError, match="Coach needs 48 hours’ notice"):
+        actions.move(booking, seen=booking.version, by=cast.sbm)
