@@ -10,7 +10,8 @@ from common import dates, separate
 from common.school_days import next_weekday
 from meetings.terms.calendar_file import events_in
 from meetings.terms.closures import Closure, in_a_row
-from meetings.terms.reading import ELEVEN_WEEKS, THREE_WEEKS, TermDates, closed_days_in
+from meetings.terms.days import ELEVEN_WEEKS, closed_days_in
+from meetings.terms.reading import THREE_WEEKS, TermDates
 
 MOST_BYTES = 1_000_000
 MOST_SECONDS = 20

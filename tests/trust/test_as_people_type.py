@@ -19,8 +19,9 @@ from common.forms import EmailField, PoundsField, TimeField
 from common.wording import has_last_name
 from home.search.results import Search
 from meetings.agenda import actions as agenda
+from meetings.terms.days import closed_days_in
 from meetings.terms.forms import TermsForm
-from meetings.terms.reading import TermDates, closed_days_in
+from meetings.terms.reading import TermDates
 from tests import factories
 from tests.documents.files import spreadsheet
 from training.events.forms import ProgrammeField

@@ -7,7 +7,8 @@ from datetime import date
 import pytest
 
 from meetings.terms.calendar_file import events_in
-from meetings.terms.reading import TermDates, closed_days_in
+from meetings.terms.days import closed_days_in
+from meetings.terms.reading import TermDates
 
 TODAY = date(2026, 11, 23)
 AUTUMN = ["1 September to 23 October 2026", "2 November to 18 December 2026"]
