@@ -66,6 +66,10 @@ MISSPELT = re.compile(rf"\b{WEEKDAY} +{NUMBER}\b(?: +[a-z]+)?", re.IGNORECASE)
 NUMBER_AND_WORD = re.compile(rf"\b{NUMBER} +([a-z]+)", re.IGNORECASE)
 # What stands between the first and the last day of a range.
 TO = {"-", "to", "until", "till", "through", "through to", "up to and including"}
+# A single word between two days, once each is replaced by "@". The first may lack its month.
+WORD_BETWEEN = re.compile(rf"(?:@|(?<!term )\b{NUMBER})\s+([a-z]\w*)\s+(?=@)", re.IGNORECASE)
+# Any other word as short as these is taken for a mistyped "to".
+SHORT_WORDS = {"a", "am", "at", "by", "in", "is", "of", "on", "or", "pd", "pm"}
 # Why a school is closed if nobody says more.
 INSET = re.compile(r"(?:inset(?: days?)?)?", re.IGNORECASE)
 
@@ -94,6 +98,7 @@ def days_in(line, *, near, to=TO, in_order=True):
     matches = list(DAY.finditer(line))
     if misspelt := _misspelt_in(DAY.sub("|", line)):
         raise ValueError(f"We can’t read “{misspelt[0]}”")
+    _refuse_mistyped_to(line)
     if not matches and not SCHOOL_YEAR.search(line) and (figures := WITHOUT_YEAR.search(line)):
         raise ValueError(f"Write the month of “{figures[0]}” in words, or add its year")
     for match in matches:
@@ -131,6 +136,13 @@ def _refuse_unclear(line):
         stands_apart = re.match(r"day \d[ ,]", found[0], re.IGNORECASE)
         if stands_apart or not are_in_a_row:
             raise ValueError(f"We can’t tell whether {found[1]} is a date in “{found[0]}”. Add its month, or remove it")
+
+
+def _refuse_mistyped_to(line):
+    """Raise ValueError for "26 October ot 30 October", which would be read as two single days."""
+    for word in WORD_BETWEEN.findall(DAY.sub("@", line).lower()):
+        if word not in TO | SHORT_WORDS and (len(word) <= 2 or get_close_matches(word, TO, cutoff=0.7)):
+            raise ValueError(f"We can’t read “{word}” between two days. Write “to” or “and”")
 
 
 def _misspelt_in(rest):

@@ -79,6 +79,14 @@ def test_term_dates_are_checked_before_they_are_saved(cast, sign_in, terms_page)
     assert Term.objects.count() == 2
 
 
+@pytest.mark.parametrize("days", ["26 October ot 30 October", "26th ot Friday 30th October", "26 Oct untill 30 Oct"])
+def test_a_mistyped_to_does_not_turn_a_week_into_single_days(cast, sign_in, terms_page, days):
+    checked = send(sign_in(cast.officer), terms_page, text=f"1 September to 18 December 2026\nHalf term: {days}")
+
+    assert "between two days. Write “to” or “and”" in text(checked)
+    assert checked.context["rows"] == [("Autumn term", "Tuesday 1 September to Friday 18 December 2026")]
+
+
 def test_going_back_keeps_what_was_typed(cast, sign_in, terms_page):
     client = sign_in(cast.officer)
     checked = send(client, terms_page, text="1 September to 18 December 2026\nSomething else")
