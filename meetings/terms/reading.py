@@ -123,13 +123,22 @@ class TermDates:
         if meaning == "term" and is_inside and last - first < THREE_WEEKS:  # "Haf term" would replace the whole term
             raise ValueError("Those days are within another term. Do you mean half term?")
         if meaning == "term" or (last - first >= THREE_WEEKS and not _is_summer(first, last)):
-            self._terms = [term for term in self._terms if term[1] < first or last < term[0]] + [(first, last)]
+            self._add_term(first, last)
         elif meaning == "inset":
             raise ValueError("Each school adds its own INSET days")
         elif CLOSES_AND_REOPENS.search(self._heading):
             self._holidays.append((first + ONE_DAY, last - ONE_DAY))
         else:
             self._holidays.append((first, last))
+
+    def _add_term(self, first, last):
+        """It replaces those that it overlaps. Unless they start on the same day, one of the two may be mistyped."""
+        for start, end in [term for term in self._terms if first <= term[1] and term[0] <= last]:
+            self._terms.remove((start, end))
+            if start != first:
+                earlier, later = Term(first_day=start, last_day=end), Term(first_day=first, last_day=last)
+                self.left_out.append((earlier.when, f"It overlaps {later.when}. Check both lines"))
+        self._terms.append((first, last))
 
     def _add_day(self, day, meaning):
         if meaning == "holidays_end" and self._over and timedelta() <= day - self._over[-1] < THREE_WEEKS:

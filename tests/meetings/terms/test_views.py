@@ -87,6 +87,14 @@ def test_a_mistyped_to_does_not_turn_a_week_into_single_days(cast, sign_in, term
     assert checked.context["rows"] == [("Autumn term", "Tuesday 1 September to Friday 18 December 2026")]
 
 
+def test_a_term_that_a_later_line_overlaps_is_named_as_left_out(cast, sign_in, terms_page):
+    typed = "Autumn term: 1 September to 18 December 2026\nSpring term: 4 December 2026 to 25 March 2027"
+
+    shown = text(send(sign_in(cast.officer), terms_page, text=typed))
+
+    assert "“Tuesday 1 September to Friday 18 December 2026”: It overlaps Friday 4 December 2026 to Thursday" in shown
+
+
 def test_going_back_keeps_what_was_typed(cast, sign_in, terms_page):
     client = sign_in(cast.officer)
     checked = send(client, terms_page, text="1 September to 18 December 2026\nSomething else")
