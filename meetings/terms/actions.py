@@ -6,6 +6,7 @@ opened, and what someone else has saved since stays.
 
 from datetime import timedelta
 
+from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
@@ -27,10 +28,15 @@ NOT_CHARGED_YET = timedelta(days=40)
 
 
 @transaction.atomic
-def set_terms(authority, terms, *, by):
+def set_terms(authority, terms, *, seen=(), by):
     """Let `terms` take the place of what is saved for their school years. Other years stay. If that changes days to
-    come, or days that aren't charged yet, those who plan for the schools are told."""
+    come, or days that aren't charged yet, those who plan for the schools are told.
+
+    `seen` are the saved terms of a year that is being corrected. Raises ValidationError if it has others by now.
+    """
     LocalAuthority.objects.select_for_update(no_key=True).get(pk=authority.pk)
+    if any(changes(authority, seen)):
+        raise ValidationError("Someone else has just corrected this year, so nothing was saved. Check your lines.")
     new, gone = changes(authority, terms)
     holidays = _holidays_ahead(authority)
     for term in gone:

@@ -28,7 +28,7 @@ def terms(request, authority):
     return form_page(
         request,
         TermsForm(request.POST or None, request.FILES or None, initial=initial, nation=authority.nation),
-        lambda form: actions.set_terms(authority, form.read.terms, by=request.user),
+        lambda form: actions.set_terms(authority, form.read.terms, seen=to_correct, by=request.user),
         title=f"Correct the term dates of {year_in_words(int(year))}" if to_correct else f"Term dates for {authority}",
         lead="Anyone booking a meeting is warned when schools are closed.",
         check=lambda form: _understood(form, authority),

@@ -7,7 +7,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from meetings.models import ClosedDay, Term
+from meetings.terms import actions
 from tests.pages import confirm, hidden, press, send, text, words
+from tests.together import overlapping
 
 EVENT = "BEGIN:VEVENT\nDTSTART;VALUE=DATE:20280110\nDTEND;VALUE=DATE:20280212\nSUMMARY:Spring term\nEND:VEVENT"
 CALENDAR = f"BEGIN:VCALENDAR\n{EVENT}\nEND:VCALENDAR"
@@ -62,6 +64,20 @@ def test_a_correction_left_open_warns_once_of_a_colleagues(cast, sign_in, terms_
     assert warned.context["form"]["text"].value() == typed
     confirm(client, press(client, warned, text=typed.replace("18 December", "17 December")))
     assert [str(term.last_day) for term in Term.objects.all()] == ["2026-12-17", "2027-02-11"]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_correction_does_not_undo_one_that_is_saved_at_the_same_moment(cast, sign_in, terms_page):
+    Term.objects.create(authority=cast.ashworth, first_day="2027-01-05", last_day="2027-02-12")
+    client, theirs = sign_in(cast.officer), Term(first_day=date(2027, 1, 4), last_day=date(2027, 2, 12))
+    checked = press(client, client.get(f"{terms_page}?correct=2026"), text="5 January to 11 February 2027")
+
+    _, refused = overlapping(
+        lambda: actions.set_terms(cast.ashworth, [theirs], by=cast.officer), lambda: confirm(client, checked)
+    )
+
+    assert Term.objects.get().days == theirs.days
+    assert "Someone else has just corrected this year" in words(refused)
 
 
 def test_term_dates_are_checked_before_they_are_saved(cast, sign_in, terms_page):
