@@ -14,7 +14,8 @@ from meetings.terms.days import ELEVEN_WEEKS, closed_days_in
 from meetings.terms.reading import THREE_WEEKS, TermDates
 
 MOST_BYTES = 1_000_000
-MOST_SECONDS = 20
+MOST_SECONDS = 5
+"""An ordinary calendar of MOST_BYTES takes less than 2."""
 LONGEST_TEXT = 100_000
 """Enough characters for over a thousand events."""
 MOST_TERMS = 100

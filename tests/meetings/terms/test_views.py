@@ -1,5 +1,6 @@
 """The pages on which officers paste term dates, and schools say when they are closed."""
 
+import os
 from datetime import date
 
 import pytest
@@ -190,6 +191,18 @@ def test_a_calendar_that_cant_be_read_is_refused(cast, sign_in, terms_page, insi
     file = SimpleUploadedFile("terms.ics", f"BEGIN:VCALENDAR\n{inside}END:VCALENDAR\n".encode())
 
     assert problem in text(send(sign_in(cast.officer), terms_page, file=file))
+
+
+def test_a_calendar_that_is_made_to_be_slow_is_given_up_after_5_seconds(cast, sign_in, terms_page):
+    rule = "DTSTART:19700101T000000\nRRULE:FREQ=SECONDLY\nTZOFFSETFROM:+0100\nTZOFFSETTO:+0000"
+    seasons = f"BEGIN:STANDARD\n{rule}\nEND:STANDARD\nBEGIN:DAYLIGHT\n{rule}\nEND:DAYLIGHT"
+    zone = f"BEGIN:VTIMEZONE\nTZID:A\n{seasons}\nEND:VTIMEZONE"
+    event = "BEGIN:VEVENT\nDTSTART;TZID=A:20270701T100000\nEND:VEVENT"
+    file = SimpleUploadedFile("terms.ics", CALENDAR.replace(EVENT, f"{zone}\n{event}").encode())
+    client, began = sign_in(cast.officer), os.times().elapsed  # a clock that tests don't stop
+
+    assert "This isn’t a calendar file" in text(send(client, terms_page, file=file))
+    assert os.times().elapsed - began < 10
 
 
 # --- closed days -----------------------------------------------------------------------------------
