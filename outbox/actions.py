@@ -162,6 +162,11 @@ def take_back(line, *, about, reader=None):
     return removed > 0
 
 
+def take_back_ending(words, *, about):
+    """The same for all lines that end with `words`."""
+    News.objects.filter(about=label_of(about), line__endswith=words).delete()
+
+
 def take_back_all(*, about, but=()):
     """Remove all lines about the row `about` from the summaries that haven't gone out, except those of the users
     `but`. Its emails still go."""

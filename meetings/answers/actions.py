@@ -56,8 +56,7 @@ def answer(meeting, school, *, choice, by, is_online=None, substitute=None, seen
         text = f"answered “{meeting}”: {given}"
         history.record(text, by=by, group=meeting.group, about=meeting)
         emails.answered(given, by=by)
-    if not has_moved:
-        emails.replaced(before, given)
+    emails.replaced(before, given)
     return given
 
 

@@ -29,12 +29,11 @@ def undecided(question):
 
 def replaced(before, answer):
     """Tell the school's other people if `answer` says that it isn't coming after all: an Accept in their calendar isn't
-    kept while a colleague is coming. The other way round, take that back."""
+    kept while a colleague is coming. The other way round, take that back, whoever had declined."""
     was_no, is_no = (each.choice == Answer.Choice.CANT_COME for each in (before, answer))
     if was_no and not is_no:
-        for who in (before.given_by, ANOTHER_ADDRESS):
-            outbox.take_back(_has_declined(who, answer.school), about=answer.meeting)
-    elif is_no and not was_no:
+        outbox.take_back_ending(_has_declined(answer.school), about=answer.meeting)
+    elif is_no and not was_no and before.schedule_version == answer.schedule_version:
         invited, by = invited_to(answer.meeting), answer.given_by
         to = [person for person in invited.people if answer.school in invited.schools_of.get(person.pk, [])]
         _say_not_coming(answer, by, to=[*to, *who_may_see(answer.meeting, [before.given_by])], by=by)
@@ -46,13 +45,13 @@ def declined_from_elsewhere(answer):
 
 
 def _say_not_coming(answer, who, *, to, by):
-    meeting, line = answer.meeting, _has_declined(who, answer.school)
+    meeting, line = answer.meeting, f"{who} {_has_declined(answer.school)}"
     day = timezone.localdate(meeting.starts_at)
     outbox.tell(line, to=to, about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=by)
 
 
-def _has_declined(person, school):
-    return f"{person} has declined, so {school.short_name} is down as not coming. If you’re going, say so"
+def _has_declined(school):
+    return f"has declined, so {school.short_name} is down as not coming. If you’re going, say so"
 
 
 def suggested(question, starts_at):

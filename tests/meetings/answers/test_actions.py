@@ -205,3 +205,16 @@ def test_whoever_was_coming_hears_of_a_colleagues_no_until_it_is_put_right(cast,
 
     answer(meeting, cast.moss_bank, choice=Answer.Choice.COMING, by=cast.member)
     assert news_to(cast.sbm) == []
+
+
+@pytest.mark.parametrize("has_moved", [False, True])
+def test_a_no_is_put_right_whoever_repeated_it_and_also_after_a_move(cast, meeting, news_to, has_moved):
+    for choice, by in [(COMING, cast.member), (CANT_COME, cast.sbm), (CANT_COME, cast.deputy)]:
+        answer(meeting, cast.moss_bank, choice=choice, by=by)
+    if has_moved:
+        move(meeting, by=cast.organiser)
+        meeting.refresh_from_db()
+
+    answer(meeting, cast.moss_bank, choice=COMING, by=cast.sbm)
+
+    assert news_to(cast.member) == []
