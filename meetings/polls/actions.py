@@ -105,9 +105,11 @@ def undo(poll, school, *, by):
     answers = _answers_of(school, poll)
     if answers.exclude(given_by=by, given_at__gt=timezone.now() - FRESH).exists():
         raise ValidationError(f"It’s too late to undo this. You can change each answer on the page of “{poll}”.")
-    answers.delete()
-    poll.told_at = None
-    poll.save(update_fields=["told_at"])
+    removed, _ = answers.delete()
+    if removed and poll.told_at:
+        poll.told_at = None
+        poll.save(update_fields=["told_at"])
+        emails.undone(poll, school, by=by)
 
 
 @transaction.atomic

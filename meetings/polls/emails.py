@@ -15,6 +15,8 @@ from outbox import actions as outbox
 from outbox.models import Email
 
 JUST_ASKED = timedelta(hours=1)
+TIME_TO_CHOOSE = "meetings/polls/emails/answered"
+WITHDREW = "withdrew its answer"
 
 
 def asked(poll, *, by):
@@ -59,7 +61,7 @@ def time_to_choose(poll):
     """Say that a date can be chosen."""
     grid = Grid(poll)
     outbox.send(
-        "meetings/polls/emails/answered",
+        TIME_TO_CHOOSE,
         to=who_chooses(poll),
         about=poll,
         each=lambda user: {"has_asked": user == poll.asked_by},
@@ -67,6 +69,16 @@ def time_to_choose(poll):
         grid=grid,
         day=dates.in_london(grid.best.date.starts_at).date() if grid.best else None,
     )
+    if not grid.waiting:  # not before the email, which would then count as a repeat of the last
+        outbox.take_back_ending(WITHDREW, about=poll)
+
+
+def undone(poll, school, *, by):
+    """Withdraw the email that everyone has answered. If it has gone out, say in the summary that `school` hasn't."""
+    emails = Email.objects.about(poll).filter(template=TIME_TO_CHOOSE)
+    emails.withdraw()
+    if emails.readers().exists():
+        outbox.tell(f"{school.short_name} {WITHDREW}", to=who_chooses(poll), about=poll, by=by)
 
 
 def _ask(template, poll, *, by, once="", but=(), **context):

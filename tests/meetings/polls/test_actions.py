@@ -61,6 +61,24 @@ def test_whoever_asked_is_told_once_all_have_answered(cast, poll, answer, told):
     assert told() == {cast.organiser.email: ["Spring meeting: everyone has answered, choose a date"]}
 
 
+@pytest.mark.parametrize("is_sent", [False, True])
+def test_undoing_the_last_answer_takes_back_that_everyone_has_answered(cast, poll, answer, news_to, now, is_sent):
+    answer(cast.ferndale, "yes", "yes", "yes", by=cast.third)
+    actions.say_all_suit(poll, cast.moss_bank, seen="3", by=cast.member)
+    emails = Email.objects.to(cast.organiser)
+    if is_sent:
+        emails.update(state=Email.State.SENT, sent_at=timezone.now())
+    now.shift(timedelta(minutes=1))
+
+    for _ in range(2):
+        actions.undo(poll, cast.moss_bank, by=cast.member)
+
+    assert not emails.not_sent().exists()
+    assert news_to(cast.organiser) == ([f"{poll}: Moss Bank withdrew its answer"] if is_sent else [])
+    actions.say_all_suit(poll, cast.moss_bank, seen="3", by=cast.member)
+    assert (emails.not_sent().count(), news_to(cast.organiser)) == (1, [])
+
+
 def test_who_has_not_answered_is_reminded_once_the_day_before_it_closes(cast, poll, answer, told, now):
     answer(cast.moss_bank, "yes", "yes", "yes", by=cast.member)
     answer(cast.ferndale, "yes", by=cast.third)
