@@ -105,6 +105,7 @@ def change(event, items, *, seen, by):
     session.places.filter(person__in=elsewhere.values("person")).update(person=None)
     with constraints.checked(Place):
         session.save()
+        _name_again(event, but=elsewhere.values("person"))
     event.save()
     programme = {item.pk: (item.at, item.title, item.detail) for item in event.items.all()}
     offered = _options(event)
@@ -138,6 +139,13 @@ def cancel(event, *, reason, by):
     course.places.update(attendance="", marked_at=None, marked_by=None)  # check-in opens before it begins
     course.places.update(person=None)  # they're free for other training at that time
     return event
+
+
+def _name_again(event, *, but):
+    """Put people's names back on the places that lost them to other training, `but` for those who still have some."""
+    unnamed = event.tickets.filter(user__isnull=False, place__isnull=False, place__person=None)
+    for ticket in unnamed.exclude(user__in=but):
+        Place.objects.filter(pk=ticket.place_id).update(person=ticket.user_id)
 
 
 def _count_for_schools(event):

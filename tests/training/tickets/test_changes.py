@@ -80,6 +80,18 @@ def test_a_cancelled_event_or_course_keeps_nobody_from_other_training(cast, plan
         courses.cancel(course, reason="The trainer is ill", by=cast.organiser)
 
 
+def test_whoever_has_other_training_is_named_again_once_the_event_moves_back(cast, plan, sign_in):
+    event, client = plan(title="Another day", date_day="12"), sign_in(cast.organiser)
+    for each in (plan(), event):
+        actions.book(each, [], by=cast.member)
+    change(client, event, date_day="11")
+    assert event.course.places.get().person is None
+
+    change(client, event, date_day="12")
+
+    assert event.course.places.get().person == cast.member
+
+
 def test_the_address_of_a_guest_who_never_confirmed_goes_from_the_emails_too(event, now):
     actions.ask(event, [], name="A guest", email="guest@example.org")
     Email.objects.update(state=Email.State.SENT, sent_at=timezone.now())
