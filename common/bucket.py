@@ -61,6 +61,10 @@ class Bucket(S3Storage):
         except (BotoCoreError, ClientError) as fault:
             raise FilesAwayError from fault
 
+    def sizes(self):
+        """{name: bytes} of all files. Unlike `size`, it takes one request for a thousand."""
+        return {each.key: each.size for each in self.bucket.objects.all()}
+
     def trouble(self):
         """Why uploads fail; empty if they don't."""
         try:

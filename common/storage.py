@@ -2,6 +2,7 @@
 
 import logging
 import shutil
+from contextlib import suppress
 from pathlib import Path
 
 from django.apps import apps
@@ -52,6 +53,14 @@ class Folder(FileSystemStorage):
             logger.exception("An upload can't be kept in MEDIA_ROOT")
             self.delete(name)
             raise ValidationError(NO_ROOM) from fault
+
+    def sizes(self):
+        """{name: bytes} of all files."""
+        found = {}
+        for file in filter(Path.is_file, Path(self.location).rglob("*")):
+            with suppress(FileNotFoundError):  # deleted just now
+                found[str(file.relative_to(self.location))] = file.stat().st_size
+        return found
 
     def trouble(self):
         """Why uploads may soon fail; empty if they won't."""

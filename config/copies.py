@@ -8,6 +8,7 @@ from django.core.management.base import CommandError
 from django.db import connection
 
 from common.storage import file_fields
+from documents.models import StoredFile
 
 DOCUMENTS = "documents/"
 """Files below it never change, and no other file ever has the name of one."""
@@ -33,6 +34,15 @@ def run_postgres(program, *options):
 def named_files():
     """The names of all files that rows of the database name."""
     return {name for field in file_fields() for name in field.model.objects.values_list(field.name, flat=True) if name}
+
+
+def damaged_files():
+    """(name, bytes now, bytes when it was uploaded) of each file whose size has changed."""
+    models = {field.model for field in file_fields() if issubclass(field.model, StoredFile)}
+    # Rows first: a file that is still being written has none yet.
+    uploaded = sorted(row for model in models for row in model.objects.values_list("file", "size"))
+    sizes = default_storage.sizes()
+    return [(name, sizes[name], size) for name, size in uploaded if sizes.get(name, size) != size]
 
 
 def stored_files(folder=""):

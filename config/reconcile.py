@@ -16,7 +16,7 @@ import ledger.reconcile
 import resources.reconcile
 import training.reconcile
 from config import notices
-from config.copies import named_files, stored_files
+from config.copies import damaged_files, named_files, stored_files
 
 logger = logging.getLogger(__name__)
 
@@ -62,6 +62,7 @@ def _between_files_and_rows():
     named = named_files()
     # Each difference is looked at again: the file may have been uploaded or deleted between the two lists.
     yield from (f"The file {name} is missing." for name in sorted(named - stored) if not default_storage.exists(name))
+    yield from (f"The file {name} is damaged: it has {now} bytes, not {was}." for name, now, was in damaged_files())
     for name in sorted(stored - named):
         if default_storage.exists(name) and default_storage.get_modified_time(name) < timezone.now() - UPLOADED_BY_NOW:
             yield f"Nothing names the file {name}: it can be deleted."

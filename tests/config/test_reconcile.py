@@ -77,6 +77,15 @@ def test_files_without_rows_and_rows_without_files_are_named(cast):
     default_storage.delete(left_over)
 
 
+@pytest.mark.parametrize("left", [0, 10])
+def test_a_file_that_was_emptied_or_cut_short_is_named(cast, left):
+    version = factories.document(cast.cluster, cast.organiser).versions.get()
+
+    os.truncate(version.file.path, left)
+
+    assert f"The file {version.file.name} is damaged: it has {left} bytes, not {version.size}." in reconcile()
+
+
 def test_a_difference_ends_the_command_with_an_error_and_is_named_by_readyz(client, without_rules):
     assemble().drafted()
     without_rules("UPDATE ledger_share SET net_pence = net_pence + 1")

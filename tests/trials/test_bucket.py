@@ -45,6 +45,7 @@ def test_a_document_in_a_bucket(cast, bucket, storage):
     assert b"".join(response.streaming_content) == PDF
     assert response["Content-Length"] == str(len(PDF))
     assert storage.trouble() == ""
+    assert storage.sizes()[version.file.name] == len(PDF)
     port = int(bucket["AWS_ENDPOINT_URL"].rpartition(":")[2])
     assert ask(port, f"/{bucket['MEDIA_BUCKET']}/{version.file.name}")[0] == 403
 
