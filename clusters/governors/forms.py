@@ -197,9 +197,14 @@ class GovernorsForm(ListForm):
         known, new = {_key(each): each for each in Qualification.objects.of_people(people, schools)}, {}
         for each, school in self.certificates:
             on_record = known.get(_key(each))
-            if not on_record:
-                on_record = _taken_over(each, school, known)
-                new.setdefault(_key(each), (on_record or each, school))
+            # Each of their boards may have kept it under their name. Of equal ones, lists show one.
+            by_name = each.user_id and _taken_over(each, school, known)
+            if by_name and (not on_record or by_name.renew_by == on_record.renew_by):
+                on_record = known[_key(each)] = by_name
+                new.pop(_key(each), None)
+                new[by_name.pk] = (by_name, school)
+            elif not on_record:
+                new.setdefault(_key(each), (each, school))
             if on_record and each.renew_by and each.renew_by != on_record.renew_by:
                 self.left_out.append(f"{each.holder} already has “{each}”. Its renewal date won’t change")
         self.certificates = list(new.values())

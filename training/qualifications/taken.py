@@ -19,5 +19,7 @@ def taken_by(people):
         found[place.person_id].append(f"{place.course}, {dates.short_day(place.session.starts_at)}")
         sources.append(label_of(place))
     for each in Qualification.objects.in_force().filter(user__in=people).exclude(source__in=sources).order_by("pk"):
-        found[each.user_id].append(f"{each}, {dates.short_day(each.awarded_on)}")
+        said = f"{each}, {dates.short_day(each.awarded_on)}"
+        if said not in found[each.user_id]:  # two schools may have entered it
+            found[each.user_id].append(said)
     return found

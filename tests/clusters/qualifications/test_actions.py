@@ -7,6 +7,9 @@ from django.core.exceptions import ValidationError
 
 from clusters.models import HistoryLine, Qualification
 from clusters.qualifications import actions as qualifications
+from tests import factories
+from tests.pages import press
+from training.qualifications.taken import taken_by
 
 AWARDED, RENEW_BY = date(2026, 3, 5), date(2029, 3, 5)
 
@@ -34,3 +37,18 @@ def test_a_renewal_before_the_award_is_refused(cast):
 def test_nobody_is_not_certified(cast):
     with pytest.raises(ValidationError, match="Choose a person"):
         qualifications.record(held(), school=cast.moss_bank, by=cast.member)
+
+
+@pytest.mark.parametrize("had_joined_one", [False, True])
+def test_a_certificate_from_two_boards_is_listed_once_at_each(cast, sign_in, had_joined_one):
+    person, boards = cast.governor, [cast.moss_bank, cast.brook_lane]
+    factories.post(person, cast.brook_lane, "governor")
+    held(school=cast.moss_bank, **({"user": person} if had_joined_one else {"name": person.name})).save()
+    held(school=cast.brook_lane, name=person.name).save()
+    rows = [f"{school},{person.email},IOSH Managing Safely,5/3/2026" for school in boards]
+    client, pasted = sign_in(cast.officer), "\n".join(["School,Email,Course,Date", *rows])
+
+    press(client, press(client, client.get(f"/area/{cast.ashworth.code}/governors/import/"), text=pasted))
+
+    assert [Qualification.objects.of_staff_of(school).not_replaced().get().user for school in boards] == [person] * 2
+    assert len(taken_by([person.pk])[person.pk]) == 1
