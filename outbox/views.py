@@ -43,7 +43,7 @@ def sent(request):
 @signed_in
 def send_again(request, pk):
     """Send an email that failed once more."""
-    email = get_object_or_404(Email.objects.sent_by(request.user).for_listing(), pk=pk)
+    email = get_object_or_404(Email.objects.sent_by(request.user).select_related("recipient"), pk=pk)
     press(request, lambda: actions.send_again(email), f"We’re sending the email to {email.reader} again.")
     return redirect("outbox:sent")
 

@@ -60,6 +60,17 @@ def test_nothing_is_sent_again_to_someone_whose_account_was_closed_since(email, 
     assert Email.objects.get().state == "failed"
 
 
+@pytest.mark.parametrize(("link", "state"), [("/answer/1:signed/", "failed"), ("/meetings/1/", "queued")])
+def test_links_that_were_signed_for_an_earlier_address_are_not_sent_again(email, reader, sign_in, link, state):
+    Email.objects.update(state="failed", body=f"[Reply]({link})")
+    reader.email = "new@schools.example"
+    reader.save()
+
+    sign_in(email.sender).post(reverse("outbox:send_again", args=[email.pk]))
+
+    assert Email.objects.get().state == state
+
+
 def test_the_daily_summary_can_be_stopped_and_started(reader, sign_in):
     page, browser = reverse("outbox:list"), sign_in(reader)
 
