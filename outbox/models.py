@@ -20,6 +20,11 @@ DISTRUSTED = "Their mail server doesn’t trust the portal’s emails. Tell your
 SUMMARY = "outbox/emails/summary"
 
 
+def _sent_to_new_address():
+    same = Email.objects.filter(about=OuterRef("about"), recipient=OuterRef("recipient"), subject=OuterRef("subject"))
+    return Exists(same.filter(state=Email.State.SENT, pk__gt=OuterRef("pk")).exclude(address=OuterRef("address")))
+
+
 class EmailQuerySet(OutgoingQuerySet):
     def sent_by(self, user):
         """Those that went out because of what `user` did."""
@@ -27,11 +32,11 @@ class EmailQuerySet(OutgoingQuerySet):
 
     def failed(self):
         """Those that did not arrive and are still worth sending: the same hasn't gone to a new address since."""
-        same = Email.objects.filter(
-            about=OuterRef("about"), recipient=OuterRef("recipient"), subject=OuterRef("subject")
-        )
-        sent_again = same.filter(state=Email.State.SENT, pk__gt=OuterRef("pk")).exclude(address=OuterRef("address"))
-        return self.filter(~Exists(sent_again), state=Email.State.FAILED, expires_at__gt=timezone.now())
+        return self.filter(~_sent_to_new_address(), state=Email.State.FAILED, expires_at__gt=timezone.now())
+
+    def delivery(self):
+        """{state: how many}, without those that failed and have gone to a new address since."""
+        return OutgoingQuerySet.delivery(self.exclude(_sent_to_new_address(), state=Email.State.FAILED))
 
     def urgent(self):
         """Those that are worth sending for less than an hour, such as a code to sign in with."""

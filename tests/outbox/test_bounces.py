@@ -65,6 +65,16 @@ def test_an_email_that_comes_back_is_shown_to_whoever_caused_it(sent, cast, sign
     assert sent.state == Email.State.FAILED, "Its links are gone, so a copy would help nobody."
 
 
+def test_a_bounce_is_not_counted_once_the_same_has_gone_to_a_new_address(sent):
+    replies.take(REPORT.format(email=sent, action="failed").encode())
+    Email.objects.create(recipient=sent.recipient, address="new@schools.example", subject=sent.subject, body="Hello")
+    assert Email.objects.delivery() == {"failed": 1, "queued": 1}
+
+    deliver()
+
+    assert Email.objects.delivery() == {"sent": 1}
+
+
 def test_an_email_that_is_only_late_still_counts_as_sent(sent):
     replies.take(REPORT.format(email=sent, action="delayed").encode())
 
