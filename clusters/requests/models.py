@@ -88,7 +88,7 @@ class GroupRequest(models.Model):
         if self.is_waiting:
             return ""
         if self.governor_group:
-            return f"{self.decided_by} established {self.governor_group} on {dates.day(self.decided_at)}."
+            return f"{self.decided_by} made {self.governor_group} the governor group on {dates.day(self.decided_at)}."
         return f"{self.decided_by} declined this request on {dates.day(self.decided_at)}: {self.reason}"
 
 

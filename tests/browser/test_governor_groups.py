@@ -91,7 +91,7 @@ def the_officer_establishes(page, mail):
 
     expect(page.get_by_role("heading", name="South governors")).to_be_visible()
     assert GroupRequest.objects.get().governor_group == Group.objects.governor_groups().get(name="South governors")
-    mail.wait_for(STRANGER, "Established: South governors")
+    mail.wait_for(STRANGER, "Agreed: a governor group for South cluster")
     assert News.objects.filter(reader__email="head@mossbank.example", title="South governors").exists()
 
 

@@ -62,7 +62,7 @@ def test_the_new_group_answers_everyone_who_asked_and_the_members_hear_of_it(cas
     groups.establish(group, with_schools=True, asked=asked, by=cast.officer)
 
     for address in ("parent@home.example", cast.member.email):
-        assert last_email_to(address).subject == "Established: South governors"
+        assert last_email_to(address).subject == "Agreed: a governor group for South cluster"
     line = "South governors: Governance officer, Ashworth set up this governor group for the schools of South cluster"
     choose_summary(cast.member.pk, is_wanted=False)
     assert news_to(cast.member) == news_to(cast.organiser) == [f"{line}. Say who represents yours"]
@@ -79,7 +79,8 @@ def test_a_group_that_is_made_or_matched_later_answers_too(cast, ask, south, gro
 
     groups.change(group, seen=1, by=cast.officer)
 
-    assert last_email_to("parent@home.example").subject == "Established: South governors"
+    assert last_email_to("parent@home.example").subject == "Agreed: a governor group for South cluster"
+    assert "made South governors the governor group on" in south.requests.get().outcome
     assert GroupRequest.objects.waiting().get() == other
 
 
