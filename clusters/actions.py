@@ -61,22 +61,24 @@ def establish(group, *, with_schools, asked=None, by):
         requests.answer_with(group, by=by)
     if cluster and with_schools:
         put_in(group, members.member_schools(cluster).not_closed(), starts_on=timezone.localdate(), by=by)
-        _copy_conversions(cluster, group, by=by)
+        _copy_moves(cluster, group, by=by)
     return group
 
 
-def _copy_conversions(cluster, group, *, by):
-    """Let the schools that are confirmed to follow others into `cluster`, such as academies, follow them into the new
-    `group` too, on the same days."""
-    links = Succession.objects.confirmed().filter(successor__authority=group.authority_id)
-    to_come = cluster.memberships.filter(starts_on__gt=timezone.localdate(), school__in=links.values("successor"))
-    for each in to_come.exclude(school__in=group.memberships.values("school")).order_by("pk"):
-        group.memberships.create(school=each.school, starts_on=each.starts_on, ends_on=each.ends_on)
-        text = f"put {each.school} into {group} from {dates.short_day(each.starts_on)}, when it joins {cluster}"
-        history.record(text, by=by, group=group, school=each.school)
-    followed = links.filter(successor__in=to_come.values("school")).values("predecessor")
-    for old in cluster.memberships.on(timezone.localdate()).filter(ended_with_school=True, school__in=followed):
-        group.memberships.filter(school=old.school_id).update(ends_on=old.ends_on, ended_with_school=True)
+def _copy_moves(cluster, group, *, by):
+    """Let schools that are due to join or leave `cluster`, such as academies, join or leave the new `group` too."""
+    today, links = timezone.localdate(), Succession.objects.confirmed().filter(successor__authority=group.authority_id)
+    planned = cluster.memberships.not_ended().exclude(ends_on=F("starts_on")).select_related("school")
+    for each in planned.exclude(school__status=School.Status.CLOSED).order_by("starts_on", "pk"):
+        if each.is_to_come and links.filter(successor=each.school).exists():
+            group.memberships.create(school=each.school, starts_on=each.starts_on)
+            text = f"put {each.school} into {group} from {dates.short_day(each.starts_on)}, when it joins {cluster}"
+            history.record(text, by=by, group=group, school=each.school)
+        elif each.is_to_come:
+            put_in(group, [each.school], starts_on=each.starts_on, by=by)
+        if each.ends_on:
+            same = group.memberships.filter(school=each.school, starts_on=max(each.starts_on, today))
+            same.update(ends_on=each.ends_on, would_end_on=each.would_end_on, ended_with_school=each.ended_with_school)
 
 
 @transaction.atomic

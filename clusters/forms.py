@@ -96,7 +96,7 @@ class NewGovernorGroupForm(GovernorGroupForm):
         required=False,
         initial=True,
         label="Add the schools of the matched cluster, from today",
-        help_text="You can add others and remove some afterwards",
+        help_text="Any that are due to join or leave it do the same here. You can add and remove schools afterwards",
     )
 
 
