@@ -193,6 +193,7 @@ def test_a_calendar_that_cant_be_read_is_refused(cast, sign_in, terms_page, insi
     assert problem in text(send(sign_in(cast.officer), terms_page, file=file))
 
 
+@pytest.mark.trial
 def test_a_calendar_that_is_made_to_be_slow_is_given_up_after_5_seconds(cast, sign_in, terms_page):
     rule = "DTSTART:19700101T000000\nRRULE:FREQ=SECONDLY\nTZOFFSETFROM:+0100\nTZOFFSETTO:+0000"
     seasons = f"BEGIN:STANDARD\n{rule}\nEND:STANDARD\nBEGIN:DAYLIGHT\n{rule}\nEND:DAYLIGHT"
