@@ -64,7 +64,9 @@ def _added_up(lines):
     shares = {}
     for line in sorted(lines.by_member(), key=lambda line: line.invoice_id):
         share = shares.setdefault(line.school, ShareNow(line.school))
-        share.weight = line.weight
+        # Up to release 1.31.7, a school that only refunded others got a line of zeros, though it kept its share.
+        if line.weight or line.net_pence or line.vat_pence or not share.gross_pence:
+            share.weight = line.weight
         share.net_pence += line.net_pence
         share.vat_pence += line.vat_pence
     return shares
@@ -127,7 +129,9 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
         )
     before, now = shares_now(invoice), totals_now(invoice)
     totals = totals or now
-    lines = [line for line in differences(invoice, totals, parts, before) if _is_change(line, before)]
+    lines = differences(invoice, totals, parts, before)
+    asked = who_is_asked(invoice, totals, lines)
+    lines = [line for line in lines if line.school in asked or _is_change(line, before)]
     if not reason.strip():
         raise ValidationError("Enter a reason for the correction. The schools will see it.")
     net, vat = (new - old for new, old in zip(totals, now, strict=True))
@@ -138,7 +142,6 @@ def correct(invoice, *, parts, reason, totals=None, seen=None, by):
     if any(recharge.debtor_fund for recharge in new_recharges(correction, lines, paid)):
         raise ValidationError(f"This would change whom {invoice.from_fund} pays. {ADD_AGAIN}")
     save_lines(correction, lines, paid)
-    asked = [share.school for share in correction.shares.needing_agreement().by_member()]
     if closed := [school for school in asked if is_deserted(school)]:
         raise ValidationError(f"{closed[0]} has closed, so nobody there can agree. Settle this outside the portal.")
     text = f"drafted a correction of “{invoice}”: {correction.reason}"

@@ -104,6 +104,19 @@ def test_a_figure_that_changes_no_penny_is_kept_for_the_next_correction(seven):
     assert lines == {first: (0, Decimal(3)), second: (-1_000, Decimal(6)), third: (1_000, Decimal(1))}
 
 
+def test_a_school_that_only_refunds_another_keeps_its_figure(seven):
+    invoice, payer = seven.issued(net_pence=140_000, vat_pence=0), seven.schools[0]
+    six = dict.fromkeys(seven.schools[:6], 2)
+
+    correction = correct(invoice, parts=six, totals=(120_000, 0), reason="Left", by=seven.organiser)
+
+    line = correction.shares.filter(school=payer)
+    assert line.values_list("weight", "net_pence", "needs_agreement").get() == (2, 0, True)
+    line.update(weight=0)  # as earlier releases saved it
+    seven.issued(correction)
+    assert {school: share.weight for school, share in shares_now(invoice).items() if share.takes_part} == six
+
+
 def test_schools_agree_one_correction_at_a_time(seven, invoice, late):
     more = {"parts": {**seven.parts, late: 2}, "reason": "Joined", "by": seven.organiser}
     change = correct(invoice, **more)
