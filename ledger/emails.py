@@ -90,7 +90,7 @@ def corrected_for_payers(correction, *, by):
     """A school that paid the supplier reads in its daily summary that `correction` would raise its own share."""
     costs = {share.school: cost_of(share) for share in correction.shares.by_member() if not share.needs_agreement}
     for school, leaders in members.budget_holders_by_school([school for school, pence in costs.items() if pence > 0]):
-        line = f"A correction would add {pounds(costs[school])} to the share of {school}, which paid the supplier"
+        line = f"A correction would add {pounds(costs[school])} to the share of {school}"
         outbox.tell(line, to=leaders, about=correction, must_act=True, by=by)
 
 

@@ -69,10 +69,12 @@ def _who_agrees(lines, asked, user):
     others = [school for school in asked if not speaks_for(school, user)]
     if others:
         yield f"We ask {listed(school.short_name for school in others)} to agree"
-    for school in dict.fromkeys([*asked, *more]):
+    leaders = members.budget_holders_by_school(list(dict.fromkeys([*asked, *more])))
+    for school, people in leaders:
         if speaks_for(school, user):
             what = f"that {school} pays {more[school]} more" if school in more else f"this for {school}"
             yield f"By saving, you agree {what}"
         elif school not in asked:
-            yield f"{school} paid the supplier, so it isn’t asked. We tell it that its share rises by {more[school]}"
-    yield from members.not_signed_up(members.budget_holders_by_school(others))
+            rises = f"{'We tell it that its' if people else 'Its'} share rises by {more[school]}"
+            yield f"{school} settles with the supplier, so it isn’t asked. {rises}"
+    yield from members.not_signed_up(leaders)

@@ -16,7 +16,7 @@ from ledger.payments.actions import record
 from ledger.refusals import why_not_issued
 from outbox.models import Email
 from tests.ledger.pages import page, row_of
-from tests.pages import confirm, most_joins_around_a_union, press, queries, text, words
+from tests.pages import confirm, most_joins_around_a_union, press, queries, submit, text, words
 
 
 @pytest.fixture
@@ -207,10 +207,21 @@ def test_the_school_that_paid_is_told_that_its_share_rises(seven, sign_in, stewa
     confirm(client, checked)
 
     assert "We ask School 102, School 103, School 104, School 105, School 106 and School 107 to" in words(checked)
-    assert "School 101 paid the supplier, so it isn’t asked. We tell it that its share rises by £10" in words(checked)
+    assert "School 101 settles with the supplier, so it isn’t asked. We tell it that its share rises by £10" in words(
+        checked
+    )
     assert "A correction would add £10.00 to the share of School 101" in news_to(seven.heads[0])[-1]
     withdraw(invoice.corrections.get(), by=steward)
     assert "The correction was withdrawn" in news_to(seven.heads[0])[-1]
+
+
+def test_the_check_says_if_the_school_that_paid_cannot_be_told(seven, sign_in, steward):
+    invoice = seven.issued(payers={seven.schools[6]: (125_000, 25_000)})
+    seven.schools[6].posts.all().delete()
+
+    said = words(submit(sign_in(steward), "ledger:correct", invoice.pk, net="1,320", reason="It rose"))
+
+    assert ("School 107 hasn’t signed up" in said, "We tell it" in said) == (True, False)
 
 
 def test_why_shows_the_split_that_a_correction_made_whatever_came_later(seven, sign_in, steward, invoice, late):
