@@ -256,6 +256,15 @@ def test_a_leaver_whose_conversion_is_postponed_owes_only_until_then(cast, contr
     assert f"leaving early costs {owed}" in words(sign_in(cast.organiser).get(contract.get_absolute_url()))
 
 
+def test_notice_for_a_day_after_the_school_has_closed_costs_nothing(cast, member):
+    School.objects.filter(pk=cast.moss_bank.pk).update(status=School.Status.PROPOSED_TO_CLOSE, closes_on="2027-02-28")
+    cast.moss_bank.successions.create(successor_urn=140_000, confirmed_at=timezone.now())
+
+    actions.leave(member, last_day=date(2027, 3, 1), by=cast.sbm)
+
+    assert member.contract.members.for_listing().get().owed_for_leaving == 0
+
+
 def test_no_school_is_listed_as_in_a_postponed_contract_before_it_begins(cast, contract, member, sign_in):
     contract.starts_on = date(2027, 1, 1)
     actions.change(contract, seen=contract.version, by=cast.organiser)
