@@ -2,8 +2,6 @@
 
 from math import hypot
 
-from django.db.models import F
-
 from clusters.models import Group, Membership, School
 from clusters.permissions.roles import BUDGET_HOLDERS, roles_of
 from clusters.permissions.table import Permission
@@ -67,12 +65,20 @@ def groups_of(school):
 
 
 def last_day_shared(resource, school):
-    """The last day on which `school` is in a group that may book `resource`. None if it stays in one, or owns it."""
+    """The last day on which `school` is in a group that may book `resource`. None if it stays in one, or owns it.
+    If it comes back later, it can book again then."""
     if school.pk == resource.owner_id:
         return None
     groups = Group.objects.active().filter(resources=resource)
     memberships = Membership.objects.not_ended().not_called_off().filter(school=school, group__in=groups)
-    last = memberships.order_by(F("ends_on").desc(nulls_first=True)).first()
+    last = None
+    for each in memberships.order_by("starts_on"):
+        if last and each.starts_on > last.ends_on:
+            break
+        if not each.ends_on:
+            return None
+        if not last or each.ends_on > last.ends_on:
+            last = each
     return last and last.last_day
 
 

@@ -264,7 +264,7 @@ def test_a_request_that_is_held_up_goes_only_while_a_week_is_undecided(cast, swi
 
 
 def test_a_cancelled_week_leads_to_the_later_ones_and_says_that_they_stay(cast, swimming, sign_in, emails_to):
-    client, stay = sign_in(cast.sbm), "Some later weeks are still booked."
+    client, stay = sign_in(cast.sbm), "This doesn’t affect the later weeks."
     second, third = Booking.objects.later_weeks(swimming)
 
     shown = text(send(client, page("cancel", swimming), reason="Ill"))
@@ -278,6 +278,7 @@ def test_a_cancelled_week_leads_to_the_later_ones_and_says_that_they_stay(cast, 
 
 def test_a_school_books_nothing_for_after_it_has_left_the_group(cast, draft):
     cast.moss_bank.memberships.update(ends_on="2027-01-22")
+    factories.membership(cast.cluster, cast.moss_bank, starts_on="2027-09-01")
     refusal = "Minibus is only shared with Moss Bank Primary School until Thursday 21 January 2027"
 
     first = actions.book(draft(), until=UNTIL, by=cast.sbm)
