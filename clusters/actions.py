@@ -68,7 +68,7 @@ def establish(group, *, with_schools, asked=None, by):
 def _copy_moves(cluster, group, *, by):
     """Let schools that are due to join or leave `cluster`, such as academies, join or leave the new `group` too."""
     today, links = timezone.localdate(), Succession.objects.confirmed().filter(successor__authority=group.authority_id)
-    planned = cluster.memberships.not_ended().exclude(ends_on=F("starts_on")).select_related("school")
+    planned = cluster.memberships.of_schools().not_ended().exclude(ends_on=F("starts_on")).select_related("school")
     for each in planned.exclude(school__status=School.Status.CLOSED).order_by("starts_on", "pk"):
         if each.is_to_come and links.filter(successor=each.school).exists():
             group.memberships.create(school=each.school, starts_on=each.starts_on)
@@ -76,9 +76,11 @@ def _copy_moves(cluster, group, *, by):
             history.record(text, by=by, group=group, school=each.school)
         elif each.is_to_come:
             put_in(group, [each.school], starts_on=each.starts_on, by=by)
-        if each.ends_on:
-            same = group.memberships.filter(school=each.school, starts_on=max(each.starts_on, today))
-            same.update(ends_on=each.ends_on, would_end_on=each.would_end_on, ended_with_school=each.ended_with_school)
+        same = group.memberships.filter(school=each.school, starts_on=max(each.starts_on, today))
+        end = {name: getattr(each, name) for name in ("ends_on", "would_end_on", "ended_with_school")}
+        if each.ends_on and same.update(**end):
+            text = f"took {each.school} out of {group} from {dates.short_day(each.ends_on)}, when it leaves {cluster}"
+            history.record(text, by=by, group=group, school=each.school)
 
 
 @transaction.atomic

@@ -96,7 +96,7 @@ class NewGovernorGroupForm(GovernorGroupForm):
         required=False,
         initial=True,
         label="Add the schools of the matched cluster, from today",
-        help_text="Any that are due to join or leave it do the same here. You can add and remove schools afterwards",
+        help_text="Your council’s schools that are due to join or leave it do the same here. You can change this later",
     )
 
 

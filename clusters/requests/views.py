@@ -137,7 +137,7 @@ def establish_request(request, asked):
         title="Set up a governor group",
         happens=[
             f"The group is matched to {cluster} and has the same {schools}, from today{asked_first}",
-            "Schools that are already due to join or leave the cluster do the same here",
+            "Your council’s schools that are already due to join or leave the cluster do the same here",
             f"{listed([each.name for each in cluster.requests.waiting()] or ['Nobody'])} asked for it and will be told",
             "Next you invite representatives, school by school, or their head teachers do. Nobody is invited now",
         ],

@@ -63,7 +63,7 @@ def test_a_governor_group_takes_the_open_schools_of_its_cluster(cast):
 def test_a_new_governor_group_follows_moves_that_are_already_entered(cast):
     cluster, joins = factories.cluster("South", cast.moss_bank), factories.school()
     actions.take_out(cluster.memberships.get(), ends_on=SOON, by=cast.officer)
-    actions.put_in(cluster, [joins], starts_on=SOON, by=cast.officer)
+    actions.put_in(cluster, [joins, factories.partner("West College")], starts_on=SOON, by=cast.officer)
     factories.membership(cluster, cast.far_away, starts_on=SOON)
 
     group = actions.establish(governors_of(cluster), with_schools=True, by=cast.officer)
@@ -71,6 +71,7 @@ def test_a_new_governor_group_follows_moves_that_are_already_entered(cast):
     periods = set(group.memberships.values_list("school", "starts_on", "ends_on"))
     assert periods == {(cast.moss_bank.pk, timezone.localdate(), SOON), (joins.pk, SOON, None)}
     assert group.school_invitations.values_list("school", "starts_on").get() == (cast.far_away.pk, SOON)
+    assert group.history.filter(text__endswith="when it leaves South").get().school == cast.moss_bank
 
 
 def test_a_governor_group_without_a_cluster_has_no_schools(cast):
