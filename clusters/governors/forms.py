@@ -201,7 +201,8 @@ class GovernorsForm(ListForm):
             by_name = each.user_id and _taken_over(each, school, known)
             if by_name and (not on_record or by_name.renew_by == on_record.renew_by):
                 on_record = known[_key(each)] = by_name
-                new.pop(_key(each), None)
+                if earlier := new.pop(_key(each), None):
+                    by_name.renew_by = by_name.renew_by or earlier[0].renew_by
                 new[by_name.pk] = (by_name, school)
             elif not on_record:
                 new.setdefault(_key(each), (each, school))

@@ -52,3 +52,17 @@ def test_a_certificate_from_two_boards_is_listed_once_at_each(cast, sign_in, had
 
     assert [Qualification.objects.of_staff_of(school).not_replaced().get().user for school in boards] == [person] * 2
     assert len(taken_by([person.pk])[person.pk]) == 1
+
+
+def test_a_renewal_date_from_one_board_stays_if_the_other_has_none(cast, sign_in):
+    person, client = cast.governor, sign_in(cast.officer)
+    factories.post(person, cast.brook_lane, "governor")
+    kept = held(school=cast.brook_lane, name=person.name)
+    kept.renew_by = None
+    kept.save()
+    course = f"{person.email},IOSH Managing Safely,5/3/2026"
+    pasted = f"School,Email,Course,Date,Renew by\n{cast.moss_bank},{course},5/3/2029\n{cast.brook_lane},{course},"
+
+    press(client, press(client, client.get(f"/area/{cast.ashworth.code}/governors/import/"), text=pasted))
+
+    assert str(Qualification.objects.get().renew_by) == "2029-03-05"
