@@ -68,8 +68,8 @@ NUMBER_AND_WORD = re.compile(rf"\b{NUMBER} +([a-z]+)", re.IGNORECASE)
 TO = {"-", "to", "until", "till", "through", "through to", "up to and including"}
 # A single word between two days, once each is replaced by "@". The first may lack its month.
 WORD_BETWEEN = re.compile(rf"(?:@|(?<!term )\b{NUMBER})\s+([a-z]\w*)\s+(?=@)", re.IGNORECASE)
-# Any other word as short as these is taken for a mistyped "to".
-SHORT_WORDS = {"a", "am", "at", "by", "in", "is", "of", "on", "or", "pd", "pm"}
+# Too short to be found by their likeness. Other short words are labels, such as "HT" and "T2".
+MISTYPED_TO = {"o", "t", "ot", "t0", "ti", "tp", "ro", "yo"}
 # Why a school is closed if nobody says more.
 INSET = re.compile(r"(?:inset(?: days?)?)?", re.IGNORECASE)
 
@@ -141,7 +141,7 @@ def _refuse_unclear(line):
 def _refuse_mistyped_to(line):
     """Raise ValueError for "26 October ot 30 October", which would be read as two single days."""
     for word in WORD_BETWEEN.findall(DAY.sub("@", line).lower()):
-        if word not in TO | SHORT_WORDS and (len(word) <= 2 or get_close_matches(word, TO, cutoff=0.7)):
+        if word in MISTYPED_TO or (word not in TO and get_close_matches(word, TO, cutoff=0.7)):
             raise ValueError(f"We can’t read “{word}” between two days. Write “to” or “and”")
 
 

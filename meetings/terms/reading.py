@@ -59,7 +59,7 @@ class TermDates:
     def __init__(self, text, *, near, nation="ENG", is_a_calendar=False):
         self.left_out, self._is_a_calendar = [], is_a_calendar
         self._near, self._nation, self._heading = near, nation, ""
-        self._terms, self._holidays = [], []
+        self._terms, self._holidays, self._overlapped = [], [], []
         # Starts of terms whose end isn't said (yet), and the days after ends whose start isn't said.
         self._started, self._over = [], []
         for line in filter(None, map(str.strip, text.splitlines())):
@@ -68,6 +68,8 @@ class TermDates:
             except ValueError as problem:
                 self.left_out.append((line, str(problem)))
         self.terms = self._worked_out()
+        kept = {term.when for term in self.terms}
+        self.left_out += [(when, why) for when, why in self._overlapped if when not in kept]
         for day in self._started:
             if not any(term.first_day - THREE_WEEKS <= day <= term.last_day for term in self.terms):
                 self.left_out.append((dates.day(day), "Say when the term that starts on that day ends"))
@@ -132,12 +134,12 @@ class TermDates:
             self._holidays.append((first, last))
 
     def _add_term(self, first, last):
-        """It replaces those that it overlaps. Unless they start on the same day, one of the two may be mistyped."""
+        """It replaces those that it overlaps. Unless they are much the same, one of the two may be mistyped."""
         for start, end in [term for term in self._terms if first <= term[1] and term[0] <= last]:
             self._terms.remove((start, end))
-            if start != first:
+            if start != first or last - end > THREE_WEEKS:
                 earlier, later = Term(first_day=start, last_day=end), Term(first_day=first, last_day=last)
-                self.left_out.append((earlier.when, f"It overlaps {later.when}. Check both lines"))
+                self._overlapped.append((earlier.when, f"It overlaps {later.when}. Check both lines"))
         self._terms.append((first, last))
 
     def _add_day(self, day, meaning):

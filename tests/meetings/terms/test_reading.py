@@ -406,3 +406,16 @@ def test_a_misspelt_half_term_does_not_replace_its_term():
 
     assert [(term.first_day, term.last_day) for term in found.terms] == [(date(2027, 1, 4), date(2027, 3, 25))]
     assert found.left_out == [(typo, "Those days are within another term. Do you mean half term?")]
+
+
+@pytest.mark.parametrize(
+    ("typed", "left_out"),
+    [
+        ("Autumn term 1 Sep - 18 Dec 2026 HT 26 Oct - 30 Oct", 0),
+        ("T1 1 Sep 2026 - 23 Oct 2026 T2 2 Nov 2026 - 18 Dec 2026", 0),
+        (f"Term 1: {AUTUMN[0]}\nTerm 2: {AUTUMN[1]}\nAutumn term: 1 Sep to 18 Dec 2026\nHalf term 26 to 30 October", 0),
+        ("Autumn term: 1 September to 18 December 2026\nSpring term: 1 September 2026 to 25 March 2027", 1),
+    ],
+)
+def test_only_what_is_lost_is_named_as_left_out(typed, left_out):
+    assert len(TermDates(typed, near=TODAY).left_out) == left_out
