@@ -64,12 +64,13 @@ def time_to_choose(poll):
         TIME_TO_CHOOSE,
         to=who_chooses(poll),
         about=poll,
+        may_repeat=True,  # after a school has withdrawn its answer
         each=lambda user: {"has_asked": user == poll.asked_by},
         poll=poll,
         grid=grid,
         day=dates.in_london(grid.best.date.starts_at).date() if grid.best else None,
     )
-    if not grid.waiting:  # not before the email, which would then count as a repeat of the last
+    if not grid.waiting:
         outbox.take_back_ending(WITHDREW, about=poll)
 
 
