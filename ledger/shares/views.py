@@ -100,6 +100,8 @@ def why(request, share):
     """Why the share is that many pence."""
     if share.invoice.corrects_id:
         return render(request, "ledger/corrections/why.html", _why_corrected(share))
+    if share.invoice.cancels and share.invoice.cancels.corrects_id:
+        return render(request, "ledger/corrections/why_cancelled.html", {"share": share, "invoice": share.invoice})
     invoice, shares = share.invoice, list(share.invoice.shares.all())
     net, vat = workings(invoice, share, shares)
     weights = [each.weight for each in shares]

@@ -224,6 +224,17 @@ def test_the_check_says_if_the_school_that_paid_cannot_be_told(seven, sign_in, s
     assert ("School 107 hasn’t signed up" in said, "We tell it" in said) == (True, False)
 
 
+def test_why_of_a_cancelled_correction_only_gives_the_difference(seven, sign_in, steward):
+    fee = seven.issued(into_fund=seven.fund(), net_pence=70_000, vat_pence=0)
+    six = dict.fromkeys(seven.schools[:6], 2)
+    left = seven.issued(correct(fee, parts=six, totals=(60_000, 0), reason="Left", by=steward), by=steward)
+    share = cancel(left, reason="It stays", by=steward).shares.get()
+
+    said = words(sign_in(steward).get(share.get_absolute_url()))
+
+    assert "The share of School 107 goes back to what it was before. Difference £100.00" in said
+
+
 def test_why_shows_the_split_that_a_correction_made_whatever_came_later(seven, sign_in, steward, invoice, late):
     eight, by = dict.fromkeys([*seven.schools, late], 2), seven.organiser
     cancel(seven.issued(correct(invoice, parts=eight | {late: 6}, reason="Six", by=by)), reason="Wrong", by=steward)
