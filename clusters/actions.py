@@ -68,7 +68,7 @@ def establish(group, *, with_schools, asked=None, by):
 def _copy_moves(cluster, group, *, by):
     """Let schools that are due to join or leave `cluster`, such as academies, join or leave the new `group` too."""
     today, links = timezone.localdate(), Succession.objects.confirmed().filter(successor__authority=group.authority_id)
-    planned = cluster.memberships.of_schools().not_ended().exclude(ends_on=F("starts_on")).select_related("school")
+    planned = cluster.memberships.of_schools().not_ended().not_called_off().select_related("school")
     for each in planned.exclude(school__status=School.Status.CLOSED).order_by("starts_on", "pk"):
         if each.is_to_come and links.filter(successor=each.school).exists():
             group.memberships.create(school=each.school, starts_on=each.starts_on)

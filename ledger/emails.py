@@ -44,7 +44,7 @@ def withdrawn(invoice, *, by):
     schools = [share.school for share in shares if share.needs_agreement]
     line = "Withdrawn: there is nothing to agree or pay for this one"
     if invoice.corrects_id:
-        schools += [share.school for share in shares if not share.needs_agreement and cost_of(share) > 0]
+        schools += [share.school for share in shares if _rises_unasked(share)]
         line = "The correction was withdrawn. The shared invoice stays as it was issued"
     outbox.tell(line, to=members.budget_holders(schools), about=invoice, by=by)
     if schools and not invoice.corrects_id:
@@ -88,10 +88,15 @@ def changed_for_payers(invoice, shares, before, *, by):
 
 def corrected_for_payers(correction, *, by):
     """A school that paid the supplier reads in its daily summary that `correction` would raise its own share."""
-    costs = {share.school: cost_of(share) for share in correction.shares.by_member() if not share.needs_agreement}
-    for school, leaders in members.budget_holders_by_school([school for school, pence in costs.items() if pence > 0]):
+    costs = {share.school: cost_of(share) for share in correction.shares.by_member() if _rises_unasked(share)}
+    for school, leaders in members.budget_holders_by_school(list(costs)):
         line = f"A correction would add {pounds(costs[school])} to the share of {school}"
         outbox.tell(line, to=leaders, about=correction, must_act=True, by=by)
+
+
+def _rises_unasked(share):
+    """Whether `share`, of a correction, costs its school more although the school isn't asked."""
+    return cost_of(share) > 0 and not share.needs_agreement
 
 
 def left_out(invoice, shares, *, by):

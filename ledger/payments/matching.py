@@ -182,7 +182,7 @@ class _Open:
                 return "It may be from another school of that name"
             if any(_fit(name, words) and self.names[recharge] & words <= name for name in self.own_names):
                 return "It may only name your own school"
-            if len(self.names[recharge] & words) == 1 < len(self.names[recharge]):
+            if len(self.names[recharge]) > 1 and len(self.names[recharge] & words) == 1:
                 return "Only the amount and one word of the name match"
             if not {recharge.payer, recharge.payee} & self.own and is_member(recharge.payer):
                 if line.pence < 0:

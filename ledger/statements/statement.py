@@ -89,10 +89,11 @@ class Statement:
     @cached_property
     def sums(self):
         """In pence: what the school pays others (`we_pay`) and gets (`they_pay`), and what is left of each
-        (`to_pay`, `to_get`), including payments that aren't confirmed (`sent`, `arriving`). A credit that was taken off
-        lowers what it was taken off, as in `Recharge.sides`. So a cancellation counts in its own year, and a year that
-        is closed stays as it was."""
-        sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get", "sent", "arriving"), 0)
+        (`to_pay`, `to_get`), which includes payments that aren't confirmed. A credit that was taken off lowers what it
+        was taken off, as in `Recharge.sides`. So a cancellation counts in its own year, and a year that is closed stays
+        as it was."""
+        sums = dict.fromkeys(("we_pay", "they_pay", "to_pay", "to_get"), 0)
+        sums |= {"we_paid_unconfirmed": 0, "they_paid_unconfirmed": 0}
         school, journal = self.school.pk, Recharge.Route.JOURNAL.value
         for _, net_for_side, debtor, route, net, vat, left, to_confirm in self._amounts:
             sign = 1 if debtor == school else -1
@@ -100,7 +101,7 @@ class Statement:
             is_ours = (debtor == school) != (net_for_side < 0)
             sums["we_pay" if is_ours else "they_pay"] += pays if is_ours else -pays
             sums["to_pay" if still_pays > 0 else "to_get"] += abs(still_pays)
-            sums["sent" if still_pays > 0 else "arriving"] += abs(to_confirm)
+            sums["we_paid_unconfirmed" if still_pays > 0 else "they_paid_unconfirmed"] += abs(to_confirm)
         return sums
 
     @property

@@ -234,7 +234,7 @@ def _if_rejected(booking, asked):
     has_later = len(asked) > 1
     if not booking.sequence:
         return ["Your answer is for the later weeks too"] if has_later else []
-    later = "If you approve it, the later weeks are approved too. If you reject it, they still wait for your answer"
+    later = "If you approve it, the later weeks are approved too. If you reject it, you still need to decide on them"
     moved = f"{booking.school} has moved this booking. If you reject it, it doesn’t get its earlier time back"
     return [later, moved] if has_later else [moved]
 

@@ -87,8 +87,10 @@ def _changed_terms(before, contract):
 def paying_more(contract):
     """The members of `contract` whose price can be lowered to the usual one, by school. One that has left counts if it
     owes for that."""
-    dearer = contract.members.for_listing().filter(together_pence__gt=contract.together_pence)
-    dearer = [] if contract.is_over else list(dearer.filter(starts_on__lt=contract.ends_on))
+    if contract.is_over:
+        return []
+    joined = contract.members.for_listing().filter(starts_on__lt=contract.ends_on)
+    dearer = list(joined.filter(together_pence__gt=contract.together_pence))
     for member in dearer:
         member.contract = contract  # its changes may not be saved yet
     return [member for member in dearer if not member.is_over or member.owed_for_leaving]

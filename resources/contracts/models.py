@@ -330,7 +330,7 @@ class ContractMember(Dated, models.Model):
             return 0
         first = max(last_day + DAY, self.invoiced_until or last_day, self.contract.starts_on)
         after, pence = min(comes_back_on or self.contract.ends_on, self.contract.ends_on), 0
-        if (self.school.closes_on or after) < after and self.school.is_certain_to_close:
+        if self.school.closes_on and self.school.closes_on < after and self.school.is_certain_to_close:
             after = self.school.closes_on + DAY
         while first < after:
             year_starts, year_ends = self.contract.year_of(first)

@@ -207,9 +207,8 @@ def test_the_school_that_paid_is_told_that_its_share_rises(seven, sign_in, stewa
     confirm(client, checked)
 
     assert "We ask School 102, School 103, School 104, School 105, School 106 and School 107 to" in words(checked)
-    assert "School 101 settles with the supplier, so it isn’t asked. We tell it that its share rises by £10" in words(
-        checked
-    )
+    assert "School 101 settles with the supplier, so it isn’t asked" in words(checked)
+    assert "We tell it that its share rises by £10.00" in words(checked)
     assert "A correction would add £10.00 to the share of School 101" in news_to(seven.heads[0])[-1]
     withdraw(invoice.corrections.get(), by=steward)
     assert "The correction was withdrawn" in news_to(seven.heads[0])[-1]

@@ -14,6 +14,7 @@ from meetings.models import Answer, Meeting, Poll, PollAnswer
 from meetings.polls import actions, home
 from meetings.polls.grid import Grid, ruled_out_before
 from meetings.tasks import invite_newcomers
+from outbox.actions import summarise
 from outbox.models import Email
 from outbox.rendering import text_of
 from tests import factories
@@ -61,8 +62,10 @@ def test_whoever_asked_is_told_once_all_have_answered(cast, poll, answer, told):
     assert told() == {cast.organiser.email: ["Spring meeting: everyone has answered, choose a date"]}
 
 
-@pytest.mark.parametrize("is_sent", [False, True])
-def test_undoing_the_last_answer_takes_back_that_everyone_has_answered(cast, poll, answer, news_to, now, is_sent):
+@pytest.mark.parametrize(("is_sent", "summary_goes"), [(False, False), (True, False), (True, True)])
+def test_undoing_the_last_answer_takes_back_that_everyone_has_answered(
+    cast, poll, answer, news_to, now, is_sent, summary_goes
+):
     answer(cast.ferndale, "yes", "yes", "yes", by=cast.third)
     actions.say_all_suit(poll, cast.moss_bank, seen="3", by=cast.member)
     emails = Email.objects.to(cast.organiser)
@@ -75,8 +78,11 @@ def test_undoing_the_last_answer_takes_back_that_everyone_has_answered(cast, pol
 
     assert not emails.not_sent().exists()
     assert news_to(cast.organiser) == ([f"{poll}: Moss Bank withdrew its answer"] if is_sent else [])
+    if summary_goes:
+        now.shift(timedelta(minutes=1))
+        summarise(cast.organiser, until=timezone.now())
     actions.say_all_suit(poll, cast.moss_bank, seen="3", by=cast.member)
-    assert (emails.not_sent().count(), news_to(cast.organiser)) == (1, [])
+    assert (emails.not_sent().filter(subject__endswith="choose a date").count(), news_to(cast.organiser)) == (1, [])
 
 
 def test_who_has_not_answered_is_reminded_once_the_day_before_it_closes(cast, poll, answer, told, now):

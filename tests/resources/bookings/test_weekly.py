@@ -299,4 +299,4 @@ def test_a_week_that_was_moved_is_rejected_alone(cast, swimming, sign_in):
     press(owner, asked, decision="reject", reason="We need it at midday")
 
     assert days(state="asked", school=cast.moss_bank) == ["14 Jan", "11 Feb"]
-    assert "If you reject it, they still wait for your answer" in text(asked)
+    assert "If you reject it, you still need to decide on them" in text(asked)

@@ -237,7 +237,8 @@ def test_the_price_of_a_school_that_left_is_lowered_if_it_owes_for_that(
     organiser = sign_in(cast.organiser)
 
     shown = submit(organiser, "resources:change_contract", contract.pk, together_pence="60", lowers_prices="on")
-    if "£60.00 a year, instead of £600.00" in words(shown):
+    assert ("£60.00 a year, instead of £600.00" in words(shown)) == (not invoiced_until)
+    if not invoiced_until:
         assert "Leaving early cost it £39.95" in words(confirm(organiser, shown))
 
     assert contract.members.get().together_pence == pence
