@@ -57,3 +57,19 @@ def test_the_application_issues_money_and_can_not_change_it_afterwards(as_the_ap
 def test_the_owner_is_no_account_for_the_application(db):
     with pytest.raises(CommandError, match="must be another"):
         call_command("grant", connection.settings_dict["USER"])
+
+
+def test_a_table_that_an_administrator_left_in_the_database_is_passed_over(db):
+    run(f"CREATE ROLE {ACCOUNT}")
+    run("CREATE ROLE owner_of_a_test")
+    for table in connection.introspection.table_names():
+        run(f"ALTER TABLE {table} OWNER TO owner_of_a_test")
+    run("CREATE TABLE copy_of_schools (id serial)")
+    run("SET LOCAL ROLE owner_of_a_test")
+
+    call_command("grant", ACCOUNT)
+
+    run(f"SET LOCAL ROLE {ACCOUNT}")
+    assert not HistoryLine.objects.exists()
+    with pytest.raises(ProgrammingError, match="permission denied"):
+        run("SELECT * FROM copy_of_schools")

@@ -12,6 +12,12 @@ KEPT = {
     "django_migrations": "SELECT",
 }
 """What may be done with tables whose rows aren't the application's to change or delete."""
+OWNED = """
+    SELECT string_agg(oid::regclass::text, ', ') FILTER (WHERE relkind IN ('r', 'p', 'v', 'm')),
+           string_agg(oid::regclass::text, ', ') FILTER (WHERE relkind = 'S')
+    FROM pg_class WHERE relnamespace = 'public'::regnamespace AND pg_has_role(relowner, 'USAGE')
+"""
+"""The owner's tables and sequences. `ALL TABLES` would fail if someone else had left a table in the database."""
 
 
 class Command(BaseCommand):
@@ -30,15 +36,17 @@ class Command(BaseCommand):
             is_owner, database = cursor.fetchone()
             if is_owner:
                 raise CommandError("The application’s account must be another than the one that owns the tables.")
+            cursor.execute(OWNED)
+            tables, sequences = cursor.fetchone()
             account, database = map(connection.ops.quote_name, (account, database))
             statements = [
                 f"GRANT CONNECT ON DATABASE {database} TO {account}",
                 # A temporary table would hide the real one from the triggers.
                 f"REVOKE TEMPORARY ON DATABASE {database} FROM PUBLIC",
                 f"GRANT USAGE ON SCHEMA public TO {account}",
-                f"REVOKE ALL ON ALL TABLES IN SCHEMA public FROM {account}",
-                f"GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO {account}",
-                f"GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO {account}",
+                f"REVOKE ALL ON {tables} FROM {account}",
+                f"GRANT SELECT, INSERT, UPDATE, DELETE ON {tables} TO {account}",
+                f"GRANT USAGE ON SEQUENCE {sequences} TO {account}",
             ]
             for table, kept in KEPT.items():
                 statements.append(f"REVOKE ALL ON {table} FROM {account}")
