@@ -1,4 +1,4 @@
-"""`portal restore` and a build, when Ctrl-C is pressed or the connection drops.
+"""`portal restore`, a build and a change of release, when Ctrl-C is pressed or the connection drops.
 
 The command and the signals are real. The programs that need root and a server are scripts that note what they were
 asked, so this shows what happens to the documents and what PostgreSQL is told, but not that it obeys."""
@@ -30,6 +30,15 @@ signal.signal(signal.SIGINT, signal.default_int_handler)
 build = "trap 'touch stopped; exit' INT; sleep 1; kill -INT $PPID; sleep 10"
 runpy.run_path(sys.argv[1])["run_apart"]("sh", "-c", build, cwd=".")
 """
+SWITCH = """
+import runpy, signal, sys
+from pathlib import Path
+
+signal.signal(signal.SIGINT, signal.default_int_handler)
+switch_to = runpy.run_path(sys.argv[1])["switch_to"]
+switch_to.__globals__.update(point=print, look_at=print)
+switch_to(Path("new"))
+"""
 PROGRAM = """#!/bin/sh
 asked="$(basename "$0") $*"
 case "$asked" in *psql*) asked="$(cat)" ;; esac
@@ -59,11 +68,15 @@ def server(tmp_path):
     return tmp_path
 
 
-def restore(server, backup="backup", *, happens, while_, **environment):
+def restore(server, backup="backup", **interruption):
+    return interrupt(server, RUN, "restore", server / backup, **interruption)
+
+
+def interrupt(server, script, *arguments, happens, while_, **environment):
     """(what it says, what it asked of other programs) if something `happens` `while_` one of them runs."""
     path = f"{server}/current/.venv/bin:{os.defpath}"
     environment |= {"PATH": path, "ASKED": str(server / "asked"), "WHILE": while_, "HAPPENS": happens}
-    command = [sys.executable, "-c", RUN, PORTAL, "restore", server / backup]
+    command = [sys.executable, "-c", script, PORTAL, *arguments]
     done = subprocess.run(command, cwd=server, env=environment, capture_output=True, text=True, timeout=60, check=False)
     return done.stdout + done.stderr, (server / "asked").read_text().splitlines()
 
@@ -129,3 +142,17 @@ def test_ctrl_c_reaches_a_build_in_its_own_session(tmp_path):
     subprocess.run([sys.executable, "-c", BUILD, PORTAL], cwd=tmp_path, capture_output=True, timeout=60, check=False)
 
     assert (tmp_path / "stopped").exists()
+
+
+def test_ctrl_c_while_the_restored_portal_starts_is_answered_with_a_sentence(server):
+    said, _ = restore(server, happens=CTRL_C, while_="systemctl start")
+
+    assert "Interrupted during the last step above" in said
+
+
+def test_ctrl_c_does_not_leave_the_workers_on_another_release_than_web(server):
+    (server / "new" / "deploy" / "systemd").mkdir(parents=True)
+
+    _, asked = interrupt(server, SWITCH, happens=CTRL_C, while_="restart portal-web")
+
+    assert asked[-1] == "systemctl restart portal-worker portal-beat"
