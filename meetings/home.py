@@ -105,7 +105,7 @@ def _decisions(user):
             url = f"{reverse('meetings:reply', args=[decision.pk])}?school={decision.missed_by}"
             group = decision.meeting.group
             school = roles_of(user).schools[decision.missed_by] if len(seats[group.pk]) > 1 else "your school"
-            yield ToDo(f"Decided: {decision}", f"Reply for {school}", "Reply", url, decision.object_by, group)
+            yield ToDo(f"Decided: {decision}", f"Reply for {school}", "Reply", url, decision.reply_by, group)
 
 
 def _followups(user):

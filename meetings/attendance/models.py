@@ -27,6 +27,8 @@ class Attendance(models.Model):
         settings.AUTH_USER_MODEL, on_delete=models.PROTECT, null=True, blank=True, related_name="attendances"
     )
     name = models.CharField(max_length=120, blank=True)
+    object_by = models.DateField("its own last day to object", null=True, blank=True, editable=False)
+    """Only for a school that was marked as away after the minutes had gone out."""
     recorded_by = models.ForeignKey(settings.AUTH_USER_MODEL, on_delete=models.PROTECT, related_name="+")
     recorded_at = models.DateTimeField(default=timezone.now)
 

@@ -26,6 +26,12 @@ def schools_away(meeting):
     return asked_afterwards(was_there(meeting))
 
 
+def own_last_days(meeting):
+    """{school that is asked: its last day to reply}, of those marked as away after the minutes had gone out."""
+    late = meeting.attendances.exclude(object_by=None).select_related("school").order_by("object_by")
+    return {school: each.object_by for each in late for school in asked_afterwards({each.school: False})}
+
+
 def asked_afterwards(came, *, until=None):
     """The same from what `was_there` returns. For a school that has become an academy since, the academy is asked, if
     that was by the day `until`. After a split, each new school is asked, unless it had opened long before."""

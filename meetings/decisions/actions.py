@@ -8,7 +8,7 @@ from django.utils import timezone
 from clusters import history
 from clusters.models import Succession
 from meetings.agenda import actions as agenda
-from meetings.attendance.register import asked_afterwards, schools_away
+from meetings.attendance.register import own_last_days, schools_away
 from meetings.decisions import emails
 from meetings.decisions.models import Decision, Reply
 from meetings.minutes.drafts import lock_draft, lock_minutes
@@ -43,7 +43,7 @@ def change(decision, *, text, by):
         return  # a second press
     decision.full_clean()
     if meeting.minutes.sent_at:
-        decision.object_by = _last_day_to_reply(meeting)
+        decision.object_by = last_day_to_reply(meeting)
         decision.replies.filter(choice=Reply.Choice.AGREE).delete()
         history.record(f"corrected “{before}” to “{text}”", by=by, group=meeting.group, about=meeting)
         emails.corrected(decision, before, [] if meeting.group.is_closed else schools_away(meeting), by=by)
@@ -79,7 +79,7 @@ def open_for_replies(meeting, *, by):
     May be called again, after decisions were added: only schools that have something new to reply to are told.
     """
     meeting = Meeting.objects.locked(meeting)
-    object_by = _last_day_to_reply(meeting)
+    object_by = last_day_to_reply(meeting)
     decisions = list(meeting.decisions.filter(object_by=None))
     for decision in decisions:
         decision.object_by = object_by
@@ -87,15 +87,8 @@ def open_for_replies(meeting, *, by):
     return emails.what_you_missed(meeting, decisions, schools_away(meeting), by=by)
 
 
-def ask_late(meeting, school, *, by):
-    """Give `school`, which wasn't at `meeting` after all, the usual time to reply. The caller has the lock."""
-    meeting.decisions.update(object_by=_last_day_to_reply(meeting))
-    emails.what_you_missed(
-        meeting, list(meeting.decisions.all()), asked_afterwards({school: False}), is_late=True, by=by
-    )
-
-
-def _last_day_to_reply(meeting):
+def last_day_to_reply(meeting):
+    """For a school that is asked today."""
     return closures.school_day_for_all(timezone.localdate(), DAYS_TO_REPLY, group=meeting.group)
 
 
@@ -111,7 +104,7 @@ def reply(decision, school, *, choice, reason="", by):
 
     Raises ValidationError after the last day, for a school that was there, and for an objection without a reason."""
     meeting = Meeting.objects.locked(decision.meeting)
-    if why := decision.why_closed:
+    if why := decision.why_closed(own_last_days(meeting).get(school)):
         raise ValidationError(why)
     away = schools_away(meeting)
     if school not in away:

@@ -6,10 +6,10 @@ from meetings.links import reply_link
 from outbox import actions as outbox
 
 
-def what_you_missed(meeting, decisions, schools, *, is_late=False, by):
+def what_you_missed(meeting, decisions, schools, *, own_day=None, by):
     """Tell the people of `schools`, which weren't there, what was decided, what they are asked to do, and how to
-    object. Returns those who get it: nobody is told of nothing. A school marked as away later (`is_late`) hears of each
-    new last day."""
+    object. Returns those who get it: nobody is told of nothing. A school marked as away later hears of each new
+    last day, its `own_day`."""
     if meeting.group.is_closed:
         return []  # its schools can no longer reply
     invited, asked = invited_to(meeting), {}
@@ -19,8 +19,8 @@ def what_you_missed(meeting, decisions, schools, *, is_late=False, by):
     told = [person for person in missed if decisions or person.pk in asked]
     # A school that is marked as away later gets its own email, even if its head has had one for another school.
     only = f" for school {schools[0].pk}" if len(schools) == 1 else ""
-    object_by = decisions[0].object_by if decisions else None
-    if is_late:
+    object_by = decisions[0].last_day(own_day) if decisions else None
+    if own_day:
         only += f" until {object_by}"
 
     def each(person):

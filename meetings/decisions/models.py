@@ -5,6 +5,7 @@ from datetime import timedelta
 from django.conf import settings
 from django.db import models
 from django.db.models import Count, Exists, F, OuterRef, Q
+from django.db.models.functions import Greatest
 from django.urls import reverse
 from django.utils import timezone
 
@@ -28,21 +29,21 @@ class DecisionQuerySet(ScopedQuerySet):
         decided = self.announced().filter(meeting__in=meetings).order_by()
         return dict(decided.values_list("meeting").annotate(Count("pk")))
 
-    def open_for_replies(self):
-        """Those to which schools that weren't there can still reply."""
-        return self.announced().filter(object_by__gte=timezone.localdate()).order_by("object_by", "pk")
-
     def without_reply_of(self, school):
         return self.exclude(replies__school=school)
 
     def missed_by(self, schools):
-        """Those to which any of `schools` (their ids) can still reply and hasn't; one for each school, whose id
-        is its `missed_by`."""
+        """Those to which any of `schools` (their ids) can still reply and hasn't, the most urgent first; one for each
+        school, whose id is its `missed_by` and whose last day is its `reply_by`."""
         replied = Reply.objects.filter(decision=OuterRef("pk"), school=OuterRef("missed_by"))
-        missed = self.open_for_replies().filter(
+        missed = self.announced().filter(
             meeting__attendances__school__in=schools, meeting__attendances__state__in=["apologies", "absent"]
         )
-        return missed.annotate(missed_by=F("meeting__attendances__school")).exclude(Exists(replied))
+        missed = missed.annotate(
+            missed_by=F("meeting__attendances__school"),
+            reply_by=Greatest("object_by", "meeting__attendances__object_by"),
+        )
+        return missed.filter(~Exists(replied), reply_by__gte=timezone.localdate()).order_by("reply_by", "pk")
 
     def recent_for(self, user, *groups):
         """Those of the last 12 months of `groups` that `user` may read, the latest first."""
@@ -100,13 +101,17 @@ class Decision(models.Model):
         schools = [each.school.short_name for each in self.objections]
         return f"{listed(schools)} objected afterwards." if schools else ""
 
-    @property
-    def why_closed(self):
-        """Why schools can't reply (any more); empty while they can."""
-        if self.object_by is None:
+    def last_day(self, own_day=None):
+        """Until when a school can reply; None before the minutes go out. `own_day` is its day in `own_last_days()`."""
+        return self.object_by and max(self.object_by, own_day or self.object_by)
+
+    def why_closed(self, own_day=None):
+        """Why that school can't reply (any more); empty while it can."""
+        last_day = self.last_day(own_day)
+        if last_day is None:
             return "The minutes haven’t gone out yet. Schools can reply once they have."
-        if self.object_by < timezone.localdate():
-            return f"Schools could reply until {dates.day(self.object_by)}. Talk to the people who run the meetings."
+        if last_day < timezone.localdate():
+            return f"Schools could reply until {dates.day(last_day)}. Talk to the people who run the meetings."
         return ""
 
 

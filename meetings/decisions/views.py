@@ -9,7 +9,7 @@ from clusters.permissions.table import Permission
 from common import dates
 from common.guards import public
 from common.pages import checksum, form_page
-from meetings.attendance.register import schools_away
+from meetings.attendance.register import own_last_days, schools_away
 from meetings.decisions import actions
 from meetings.decisions.forms import ReplyForm
 from meetings.decisions.models import Decision, Reply
@@ -72,7 +72,7 @@ def _reply(request, decision, school, person, *, back, after=None):
             "The people who run the meetings are told if you object",
         ],
         shows=(checksum(decision.text, given.reason), _warning_of_change(given)),
-        refusal=decision.why_closed
+        refusal=decision.why_closed(own_last_days(meeting).get(school))
         or ("" if school else "Schools that were at the meeting have already had their say."),
         button="Send",
         done="Thank you. Your reply is saved.",
@@ -94,5 +94,7 @@ def _chosen(request):
 
 def _next(given, person):
     """The next decision of the meeting that waits for the school's reply."""
-    waiting = given.decision.meeting.decisions.open_for_replies().without_reply_of(given.school).first()
+    meeting = given.decision.meeting
+    own_day, others = own_last_days(meeting).get(given.school), meeting.decisions.without_reply_of(given.school)
+    waiting = next((decision for decision in others if not decision.why_closed(own_day)), None)
     return redirect(reply_link(waiting, given.school, person)) if waiting else None

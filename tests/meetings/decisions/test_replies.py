@@ -245,7 +245,7 @@ def test_a_school_that_is_marked_as_away_later_is_told_what_it_missed(cast, begu
     attendance.record(begun, cast.moss_bank, is_here=False, by=cast.organiser)
 
     assert emails_to(cast.member)[-1].subject.startswith("What you missed")
-    assert not begun.decisions.get().why_closed
+    assert actions.reply(begun.decisions.get(), cast.moss_bank, choice="agree", by=cast.member)
 
 
 def test_a_decision_points_to_corrections_of_agreed_minutes(cast, sent, decision, sign_in):
@@ -352,3 +352,45 @@ def test_on_a_statutory_board_a_business_manager_does_not_count_as_signed_up(cas
     cast.member.posts.update(accepted_at=None)
 
     assert sign_in(cast.organiser).get(decision.get_absolute_url()).context["not_signed_up"] == [cast.moss_bank]
+
+
+@pytest.fixture
+def marked_late(cast, begun, now, sign_in):
+    """A decision to which Ferndale could reply until 21 January. On 1 February Moss Bank is marked absent."""
+    assert cast.third
+    decision = sent_with_everyone_there(cast, begun)
+    now.move_to(datetime(2027, 2, 1, 9, tzinfo=UTC))
+    tap(sign_in(cast.organiser), begun, f"away-{cast.moss_bank.pk}")
+    return decision
+
+
+def test_only_the_school_that_is_marked_as_away_later_gets_more_time(cast, marked_late, sign_in, emails_to):
+    late, other, url = sign_in(cast.member), sign_in(cast.third), marked_late.get_absolute_url()
+
+    assert "Reply for your school" not in text(other.get("/"))
+    assert "Does Ferndale agree?" not in text(other.get(url))
+    assert "could reply until Thursday 21 January" in text(other.get(page("reply", marked_late)))
+    with pytest.raises(ValidationError, match="could reply until Thursday 21 January"):
+        actions.reply(Decision.objects.get(), cast.ferndale, choice="agree", by=cast.third)
+
+    assert "You can reply until Monday 8 February" in emails_to(cast.member)[-1].text
+    assert "You can reply until Monday 8 February" in text(late.get(url))
+    assert text(late.get(url)).count("No reply yet") == 1
+    assert "Reply for your school" in text(late.get("/"))
+    assert "Your reply is saved" in text(send(late, page("reply", marked_late), choice="agree"))
+
+
+def test_marking_it_as_there_again_leaves_no_more_time_for_anyone(cast, begun, marked_late, sign_in):
+    tap(sign_in(cast.organiser), begun, f"here-{cast.moss_bank.pk}")
+
+    assert "No reply yet" not in text(sign_in(cast.organiser).get(marked_late.get_absolute_url()))
+    for head in (cast.member, cast.third):
+        assert "Reply for your school" not in text(sign_in(head).get("/"))
+
+
+def test_a_second_press_neither_adds_to_its_time_nor_takes_it_away(cast, begun, marked_late, sign_in, now):
+    now.shift(timedelta(days=1))
+
+    tap(sign_in(cast.organiser), begun, f"away-{cast.moss_bank.pk}")
+
+    assert "until Monday 8 February" in text(sign_in(cast.member).get(marked_late.get_absolute_url()))
