@@ -162,9 +162,10 @@ def take_back(line, *, about, reader=None):
     return removed > 0
 
 
-def take_back_ending(words, *, about):
-    """The same for all lines that end with `words`."""
-    News.objects.filter(about=label_of(about), line__endswith=words).delete()
+def take_back_ending(words, *, about, url=""):
+    """The same for all lines that end with `words`, or only for those of them that link to `url`."""
+    news = News.objects.filter(about=label_of(about), line__endswith=words)
+    (news.filter(url=url) if url else news).delete()
 
 
 def take_back_all(*, about, but=()):

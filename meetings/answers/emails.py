@@ -32,7 +32,7 @@ def replaced(before, answer):
     kept while a colleague is coming. The other way round, take that back, whoever had declined."""
     was_no, is_no = (each.choice == Answer.Choice.CANT_COME for each in (before, answer))
     if was_no and not is_no:
-        outbox.take_back_ending(_has_declined(answer.school), about=answer.meeting)
+        outbox.take_back_ending(_has_declined(answer.school), about=answer.meeting, url=_card_of(answer))
     elif is_no and not was_no and before.schedule_version == answer.schedule_version:
         invited, by = invited_to(answer.meeting), answer.given_by
         to = [person for person in invited.people if answer.school in invited.schools_of.get(person.pk, [])]
@@ -46,8 +46,13 @@ def declined_from_elsewhere(answer):
 
 def _say_not_coming(answer, who, *, to, by):
     meeting, line = answer.meeting, f"{who} {_has_declined(answer.school)}"
-    day = timezone.localdate(meeting.starts_at)
-    outbox.tell(line, to=to, about=meeting, must_act=True, day=day, expires_at=meeting.ends_at, by=by)
+    day, url = timezone.localdate(meeting.starts_at), _card_of(answer)
+    outbox.tell(line, to=to, about=meeting, url=url, must_act=True, day=day, expires_at=meeting.ends_at, by=by)
+
+
+def _card_of(answer):
+    """Where the school answers on the meeting's page. Unlike its short name, no other school has the same."""
+    return f"{answer.meeting.get_absolute_url()}#answer-{answer.meeting_id}-{answer.school_id}"
 
 
 def _has_declined(school):

@@ -218,3 +218,16 @@ def test_a_no_is_put_right_whoever_repeated_it_and_also_after_a_move(cast, meeti
     answer(meeting, cast.moss_bank, choice=COMING, by=cast.sbm)
 
     assert news_to(cast.member) == []
+
+
+def test_a_no_stays_in_the_summary_when_a_school_of_the_same_name_is_coming(cast, meeting, news_to):
+    namesake = factories.school("Moss Bank Primary")
+    factories.membership(cast.cluster, namesake)
+    head = factories.post(factories.person(), namesake).user
+    for choice, by in [(COMING, cast.member), (CANT_COME, cast.sbm)]:
+        answer(meeting, cast.moss_bank, choice=choice, by=by)
+
+    for choice in (CANT_COME, COMING):
+        answer(meeting, namesake, choice=choice, by=head)
+
+    assert "Moss Bank is down as not coming" in "".join(news_to(cast.member))
