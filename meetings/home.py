@@ -9,7 +9,8 @@ from common.diary import Entry
 from common.todo import AT_MOST, ToDo, soonest
 from meetings.answers.models import Answer
 from meetings.answers.questions import answers_to, kind_of, questions_for
-from meetings.models import Decision, Followup, Meeting
+from meetings.attendance.register import asked_in_place_of
+from meetings.models import Decision, Followup, Meeting, Reply
 
 AHEAD = 20
 """How many meetings a home page looks at."""
@@ -99,13 +100,30 @@ def _decisions(user):
     seats = roles_of(user).seats
     if not seats:
         return
-    missed = Decision.objects.missed_by(set().union(*seats.values())).filter(meeting__group__in=list(seats))
-    for decision in missed.select_related("meeting__group")[:AT_MOST]:
-        if decision.missed_by in seats.get(decision.meeting.group_id, ()):
-            url = f"{reverse('meetings:reply', args=[decision.pk])}?school={decision.missed_by}"
+    own = set().union(*seats.values())
+    missed = Decision.objects.missed_by(own).filter(meeting__group__in=list(seats)).select_related("meeting__group")
+    asked = {(decision, decision.missed_by): decision.reply_by for decision in missed if decision.missed_by in own}
+    asked |= _asked_of_academies([decision for decision in missed if decision.missed_by not in own])
+    for (decision, pk), last_day in asked.items():
+        if pk in seats.get(decision.meeting.group_id, ()):
+            url = f"{reverse('meetings:reply', args=[decision.pk])}?school={pk}"
             group = decision.meeting.group
-            school = roles_of(user).schools[decision.missed_by] if len(seats[group.pk]) > 1 else "your school"
-            yield ToDo(f"Decided: {decision}", f"Reply for {school}", "Reply", url, decision.reply_by, group)
+            school = roles_of(user).schools[pk] if len(seats[group.pk]) > 1 else "your school"
+            yield ToDo(f"Decided: {decision}", f"Reply for {school}", "Reply", url, last_day, group)
+
+
+def _asked_of_academies(missed):
+    """{(decision, id of a school that is asked in place of the one that `missed` it): last day}, until it replies.
+    Nearly always there are none, and then no query is made."""
+    replied = set(Reply.objects.filter(decision__in=missed).values_list("decision", "school")) if missed else ()
+    absences = {(decision.missed_by, decision.meeting) for decision in missed}
+    academies = {absence: asked_in_place_of(*absence) for absence in absences}
+    return {
+        (decision, school.pk): decision.reply_by
+        for decision in missed
+        for school in academies[decision.missed_by, decision.meeting]
+        if (decision.pk, school.pk) not in replied
+    }
 
 
 def _followups(user):

@@ -26,6 +26,12 @@ def schools_away(meeting):
     return asked_afterwards(was_there(meeting))
 
 
+def asked_in_place_of(school_id, meeting):
+    """The schools that are asked because this one wasn't at `meeting`. One or two queries."""
+    came = was_there(meeting)
+    return asked_afterwards({each: is_there for each, is_there in came.items() if is_there or each.pk == school_id})
+
+
 def own_last_days(meeting):
     """{school that is asked: its last day to reply}, of those marked as away after the minutes had gone out."""
     late = meeting.attendances.exclude(object_by=None).select_related("school").order_by("object_by")

@@ -9,6 +9,7 @@ from django.db.models.functions import Greatest
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import Succession
 from clusters.permissions.scope import Scope, ScopedQuerySet
 from clusters.permissions.table import Permission
 from common import dates
@@ -34,10 +35,13 @@ class DecisionQuerySet(ScopedQuerySet):
 
     def missed_by(self, schools):
         """Those to which any of `schools` (their ids) can still reply and hasn't, the most urgent first; one for each
-        school, whose id is its `missed_by` and whose last day is its `reply_by`."""
+        school, whose id is its `missed_by` and whose last day is its `reply_by`. The same for the schools that they
+        follow, in whose place they may be asked."""
+        former = Succession.objects.confirmed().filter(successor__in=schools).values("predecessor")
         replied = Reply.objects.filter(decision=OuterRef("pk"), school=OuterRef("missed_by"))
         missed = self.announced().filter(
-            meeting__attendances__school__in=schools, meeting__attendances__state__in=["apologies", "absent"]
+            Q(meeting__attendances__school__in=schools) | Q(meeting__attendances__school__in=former),
+            meeting__attendances__state__in=["apologies", "absent"],
         )
         missed = missed.annotate(
             missed_by=F("meeting__attendances__school"),
