@@ -7,9 +7,9 @@ from django.utils import timezone
 
 from accounts.models import User
 from clusters import history, members
-from clusters.models import Group
-from clusters.permissions.people import people_with
-from clusters.permissions.table import GROUP_ROLES
+from clusters.models import Group, Post
+from clusters.permissions.people import jobs_by_seat, people_with
+from clusters.permissions.table import GROUP_ROLES, Role
 from common import dates, editing
 from documents import actions as documents
 from documents import uploads
@@ -167,9 +167,13 @@ def _check_readers(part, seen, *, by):
 
 def possible_readers(part, *, by):
     """Whom `by` may choose to read a confidential part: those who were there, those who run the group, and those who
-    read it already."""
-    came = [person.pk for _, person, _ in (row.came for row in rows_of(part.meeting)) if person]
-    running = people_with(GROUP_ROLES, on=part.meeting.group).values_list("pk", flat=True)
+    read it already. A stand-in is only a typed name, so anyone who may stand in for that school is offered."""
+    group, rows = part.meeting.group, rows_of(part.meeting)
+    came = [person.pk for _, person, _ in (row.came for row in rows) if person]
+    sent_someone = [row.school for row in rows if row.is_here and not row.came[1]]
+    posts = Post.objects.current().accepted().filter(school__in=sent_someone)
+    came += posts.filter(job__in=jobs_by_seat({Role.DELEGATE}, group)).values_list("user", flat=True)
+    running = people_with(GROUP_ROLES, on=group).values_list("pk", flat=True)
     readers = part.readers.values_list("pk", flat=True) if part.pk else []
     people = User.objects.who_joined().filter(pk__in=[*came, *running, *readers])
     return people.exclude(pk=by.pk).by_name()

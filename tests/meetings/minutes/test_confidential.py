@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from clusters.models import HistoryLine
 from documents.models import Document
 from meetings.answers.actions import answer
-from meetings.minutes.actions import possible_readers, set_readers, write_confidential_part
+from meetings.minutes.actions import possible_readers, send, set_readers, write_confidential_part
 from meetings.models import CalendarAddress, ConfidentialPart, Minutes
 from outbox.models import Email, News
 from tests.pages import press, text
@@ -180,3 +180,28 @@ def test_only_a_reader_is_warned_that_corrections_are_not_confidential(cast, sig
         said = text(sign_in(person).get(url))
         assert "correction stays below the minutes" in said
         assert ("confidential" in said) == (person == cast.member)
+
+
+def test_a_deputy_who_stood_in_can_be_chosen_and_reads_it(cast, sign_in, meeting, now):
+    answer(meeting, cast.moss_bank, choice="sending", substitute=str(cast.deputy), by=cast.member)
+    now.move_to(meeting.starts_at)
+    client = sign_in(cast.organiser)
+    form = client.get(reverse("meetings:add_confidential_part", args=[meeting.pk]))
+    assert str(cast.deputy) in text(form)
+
+    press(client, form, title=SECRET, text="To be heard.", readers=[cast.deputy.pk])
+    send(meeting, by=cast.organiser)
+
+    assert SECRET in text(sign_in(cast.deputy).get(reverse("meetings:minutes", args=[meeting.pk])))
+
+
+@pytest.mark.parametrize(("choice", "is_offered"), [("sending", True), ("coming", False), ("cant_come", False)])
+def test_a_deputy_is_offered_only_if_someone_stood_in_for_their_school(cast, meeting, now, choice, is_offered):
+    deputy, cannot_see_it = cast.deputy, cast.site_manager
+    answer(meeting, cast.moss_bank, choice=choice, by=cast.member)
+    now.move_to(meeting.starts_at)
+
+    offered = possible_readers(ConfidentialPart(meeting=meeting), by=cast.organiser)
+
+    assert (deputy in offered) is is_offered
+    assert cannot_see_it not in offered
