@@ -1,5 +1,6 @@
 """The form by which a meeting is booked and moved."""
 
+from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 
 from django import forms
@@ -15,6 +16,7 @@ from common.school_days import ONE_DAY, weekdays
 from documents.forms import SeveralFilesInput, UploadsField
 from meetings.agenda.actions import PAPERS
 from meetings.models import AgendaItem, Meeting
+from meetings.series.forms import ONLINE
 
 USUAL_TIMES = [(time(13, 30), time(15, 30)), (time(9), time(11)), (time(16), time(17))]
 OTHER = "other"
@@ -157,6 +159,20 @@ class MeetingForm(HoursMixin, forms.ModelForm):
     def further_facts(self):
         """The fields that Meeting.FACTS adds by itself."""
         return [self[name] for name in simple_fields(Meeting) if name != "join_link"]
+
+    def for_a_series(self):
+        """{field of SeriesForm: text} of what was typed, right or wrong. Not the suggested host: schools take turns."""
+        typed = {name: self[name].data for name in ("title", "agenda", "start", "end", *simple_fields(Meeting))}
+        if self["time"].data != OTHER:
+            with suppress(ValueError):
+                typed["start"], typed["end"] = map(dates.clock, read_times(self["time"].data or ""))
+        if self["where"].data == "online":
+            typed["host"] = ONLINE
+        elif "host_school" in self.changed_data:
+            typed["host"] = self["host_school"].data
+        if self["where"].data == "school":
+            del typed["join_link"]
+        return {name: text for name, text in typed.items() if text}
 
     def clean(self):
         cleaned = super().clean()

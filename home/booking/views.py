@@ -25,6 +25,7 @@ from meetings.agenda.actions import PAPERS, add_paper, with_papers_item
 from meetings.calendars.month import first_of
 from meetings.models import Meeting
 from meetings.polls import actions as polls
+from meetings.series.views import begin_series
 from meetings.terms import closures
 
 MOST_GROUPS = 100
@@ -65,6 +66,8 @@ def book(request, group):
         _follow(sent, Usual(former, members.member_schools(former).with_whether_led()), usual, by=request.user)
     page = {"refusal": group.why_closed, "back": group, "groups": groups.values(), "usual": usual}
     guessed = {"title": request.GET.get("title", ""), "by": request.user}
+    if request.POST.get("step") == "series":
+        return begin_series(request, group, usual.form(sent, **guessed).for_a_series())
     if (sent or request.GET).get("mode") == "several":
         in_a_week = closures.school_day_after(timezone.localdate(), 5, authority=group.authority)
         form = usual.form(sent, **guessed, kind=SeveralDaysForm, in_a_week=in_a_week)

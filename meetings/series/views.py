@@ -3,6 +3,8 @@
 from datetime import timedelta
 
 from django.core.exceptions import NON_FIELD_ERRORS, ValidationError
+from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils import timezone
 
 from clusters import members
@@ -24,6 +26,13 @@ from meetings.series.plan import Plan
 A_YEAR = timedelta(days=366)
 
 
+def begin_series(request, group, typed):
+    """Lead to the form, filled in with what was `typed` on another page. That waits in the session, because an agenda
+    is too long for an address, and a link to join too private."""
+    request.session[f"series:{group.pk}"] = typed
+    return redirect(reverse("meetings:book_series", args=[group.slug], query={"typed": "yes"}))
+
+
 @requires(Permission.MEETING_SCHEDULE, on=Group)
 def book_series(request, group):
     """Show the dates of a pattern, which were left out and why; then book a meeting on each."""
@@ -38,6 +47,8 @@ def book_series(request, group):
         "start": dates.in_london(last.starts_at).time() if last else None,
         "end": dates.in_london(last.ends_at).time() if last else None,
     }
+    if "typed" in request.GET:
+        initial |= request.session.get(f"series:{group.pk}", {})
     return form_page(
         request,
         SeriesForm(request.POST or None, initial=initial, schools=schools),

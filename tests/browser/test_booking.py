@@ -171,7 +171,7 @@ def test_a_warning_that_is_out_of_sight_is_one_press_from_the_button(open_page, 
     page = sign_in_page(open_page(width), cast.organiser)
     page.goto(reverse("book_meeting", args=[cast.cluster.slug]))
     warning = page.locator("#warnings").get_by_text("We don’t have the term dates")
-    page.get_by_role("link", name="Book a series of meetings instead").scroll_into_view_if_needed()
+    page.get_by_role("button", name="Book a series of meetings instead").scroll_into_view_if_needed()
     expect(warning).not_to_be_in_viewport()
 
     stay_and_click(page.get_by_role("link", name="Check it’s term time"))
