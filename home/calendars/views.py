@@ -1,4 +1,5 @@
-"""What a person's own calendar program fetches: their meetings and, if several schools share them, where they work."""
+"""What a person's own calendar program fetches: their meetings, courses and events and, if several schools share them,
+where they work."""
 
 import hashlib
 
@@ -14,6 +15,7 @@ from meetings.calendars.forms import RemindForm
 from meetings.calendars.views import TEXT_CALENDAR
 from meetings.models import CalendarAddress, Meeting
 from resources.staff.calendar import events_of, with_is_shared
+from training import calendars as training
 
 
 @public
@@ -21,11 +23,12 @@ from resources.staff.calendar import events_of, with_is_shared
 def feed(request, token):
     """The calendar of whoever has the `token`, which the program brings instead of a session. As long as nothing has
     changed, the answer is empty."""
-    address = with_is_shared(CalendarAddress.objects).with_token(token)
+    address = training.with_has_places(with_is_shared(CalendarAddress.objects)).with_token(token)
     if address is None or address.about:
         return HttpResponseNotFound()
     meetings = Meeting.objects.concerning(address.user).for_calendars()
     work = list(events_of(address.user)) if address.is_shared else []
+    work += training.events_of(address.user) if address.has_places else []
     etag = f'"{meetings.fingerprint()}{_fingerprint(work)}"'
     response = get_conditional_response(request, etag=etag)
     if response is None:
@@ -40,5 +43,6 @@ def feed(request, token):
 
 def _fingerprint(events):
     """A value that changes with what `events` say, but not with the time at which they were made."""
-    said = [sorted((name, text) for name, text in event.items() if name != "DTSTAMP") for event in events]
+    by_the_clock = ("DTSTAMP", "SEQUENCE")
+    said = [sorted((name, text) for name, text in event.items() if name not in by_the_clock) for event in events]
     return hashlib.sha256(repr(said).encode()).hexdigest() if said else ""

@@ -1,0 +1,83 @@
+"""Courses and events in a person's subscribed calendar."""
+
+from datetime import timedelta
+
+import icalendar
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from meetings.models import CalendarAddress
+from tests.pages import queries
+from tests.training.conftest import draft, now, on, opened
+from tests.training.events.typed import publish
+from training.models import Course, Place
+from training.places import actions as places
+from training.tickets import actions as tickets
+
+__all__ = ["draft", "now", "on", "opened"]
+
+
+@pytest.fixture
+def place(cast, opened, on):
+    """The place of Moss Bank's head teacher on a confirmed course, on 14 and 21 January."""
+    days = [[each.starts_at, each.ends_at] for each in (on(14), on(21))]
+    course = opened(on(14, days=days, ends_at=days[1][1]), minimum=1)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    place.person = cast.member
+    places.name(place, by=cast.sbm)
+    Course.objects.update(confirmed_at=timezone.now())
+    return place
+
+
+def feed_of(user):
+    return reverse("calendar_feed", args=[CalendarAddress.objects.add(user)])
+
+
+def entries(response):
+    events = icalendar.Calendar.from_ical(response.content).walk("VEVENT")
+    return [(event["SUMMARY"], f"{event['DTSTART'].dt:%d %B}") for event in events]
+
+
+def test_each_day_of_a_course_shows_only_for_whoever_goes(cast, client, place):
+    name = "Managing safely (North cluster)"
+
+    assert entries(client.get(feed_of(cast.member))) == [(name, "14 January"), (name, "21 January")]
+    assert entries(client.get(feed_of(cast.sbm))) == []
+
+
+@pytest.mark.parametrize("why", ["not confirmed", "cancelled", "passed on"])
+def test_a_course_does_not_show_unless_one_is_expected(cast, client, place, why):
+    address = feed_of(cast.member)
+    etag = client.get(address)["ETag"]
+
+    if why == "not confirmed":
+        Course.objects.update(confirmed_at=None)
+    elif why == "cancelled":
+        Course.objects.update(cancelled_at=timezone.now(), cancel_reason="Snow")
+    else:
+        Place.objects.update(person=cast.sbm)
+
+    assert entries(client.get(address, headers={"If-None-Match": etag})) == []
+
+
+def test_an_event_shows_once_it_is_booked_and_is_not_sent_again_unchanged(cast, client, now):
+    event, address = publish(cast.cluster, by=cast.organiser, programme="9am Tea"), feed_of(cast.site_manager)
+    assert entries(client.get(address)) == []
+
+    tickets.book(event, [], by=cast.site_manager)
+
+    response = client.get(address)
+    assert entries(response) == [("Every child talks", "11 March")]
+    now.shift(timedelta(hours=1))
+    assert client.get(address, headers={"If-None-Match": response["ETag"]}).status_code == 304
+
+
+def test_more_places_take_no_more_queries(cast, client, place):
+    address = feed_of(cast.member)
+    one = queries(client, address)
+    for day in range(1, 5):
+        event = publish(cast.cluster, by=cast.organiser, programme="9am Tea", date_day=str(day))
+        tickets.book(event, [], by=cast.member)
+
+    assert queries(client, address) == one <= 12
