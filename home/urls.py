@@ -1,6 +1,7 @@
 from django.urls import path
 
 from home import views
+from home.away import views as away
 from home.booking import views as booking
 from home.calendars import views as calendars
 from home.governors import views as governors
@@ -39,6 +40,7 @@ urlpatterns = [
     path("memberships/<int:pk>/leave/", memberships.leave_group, name="leave_group"),
     path("memberships/<int:pk>/end/", memberships.take_out, name="take_out"),
     path("groups/<slug:slug>/meetings/new/", booking.book, name="book_meeting"),
+    path("meetings/away/", away.away, name="away"),
     path("meetings/new/", booking.start_booking, name="start_booking"),
     path("meetings/<int:pk>/move/", booking.move, name="move_meeting"),
     path("meetings/<int:pk>/room/", rooms.hold_room, name="hold_room"),

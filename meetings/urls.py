@@ -17,7 +17,6 @@ app_name = "meetings"
 urlpatterns = [
     path("meetings/", views.list_, name="list"),
     path("meetings/past/", views.past, name="past"),
-    path("meetings/away/", answers.away, name="away"),
     path("meetings/calendar/", calendars.settings, name="calendar_settings"),
     path("meetings/calendar/own/", calendars.own_calendar, name="own_calendar"),
     path("meetings/calendar/busy/", calendars.busy, name="busy"),

@@ -3,7 +3,6 @@
 from django import forms
 
 from common.editing import SharedForm
-from common.forms import DateField
 from meetings.answers.models import Answer
 
 
@@ -13,16 +12,3 @@ class SubstituteForm(SharedForm, forms.ModelForm):
     class Meta:
         model = Answer
         fields = ["substitute"]
-
-
-class AwayForm(forms.Form):
-    """From when to when someone is away."""
-
-    first = DateField(label="First day")
-    last = DateField(label="Last day")
-
-    def clean_last(self):
-        first, last = self.cleaned_data.get("first"), self.cleaned_data["last"]
-        if first and last < first:
-            raise forms.ValidationError("The last day must be the same as or after the first day")
-        return last

@@ -14,15 +14,13 @@ from django_htmx.http import HttpResponseClientRefresh
 from clusters.permissions.guard import requires
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Permission
-from common import dates
-from common.guards import public, signed_in
+from common.guards import public
 from common.pages import form_page, press
-from common.wording import count
 from meetings.answers import actions
-from meetings.answers.forms import AwayForm, SubstituteForm
+from meetings.answers.forms import SubstituteForm
 from meetings.answers.links import read_link
 from meetings.answers.models import Answer
-from meetings.answers.questions import answers_to, questions_between, questions_for
+from meetings.answers.questions import answers_to, questions_for
 from meetings.calendars.views import file_of
 from meetings.home import waiting_for_reply
 from meetings.models import Meeting
@@ -50,56 +48,6 @@ def answer_details(request, meeting):
     """Save who comes instead."""
     question, back = _asked(request, meeting)
     return _details(request, question, back=back) if question and question.answer else redirect(back)
-
-
-@signed_in
-def away(request):
-    """Answer all meetings of some days or weeks at once: can't come. A colleague's "Coming" stays."""
-
-    def act(form):
-        for each in questions_between(request.user, **form.cleaned_data):
-            if not each.has_colleague_coming():
-                actions.answer(each.meeting, each.school, choice=Answer.Choice.CANT_COME, by=request.user)
-
-    def check(form):
-        asked = questions_between(request.user, **form.cleaned_data)
-        missed = [each for each in asked if not each.has_colleague_coming()]
-        staying = [_why_it_stays(each) for each in asked if each not in missed]
-        if not asked:
-            raise ValidationError("You’re not expected at any meetings on these days. Check the dates")
-        if not missed:
-            return {"refusal": " ".join(staying)}
-        return {
-            "title": f"You’ll miss {count(len({each.meeting for each in missed}), 'meeting')}",
-            "lead": "",
-            "rows": [(str(each.meeting), f"{each.meeting.when}, for {each.school.short_name}") for each in missed],
-            "warnings": staying,
-            "happens": [
-                "The people who booked them will see this in their daily summary",
-                "You can still send someone, or your view: open the meeting",
-            ],
-            "button": "I can’t come",
-        }
-
-    return form_page(
-        request,
-        AwayForm(request.POST or None),
-        act,
-        title="When are you away?",
-        lead="We’ll show you which meetings you’d miss before anyone is told. Places on courses stay booked.",
-        check=check,
-        done="Your answers are saved.",
-        back="meetings:list",
-        back_name="Meetings",
-    )
-
-
-def _why_it_stays(question):
-    given, meeting = question.answer, question.meeting
-    return (
-        f"{meeting}, {dates.near_day(meeting.starts_at)}: {given.given_by} has said that {given}. "
-        "To change that, open the meeting."
-    )
 
 
 @public

@@ -8,6 +8,7 @@ PAGES = table(
     """
              anon out site gov sbm dep head lend org chair vice csbm clerk read audit adv off
 answer_post  in   -   -    -   no  no  yes  no   no  no    no   no   no    -    -     no  no
+away         in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 book_meeting in   -   -    -   no  no  yes  no   yes yes   yes  no   yes   no   no    no  yes
 close_group  in   -   -    -   no  no  no   no   no  no    no   no   no    no   no    no  yes
 closed_days  in   no  no   no  yes no  yes  no   no  no    no   no   no    no   no    no  no

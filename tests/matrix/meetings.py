@@ -17,7 +17,6 @@ meetings:answer_details in  -   -    -   yes yes yes  yes  yes no    no   no   n
 meetings:arrange       in   -   -    -   no  no  no   no   yes yes   yes  no   yes   no   -     -   yes
 meetings:change_item   in   -   -    -   no  no  yes  no   yes yes   yes  no   yes   no   -     -   yes
 meetings:detail        in   -   -    -   yes yes yes  yes  yes yes   yes  yes  yes   yes  -     -   yes
-meetings:away          in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:busy          in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:calendar_settings in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes
 meetings:own_calendar  in   yes yes  yes yes yes yes  yes  yes yes   yes  yes  yes   yes  yes   yes yes

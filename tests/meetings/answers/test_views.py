@@ -162,7 +162,7 @@ def test_whoever_is_away_answers_all_meetings_of_these_days_at_once(cast, sign_i
         for title, day in [("Later", 20), ("Sent to", 21), ("After", 22)]
     ]
     answer(sent_to, cast.moss_bank, choice="sending", by=cast.deputy)
-    client, away = sign_in(cast.member), reverse("meetings:away")
+    client, away = sign_in(cast.member), reverse("away")
     assert away in text(client.get(reverse("meetings:list")))
 
     days = {"first_day": 14, "first_month": 1, "first_year": 2027, "last_day": 21, "last_month": 1, "last_year": 2027}
@@ -180,7 +180,7 @@ def test_whoever_is_away_answers_all_meetings_of_these_days_at_once(cast, sign_i
 def test_being_away_leaves_what_a_colleague_answered_and_says_so(cast, sign_in, draft, meeting):
     later = actions.schedule(draft(title="Later", **on(20)), by=cast.organiser)
     answer(meeting, cast.moss_bank, choice="coming", by=cast.deputy)
-    client, away = sign_in(cast.member), reverse("meetings:away")
+    client, away = sign_in(cast.member), reverse("away")
     days = day_in("first", date(2027, 1, 14)) | day_in("last", date(2027, 1, 20))
     stays = f"Spring meeting, Thursday 14 January: {cast.deputy} has said that Moss Bank is coming."
 
@@ -345,7 +345,7 @@ def test_being_away_counts_meetings_not_schools(cast, meeting, sign_in):
     factories.post(cast.member, cast.ferndale)
     day = date(2027, 1, 14)
 
-    response = send(sign_in(cast.member), reverse("meetings:away"), **day_in("first", day), **day_in("last", day))
+    response = send(sign_in(cast.member), reverse("away"), **day_in("first", day), **day_in("last", day))
 
     assert "miss 1 meeting" in words(response)
 
@@ -376,7 +376,7 @@ def test_a_link_signed_for_another_purpose_or_with_another_key_is_gone(cast, cli
 def test_days_away_without_a_meeting_can_be_corrected(cast, meeting, sign_in):
     client, day = sign_in(cast.member), date(2026, 1, 14)
 
-    none = send(client, reverse("meetings:away"), **day_in("first", day), **day_in("last", day))
+    none = send(client, reverse("away"), **day_in("first", day), **day_in("last", day))
 
     assert "You’re not expected at any meetings on these days" in text(none)
     assert re.search(r'<input[^>]+name="first_year"[^>]+value="2026"', text(none))

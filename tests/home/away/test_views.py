@@ -1,0 +1,60 @@
+"""Whoever says when they are away is reminded of their places on courses."""
+
+from datetime import date
+
+import pytest
+from django.utils import timezone
+
+from meetings.models import Answer
+from tests import factories
+from tests.pages import confirm, day_in, send, words
+from tests.training.conftest import draft, now, on, opened
+from training.models import Course, Place
+from training.places import actions as places
+
+__all__ = ["draft", "now", "on", "opened"]
+
+STAYS = "Managing safely, Thursday 21 January: your place stays booked."
+
+
+@pytest.fixture
+def place(cast, opened, on):
+    """The place of Moss Bank's head teacher on a confirmed course, on 14 and 21 January."""
+    days = [[each.starts_at, each.ends_at] for each in (on(14), on(21))]
+    course = opened(on(14, days=days, ends_at=days[1][1]), minimum=1)
+    (place,) = places.reserve(course, cast.moss_bank, by=cast.sbm)
+    place.person = cast.member
+    places.name(place, by=cast.sbm)
+    Course.objects.update(confirmed_at=timezone.now())
+    return place
+
+
+def away(client, first, last):
+    days = day_in("first", date(2027, 1, first)) | day_in("last", date(2027, 1, last))
+    return send(client, "/meetings/away/", **days)
+
+
+def test_a_place_is_named_beside_the_meetings_and_stays(cast, sign_in, place):
+    factories.meeting(cast.cluster, cast.organiser, cast.brook_lane, day="2027-01-20")
+    client = sign_in(cast.member)
+
+    asked = away(client, 18, 21)
+    confirm(client, asked)
+
+    assert "You’ll miss 1 meeting" in words(asked)
+    assert STAYS in words(asked)
+    assert Answer.objects.get().choice == "cant_come"
+    assert Place.objects.held().get().person == cast.member
+
+
+def test_a_place_is_named_without_any_meeting(cast, sign_in, place):
+    said = words(away(sign_in(cast.member), 21, 21))
+
+    assert STAYS in said
+    assert "You’re not expected at any meetings" in said
+    assert "Check the dates" not in said
+
+
+def test_other_days_and_other_peoples_places_are_not(cast, sign_in, place):
+    assert "Managing safely" not in words(away(sign_in(cast.member), 15, 20))
+    assert "Managing safely" not in words(away(sign_in(cast.sbm), 14, 21))
