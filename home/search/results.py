@@ -134,6 +134,7 @@ def _open_to(user):
     """{id: name} of the groups of which `user` may see anything, and the ids that the SQL asks for."""
     groups = Group.objects.where(user, may=Permission.GROUP_VIEW).order_by()
     groups = list(groups.only("name", "authority", "kind", "managed_by"))
+    held = [(school, job) for school, jobs in roles_of(user).jobs.items() for job in jobs]
     return {group.pk: group.name for group in groups}, {
         **{
             rows: [group.pk for group in groups if user.has_perm(permission, group)]
@@ -143,6 +144,8 @@ def _open_to(user):
             School.objects.where(user, may=Permission.POST_VIEW).order_by().values_list("pk", flat=True)
         ),
         "own": list(roles_of(user).jobs),
+        "held_at": [school for school, _ in held],
+        "held": [job for _, job in held],
         "budgets": roles_of(user).places_with("school", WHO_MAY[Permission.INVOICE_VIEW]),
         "seated": roles_of(user).places_with("group", WHO_MAY[Permission.COURSE_VIEW] & BY_SEAT),
         "governed": roles_of(user).places_with("group", WHO_MAY[Permission.DOCUMENT_VIEW_AS_GOVERNOR]),

@@ -2,7 +2,7 @@
 
 Each part reads the rows of one kind in those groups in which the permission table lets the person open them.
 `%(meetings)s` and its like are the ids of these groups, from `home.search.results`. `one` is the same for rows that
-lead to the same page and are one result.
+lead to the same page and are one result. `invited` has the events that `Event.school_of()` opens by a person's jobs.
 """
 
 OPEN = """
@@ -15,6 +15,17 @@ WITH meeting AS MATERIALIZED (
     SELECT i.id, i.position, i.text, i.detail, i.words, m.id AS meeting_id, m.group_id, m.starts_at, m.has_minutes,
         m.is_cancelled
     FROM meeting m JOIN meetings_agendaitem i ON i.meeting_id = m.id WHERE has_minutes OR NOT i.is_unplanned
+), employed AS (
+    SELECT m.group_id, held.job
+    FROM unnest(%(held_at)s::bigint[], %(held)s::text[]) AS held (school_id, job)
+    JOIN clusters_membership m ON m.school_id = held.school_id
+    WHERE m.starts_on <= %(today)s AND (m.ends_on IS NULL OR m.ends_on > %(today)s)
+), invited AS (
+    SELECT e.course_id FROM (
+        SELECT c.id, job FROM employed JOIN training_course c USING (group_id)
+        UNION ALL SELECT course_id, job FROM employed JOIN training_course_other_groups USING (group_id)
+    ) AS near JOIN training_event e ON e.course_id = near.id JOIN training_course c ON c.id = near.id
+    WHERE c.opened_at IS NOT NULL AND (e.jobs = '{}' OR near.job = ANY(e.jobs))
 ), open AS (
     SELECT 'Decisions' AS kind, 'Decided' AS state, 'decision' AS page, d.id::text AS key,
         'decision' || d.id AS one, d.text AS title, '' AS text, m.group_id, m.starts_at AS at,
@@ -55,11 +66,13 @@ WITH meeting AS MATERIALIZED (
     SELECT 'Training',
         CASE WHEN cancelled_at IS NOT NULL THEN 'Cancelled'
             ELSE coalesce((SELECT 'Event' FROM training_event WHERE course_id = training_course.id), 'Course') END,
-        'training:detail', id::text, 'course' || id, title, description, group_id, NULL, 0, 1, words
+        coalesce((SELECT 'training:event' FROM training_event WHERE course_id = training_course.id), 'training:detail'),
+        id::text, 'course' || id, title, description, group_id, NULL, 0, 1, words
     FROM training_course WHERE id IN (
         SELECT id FROM training_course WHERE group_id = ANY(%(courses)s)
         UNION ALL SELECT course_id FROM training_course_other_groups WHERE group_id = ANY(%(seated)s)
         UNION ALL SELECT course_id FROM training_place WHERE school_id = ANY(%(budgets)s)
+        UNION ALL SELECT course_id FROM invited
     )
 
     UNION ALL

@@ -21,7 +21,8 @@ from meetings.models import ConfidentialPart, Decision, Followup, Minutes, Note,
 from partnerships.stories.models import Story
 from tests import factories
 from tests.pages import queries, text
-from training.models import Course
+from tests.training.events.typed import publish
+from training.models import Course, Event
 
 
 def results(user, typed):
@@ -269,3 +270,32 @@ def test_a_word_beside_a_slash_is_found(cast, typed):
     meeting_about(cast.cluster, cast.organiser, cast.moss_bank, "History/maths moderation")
 
     assert {kind for kind, _ in names(cast.member, typed)} == {"Decisions", "Actions", "Meetings"}
+
+
+def test_an_event_is_found_by_those_whom_it_invites(cast, sign_in):
+    event = publish(cast.cluster, by=cast.organiser)
+
+    (found,) = results(cast.site_manager, "child talks")
+
+    assert sign_in(cast.site_manager).get(found.url, follow=True).wsgi_request.path == event.get_absolute_url()
+    assert names(cast.outsider, "child talks") == []
+    event.course.other_groups.add(cast.foreign_cluster)
+    teacher = factories.post(factories.person(), cast.far_away, "teacher").user
+    assert names(teacher, "child talks") == [("Training", "Every child talks")]
+
+
+@pytest.mark.parametrize("why", ["for other jobs", "not published", "the school has left", "the school joins later"])
+def test_an_event_is_not_found_by_those_who_cannot_open_it(cast, sign_in, why):
+    event, memberships = publish(cast.cluster, by=cast.organiser), cast.moss_bank.memberships
+    if why == "for other jobs":
+        Event.objects.update(jobs=["teacher"])
+        factories.post(cast.site_manager, cast.far_away, "teacher")
+    elif why == "not published":
+        Course.objects.update(opened_at=None, confirmed_at=None)
+    elif why == "the school has left":
+        memberships.update(ends_on=timezone.localdate())
+    else:
+        memberships.update(starts_on="2027-09-01")
+
+    assert sign_in(cast.site_manager).get(event.get_absolute_url()).status_code == 404
+    assert names(cast.site_manager, "child talks") == []
