@@ -34,10 +34,13 @@ MOST_SCHOOLS = 100
 """So many schools are found, however many have such a name."""
 START, END = "\ue000", "\ue001"
 """Stand around a word that matches until the text is escaped."""
+GAP = "\x1f"
+"""Stands for the slash of "English/maths" while words are marked, so that these are two."""
 SHORT = 12
 """Words of the shortest quotation from a longer text."""
 MARKS = f"StartSel={START}, StopSel={END}"
 QUOTED = {"whole": f"{MARKS}, HighlightAll=true", "part": f"{MARKS}, MaxFragments=1, MinWords={SHORT}, MaxWords=20"}
+QUOTED |= {"slash": "(?<=[[:alpha:]])/(?=[[:alpha:]])", "gap": GAP}
 
 
 class Search:
@@ -162,6 +165,7 @@ class Result:
         self.kind, self.state, self.at, self.pk = kind, state, at, drawn_by
         self.url = reverse(page, args=[key])
         self.group = groups.get(group, "")
+        title, text = title.replace(GAP, "/"), (text or "").replace(GAP, "/")
         self.name = title.replace(START, "").replace(END, "")
         self.title = marked(title)
         self.text = marked(with_dots(text)) if START in text or kind == "People" else ""

@@ -157,14 +157,17 @@ FIND = """, found AS (
     FROM found
 )
 SELECT kind, number, %(only)s IN ('', kind) AND place <= %(show)s, state, page, key, group_id, at, drawn_by,
-    ts_headline('english', title, to_tsquery('english', %(query)s), %(whole)s),
-    ts_headline('english', left(text, 20000), to_tsquery('english', %(query)s), %(part)s)
+    ts_headline('english', regexp_replace(title, %(slash)s, %(gap)s, 'g'), to_tsquery('english', %(query)s), %(whole)s),
+    ts_headline(
+        'english', regexp_replace(left(text, 20000), %(slash)s, %(gap)s, 'g'),
+        to_tsquery('english', %(query)s), %(part)s
+    )
 FROM placed WHERE place_in_kind = 1 OR place <= %(show)s ORDER BY place
 """
 """Follows OPEN: how many rows of each kind match, and what the list says of the first. Without words, all of them do; a
 `group` of 0 means any. Two `letters` are also looked for in titles, because PostgreSQL takes "IT" for "it". It takes
 "English/maths" for one word, so text with a slash is read again if it has one of the `stems`, unless it's a paper,
-which may be long."""
+which may be long and is kept with spaces around the slash."""
 
 TITLES = """
 SELECT title FROM open WHERE word_similarity(%(typed)s, title) > 0.3

@@ -17,6 +17,7 @@ from documents import uploads
 from home.search.results import START, Search
 from ledger import actions as ledger
 from ledger.models import SharedInvoice
+from meetings.agenda.actions import read_paper
 from meetings.models import ConfidentialPart, Decision, Followup, Minutes, Note, Paper
 from partnerships.stories.models import Story
 from tests import factories
@@ -299,3 +300,23 @@ def test_an_event_is_not_found_by_those_who_cannot_open_it(cast, sign_in, why):
 
     assert sign_in(cast.site_manager).get(event.get_absolute_url()).status_code == 404
     assert names(cast.site_manager, "child talks") == []
+
+
+@pytest.mark.parametrize("typed", ["maths", "english", "English/maths", "2026/27"])
+def test_a_word_beside_a_slash_is_found_in_a_paper(cast, typed):
+    item = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank).agenda.create(position=1, text="Results")
+    read_paper(factories.paper(item, content=b"Our English/maths results for 2026/27"))
+
+    (found,) = results(cast.member, typed)
+
+    assert found.kind == "Papers"
+    assert "<mark>" in found.text
+
+
+def test_a_word_beside_a_slash_is_marked(cast, sign_in):
+    meeting_about(cast.cluster, cast.organiser, cast.moss_bank, "English/maths moderation")
+
+    page = text(sign_in(cast.member).get("/search/", {"q": "maths"}))
+
+    assert "We share English/<mark>maths</mark> moderation." in page
+    assert "talked about English/<mark>maths</mark> moderation" in page
