@@ -111,12 +111,15 @@ class NeedsAudit(OfSchoolYear):
 
 class ThemeQuerySet(models.QuerySet):
     def ranked(self):
-        """Those that a school chose, most needed first: by `points`, then by first choices (`firsts`). `schools` is how
-        many chose it."""
+        """Those that a school chose, most needed first."""
+        return self.by_points().filter(schools__gt=0)
+
+    def by_points(self):
+        """Most needed first: by `points`, then by first choices (`firsts`). `schools` is how many chose it."""
         points = Sum(CHOICES + 1 - F("rankings__place"), default=0)
         firsts = Count("rankings", filter=Q(rankings__place=1))
         ranked = self.annotate(points=points, firsts=firsts, schools=Count("rankings"))
-        return ranked.filter(schools__gt=0).order_by("-points", "-firsts", "position", "pk")
+        return ranked.order_by("-points", "-firsts", "position", "pk")
 
 
 class Theme(models.Model):

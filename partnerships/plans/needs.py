@@ -1,6 +1,7 @@
 """Where the needs and the plans of a group's schools overlap."""
 
 from dataclasses import dataclass
+from math import inf
 
 from django.db.models import Count, Q
 
@@ -21,13 +22,15 @@ class Need:
     text: str
     among_first: int = 0
     in_plans: int = 0
+    rank: float = inf
+    """Where it stands in the result of the audit of need; last if no school chose it."""
     priority: object = None
     """The shared priority that the group made of it; None if it didn't."""
 
 
 class Needs:
-    """What the schools of `group` need in one school year, the most wanted first. `among_first` is out of `counted`,
-    the schools that answered the audit of need. Five queries."""
+    """What the schools of `group` need in one school year, in the order of the audit of need, and then by how many
+    plans have it. `among_first` is out of `counted`, the schools that answered the audit. Five queries."""
 
     def __init__(self, group, year):
         self.group = group
@@ -43,12 +46,14 @@ class Needs:
         if audit:
             # Schools that have left still count: otherwise the difference would show what they answered.
             first = Count("rankings", filter=Q(rankings__place__lte=FIRST))
-            for text, number in audit.themes.annotate(number=first).values_list("text", "number"):
-                self.called(text).among_first = number
+            for rank, theme in enumerate(audit.themes.by_points().annotate(among_first=first)):
+                need = self.called(theme.text)
+                if theme.schools:
+                    need.rank, need.among_first = rank, theme.among_first
         items = PlanItem.objects.filter(school__in=self.schools, year=year)
         for text, number in items.values_list("text").annotate(Count("school")).order_by("text"):
             self.called(text).in_plans += number
-        self.rows = sorted(self._found.values(), key=lambda need: (-need.among_first, -need.in_plans, need.text))
+        self.rows = sorted(self._found.values(), key=lambda need: (need.rank, -need.in_plans, need.text))
 
     @property
     def most_wanted(self):

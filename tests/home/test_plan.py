@@ -172,3 +172,21 @@ def test_summer_term_begins_in_april(cast, sign_in, page, time_machine, day, ter
 
 def test_without_an_audit_the_plan_does_not_say_that_nobody_needs_a_priority(cast, sign_in, page, priority):
     assert "top three" not in words(sign_in(cast.member).get(page))
+
+
+def test_the_plan_lists_needs_in_the_order_of_the_audit(cast, sign_in, page):
+    audit = NeedsAudit.objects.create(group=cast.cluster, year=2026, closes_on="2026-10-01", opened_by=cast.organiser)
+    texts = ["Phonics", "Attendance", "Behaviour", "Chess", "Unwanted"]
+    themes = [audit.themes.create(text=each, position=position) for position, each in enumerate(texts)]
+    for school, chosen in (cast.moss_bank, [0, 1]), (cast.brook_lane, [0, 2, 1]), (cast.ferndale, [2, 3, 1, 0]):
+        answer = audit.answers.create(school=school, given_by=cast.organiser)
+        for place, number in enumerate(chosen, 1):
+            answer.rankings.create(theme=themes[number], place=place)
+    cast.moss_bank.plan_items.create(year=2026, text="Woodwork")
+    client = sign_in(cast.member)
+
+    in_audit = [theme.text for theme in client.get(audit.get_absolute_url()).context["themes"]]
+    in_plan = [(need.text, need.among_first) for need in client.get(page).context["needs"].rows]
+
+    assert in_audit == texts[:4]
+    assert in_plan == [*zip(in_audit, [2, 3, 2, 1], strict=True), ("Woodwork", 0), ("Unwanted", 0)]
