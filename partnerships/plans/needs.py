@@ -7,7 +7,7 @@ from django.db.models import Count, Q
 
 from clusters import members
 from common.wording import comparable
-from partnerships.models import NeedsAudit, PlanItem
+from partnerships.models import NeedsAudit, PlanItem, Theme
 
 FIRST = 3
 """A theme counts as needed by a school that has it among so many first choices."""
@@ -67,3 +67,16 @@ class Needs:
     def called(self, text):
         """The Need called `text`, whatever its capitals and punctuation."""
         return self._found.setdefault(comparable(text), Need(text))
+
+
+def named_in(group, years):
+    """{need: those of `years` in which a school has it among its first choices or in its plan}. Those of audits come
+    first, and the most named before others. Two queries."""
+    audits = NeedsAudit.objects.with_result().filter(group=group, year__in=years).values("pk")
+    themes = Theme.objects.filter(audit__in=audits, rankings__place__lte=FIRST).values_list("text", "audit__year")
+    items = PlanItem.objects.filter(school__in=members.member_schools(group), year__in=years)
+    spellings, found = {}, {}
+    for rows in (themes, items.values_list("text", "year")):
+        for text, year, _ in rows.annotate(number=Count("pk")).order_by("-number", "text"):
+            found.setdefault(spellings.setdefault(comparable(text), text), set()).add(year)
+    return found

@@ -215,7 +215,7 @@ def test_the_pages_take_few_queries(cast, client, lead, officer, partnership, pa
     membership, question = partnership.memberships.first(), partnership.questions.first()
 
     assert {name: queries(lead, page(name)) for name in QUERIES} == QUERIES
-    assert [queries(lead, page(f"{verb}_priority", priority)) for verb in ("change", "remove")] == [8, 4]
+    assert [queries(lead, page(f"{verb}_priority", priority)) for verb in ("change", "remove")] == [6, 4]
     assert [queries(lead, page(f"{verb}_question", question)) for verb in ("change", "remove")] == [3, 3]
     assert queries(lead, page("end_membership", membership)) == 7
     assert [queries(officer, address) for address in (page("clusters"), SET_UP)] == [4, 3]
@@ -232,5 +232,5 @@ QUERIES = {
     "questions": 4,
     "new_question": 3,
     "priorities": 4,
-    "new_priority": 8,
+    "new_priority": 6,
 }
