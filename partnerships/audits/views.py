@@ -31,14 +31,14 @@ def audit(request, audit):
     """What the person's schools still have to answer and, once the audit is closed, the result: no school should
     follow another."""
     answers = {answer.school: answer for answer in audit.answers.for_listing()}
-    asked = set(members.member_schools(audit.group, audit.counted_on))
+    asked = {*members.member_schools(audit.group, audit.counted_on), *answers}  # one that left is still in the result
     is_hidden = len(answers) < ENOUGH_ANSWERS and not request.user.has_perm(Permission.AUDIT_SEE_ANSWERS, audit)
     themes = [] if audit.is_open or is_hidden else list(audit.themes.ranked())
     context = {
         "audit": audit,
         "mine": [(school, answers.get(school)) for school in members.schools_answered_for(request.user, audit.group)],
         "answers": answers.values(),
-        "answered": f"{len(asked & answers.keys())} of {in_number(asked)}",
+        "answered": f"{len(answers)} of {in_number(asked)}",
         "is_hidden": is_hidden,
         "themes": themes,
         "points": [(theme, theme.points, theme.points) for theme in themes],

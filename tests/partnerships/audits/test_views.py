@@ -73,15 +73,23 @@ def test_the_result_is_shown_once_the_audit_is_closed(cast, sign_in, lead, page,
     assert ["Brook Lane" in text(client.get(address)) for client in (member, lead)] == [False, True]
 
 
-def test_schools_that_left_or_came_later_do_not_count(cast, sign_in, page, answered, run_out):
+def test_a_school_that_answered_and_left_counts_but_not_one_that_came_later(cast, sign_in, page, answered, run_out):
     member, address = sign_in(cast.member), page("audit", answered)
 
     cast.partnership.memberships.filter(school=cast.brook_lane).update(ends_on=timezone.localdate())
-    assert "1 of 1 school answered" in text(member.get(address))
+    assert "2 of 2 schools answered" in text(member.get(address))
     run_out(answered)
     factories.membership(cast.partnership, factories.school(), starts_on=timezone.localdate())
 
     assert "2 of 2 schools answered" in text(member.get(address))
+
+
+def test_a_school_that_left_without_answering_does_not_count(cast, sign_in, page, audit, answer):
+    answer(cast.moss_bank, "Reading", by=cast.member)
+
+    cast.partnership.memberships.filter(school=cast.brook_lane).update(ends_on=timezone.localdate())
+
+    assert "1 of 1 school answered" in text(sign_in(cast.member).get(page("audit", audit)))
 
 
 def test_one_press_leads_from_a_theme_to_a_course(cast, lead, page, answered):
