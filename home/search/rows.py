@@ -167,7 +167,7 @@ FROM placed WHERE place_in_kind = 1 OR place <= %(show)s ORDER BY place
 """Follows OPEN: how many rows of each kind match, and what the list says of the first. Without words, all of them do; a
 `group` of 0 means any. Two `letters` are also looked for in titles, because PostgreSQL takes "IT" for "it". It takes
 "English/maths" for one word, so text with a slash is read again if it has one of the `stems`, unless it's a paper,
-which may be long and is kept with spaces around the slash."""
+which may be long."""
 
 TITLES = """
 SELECT title FROM open WHERE word_similarity(%(typed)s, title) > 0.3

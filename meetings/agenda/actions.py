@@ -28,8 +28,6 @@ WITH_MINUTES = re.compile(
 """A line that ends in "10 min" or "(10-15 mins)", but not in "2025-26 minutes" or "Term 1 minutes"."""
 ABOUT_MINUTES = re.compile(r"\b(?:by|for|of|than|to) \d+ ?min\w*\.?$", re.IGNORECASE)
 """In "Extend the day by 15 minutes" they belong to the words."""
-SLASH_BETWEEN_WORDS = re.compile(r"(?<=[^\W\d])/(?=[^\W\d])")
-"""Without spaces around it, PostgreSQL would take "English/maths" for one word."""
 PAPERS = "Papers to read"
 """The item for papers that come with the booking."""
 
@@ -238,7 +236,7 @@ def read_paper(paper):
         paper.file.open()  # before it is marked: the task's time may run out while it waits for the bucket
     with paper.file:
         if row.unread().update(read_at=timezone.now()):
-            row.update(text=SLASH_BETWEEN_WORDS.sub(" / ", text_of(paper)))
+            row.update(text=text_of(paper))
 
 
 @transaction.atomic

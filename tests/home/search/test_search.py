@@ -10,6 +10,7 @@ import time_machine
 from django.core.files.base import ContentFile
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.html import strip_tags
 
 from clusters.models import Grant, Post
 from clusters.permissions.table import GROUP_JOBS, SCHOOL_JOBS, Permission
@@ -302,15 +303,17 @@ def test_an_event_is_not_found_by_those_who_cannot_open_it(cast, sign_in, why):
     assert names(cast.site_manager, "child talks") == []
 
 
-@pytest.mark.parametrize("typed", ["maths", "english", "English/maths", "2026/27"])
-def test_a_word_beside_a_slash_is_found_in_a_paper(cast, typed):
+@pytest.mark.parametrize("typed", ["english", "English/maths", "2026/27", "HR/POL/014", "www.gov.uk/guidance/exams"])
+def test_what_has_a_slash_is_found_in_a_paper_and_quoted_as_it_was_written(cast, typed):
     item = factories.meeting(cast.cluster, cast.organiser, cast.moss_bank).agenda.create(position=1, text="Results")
-    read_paper(factories.paper(item, content=b"Our English/maths results for 2026/27"))
+    read_paper(factories.paper(item, content=b"English/maths in 2026/27: see HR/POL/014 or www.gov.uk/guidance/exams"))
 
     (found,) = results(cast.member, typed)
 
     assert found.kind == "Papers"
     assert "<mark>" in found.text
+    assert typed.lower() in strip_tags(found.text).lower()
+    assert " / " not in found.text
 
 
 def test_a_word_beside_a_slash_is_marked(cast, sign_in):
