@@ -1,5 +1,9 @@
 """What a decision's page shows: who was there, what the other schools say, and what followed from it in every app."""
 
+from datetime import date
+
+from django.db.models import Min
+from django.db.models.functions import Greatest
 from django.utils import timezone
 
 import ledger.home
@@ -10,7 +14,7 @@ from clusters.models import Post
 from clusters.permissions.people import jobs_by_seat
 from clusters.permissions.roles import roles_of
 from clusters.permissions.table import Role
-from meetings.attendance.register import asked_afterwards, own_last_days, was_there
+from meetings.attendance.register import asked_afterwards, was_there
 from meetings.minutes.models import Correction
 
 
@@ -18,10 +22,8 @@ def page_of(decision, user):
     """All that the template needs."""
     meeting, came = decision.meeting, was_there(decision.meeting)
     replies = {reply.school_id: reply for reply in decision.replies.select_related("given_by")}
-    own_days = own_last_days(meeting)
-    latest = decision.last_day(max(own_days.values(), default=None))
-    asked = asked_afterwards(came, until=latest)
-    still_asked = [school for school in asked if not decision.why_closed(own_days.get(school))]
+    asked = _asked_until(decision, came)
+    still_asked = [school for school, last_day in asked.items() if not decision.why_closed(last_day)]
     others = [school for school in came if school.pk in replies and school not in asked]
     away = [(school, replies.get(school.pk)) for school in [*asked, *others]]
     own = roles_of(user).seats.get(meeting.group_id, ())
@@ -32,10 +34,10 @@ def page_of(decision, user):
         "came": [school for school, is_there in came.items() if is_there],
         "roll": [(school, "yes" if is_there else "no") for school, is_there in came.items()],
         "away": away,
-        "not_signed_up": _not_signed_up([school for school, reply in away if not reply], meeting, until=latest),
+        "not_signed_up": _not_signed_up({each: day for each, day in asked.items() if each.pk not in replies}, meeting),
         "still_asked": still_asked,
         "has_objection": any(reply.is_objection for reply in replies.values()),
-        "asked": [(each, decision.last_day(own_days.get(each))) for each in may_reply if each.pk not in replies],
+        "asked": [(school, asked[school]) for school in may_reply if school.pk not in replies],
         "may_reply": may_reply,
         "is_corrected_later": Correction.objects.after_agreeing(meeting).exists(),
         "followed": [
@@ -47,11 +49,21 @@ def page_of(decision, user):
     }
 
 
-def _not_signed_up(schools, meeting, *, until):
-    """Those of `schools` that had nobody to answer for them from the meeting `until` the last day to reply."""
-    today = timezone.localdate()
-    last_day = min(until or today, today)
-    posts = Post.objects.filter(school__in=schools, job__in=jobs_by_seat({Role.MEMBER, Role.DELEGATE}, meeting.group))
-    posts = posts.filter(starts_on__lte=last_day, accepted_at__date__lte=last_day)
-    signed_up = posts.exclude(ends_on__lte=timezone.localdate(meeting.starts_at)).values_list("school", flat=True)
-    return [school for school in schools if school.pk not in signed_up]
+def _asked_until(decision, came):
+    """{school that is or was asked: its last day to reply}. `came` is what `was_there` returns."""
+    own_days = dict(decision.meeting.attendances.exclude(object_by=None).values_list("school", "object_by"))
+    there, asked = {school: True for school, is_there in came.items() if is_there}, {}
+    for away in (school for school in came if school not in there):
+        last_day = decision.last_day(own_days.get(away.pk)) or timezone.localdate()
+        for school in asked_afterwards({**there, away: False}, until=last_day):
+            asked[school] = max(last_day, asked.get(school, last_day))
+    return asked
+
+
+def _not_signed_up(last_days, meeting):
+    """Those of {school: its last day to reply} that had nobody to answer for them from the meeting until that day."""
+    posts = Post.objects.filter(school__in=last_days, job__in=jobs_by_seat({Role.MEMBER, Role.DELEGATE}, meeting.group))
+    posts = posts.exclude(accepted_at=None).exclude(ends_on__lte=timezone.localdate(meeting.starts_at))
+    began = posts.values_list("school").annotate(day=Min(Greatest("starts_on", "accepted_at__date")))
+    since, today = dict(began.order_by()), timezone.localdate()
+    return [school for school, day in last_days.items() if since.get(school.pk, date.max) > min(day, today)]

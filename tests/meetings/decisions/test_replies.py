@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
+from clusters.models import Post
 from common.todo import AT_MOST
 from meetings import actions as meetings
 from meetings.actions import schedule
@@ -17,6 +18,7 @@ from meetings.minutes import actions as minutes
 from meetings.models import Decision, Minutes
 from outbox.models import Email, News
 from tests import factories
+from tests.closing import converts
 from tests.pages import hidden, pages_in, press, queries, send, text
 
 page = pages_in("meetings")
@@ -394,3 +396,20 @@ def test_a_second_press_neither_adds_to_its_time_nor_takes_it_away(cast, begun, 
     tap(sign_in(cast.organiser), begun, f"away-{cast.moss_bank.pk}")
 
     assert "until Monday 8 February" in text(sign_in(cast.member).get(marked_late.get_absolute_url()))
+
+
+def test_a_school_that_signed_up_after_its_own_last_day_had_not_signed_up(cast, marked_late, sign_in):
+    """Moss Bank's longer time gave Ferndale no chance to reply."""
+    Post.objects.filter(school=cast.ferndale).update(accepted_at=datetime(2027, 1, 28, 9, tzinfo=UTC))
+    Post.objects.filter(school=cast.moss_bank).update(accepted_at=datetime(2027, 1, 28, 9, tzinfo=UTC))
+
+    assert sign_in(cast.organiser).get(marked_late.get_absolute_url()).context["not_signed_up"] == [cast.ferndale]
+
+
+def test_an_academy_is_not_shown_as_asked_if_it_opened_after_its_schools_last_day(cast, marked_late, sign_in, now):
+    converts(cast.ferndale, by=cast.officer)
+    now.shift(timedelta(days=3))
+
+    away = sign_in(cast.organiser).get(marked_late.get_absolute_url()).context["away"]
+
+    assert {school for school, _ in away} == {cast.ferndale, cast.moss_bank}
