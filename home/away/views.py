@@ -1,6 +1,7 @@
 """Say when one is away: the meetings that one will miss, and the places on courses that stay booked."""
 
 from django.core.exceptions import ValidationError
+from django.utils import timezone
 
 from common import dates
 from common.guards import signed_in
@@ -67,8 +68,11 @@ def _why_it_stays(question):
 
 
 def _places_between(user, first, last):
-    """A sentence about each of the person's places on these days. Cancelling one may cost their school money."""
+    """A sentence about each of the person's places on those of these days that aren't over. None is cancelled here,
+    because that may cost their school money."""
     for place in Place.objects.of_person(user).to_come():
-        days = [dates.in_london(start).date() for start, _ in place.session.times] if place.session else []
+        times = place.session.times if place.session else []
+        days = [dates.in_london(start).date() for start, end in times if end > timezone.now()]
         if missed := [dates.near_day(day) for day in days if first <= day <= last]:
-            yield f"{place.course}, {listed(missed)}: your place stays booked. Cancel it, or tell whoever booked it."
+            advice = "Tell whoever booked it" if place.session.has_begun else "Cancel it, or tell whoever booked it"
+            yield f"{place.course}, {listed(missed)}: your place stays booked. {advice}."

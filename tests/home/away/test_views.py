@@ -1,6 +1,6 @@
 """Whoever says when they are away is reminded of their places on courses."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 from django.utils import timezone
@@ -58,3 +58,13 @@ def test_a_place_is_named_without_any_meeting(cast, sign_in, place):
 def test_other_days_and_other_peoples_places_are_not(cast, sign_in, place):
     assert "Managing safely" not in words(away(sign_in(cast.member), 15, 20))
     assert "Managing safely" not in words(away(sign_in(cast.sbm), 14, 21))
+
+
+def test_a_day_that_is_over_is_not_named_and_a_course_that_has_begun_cannot_be_cancelled(cast, sign_in, place, now):
+    now.move_to(datetime(2027, 1, 15, 9, tzinfo=UTC))
+
+    said = words(away(sign_in(cast.member), 11, 22))
+
+    assert f"{STAYS} Tell whoever booked it." in said
+    assert "Cancel it" not in said
+    assert "Managing safely" not in words(away(sign_in(cast.member), 11, 15))
