@@ -167,11 +167,12 @@ def _check_readers(part, seen, *, by):
 
 def possible_readers(part, *, by):
     """Whom `by` may choose to read a confidential part: those who were there, those who run the group, and those who
-    read it already. A stand-in is only a typed name, so anyone who may stand in for that school is offered."""
+    read it already. A stand-in is only a typed name, so anyone who could have stood in for that school is offered."""
     group, rows = part.meeting.group, rows_of(part.meeting)
     came = [person.pk for _, person, _ in (row.came for row in rows) if person]
     sent_someone = [row.school for row in rows if row.is_here and not row.came[1]]
-    posts = Post.objects.current().accepted().filter(school__in=sent_someone)
+    day = timezone.localdate(part.meeting.starts_at)
+    posts = Post.objects.on(day).current().accepted().filter(school__in=sent_someone)
     came += posts.filter(job__in=jobs_by_seat({Role.DELEGATE}, group)).values_list("user", flat=True)
     running = people_with(GROUP_ROLES, on=group).values_list("pk", flat=True)
     readers = part.readers.values_list("pk", flat=True) if part.pk else []

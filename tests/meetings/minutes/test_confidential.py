@@ -1,6 +1,7 @@
 """A confidential part exists only for its readers: every way out of the portal is tried."""
 
 import io
+from datetime import timedelta
 
 import pytest
 from django.contrib import admin
@@ -205,3 +206,11 @@ def test_a_deputy_is_offered_only_if_someone_stood_in_for_their_school(cast, mee
 
     assert (deputy in offered) is is_offered
     assert cannot_see_it not in offered
+
+
+def test_a_deputy_who_began_after_the_meeting_is_not_offered(cast, meeting, now):
+    answer(meeting, cast.moss_bank, choice="sending", by=cast.member)
+    now.move_to(meeting.starts_at + timedelta(days=7))
+    cast.deputy.posts.update(starts_on=timezone.localdate())
+
+    assert cast.deputy not in possible_readers(ConfidentialPart(meeting=meeting), by=cast.organiser)
