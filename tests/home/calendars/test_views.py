@@ -8,10 +8,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from meetings.models import CalendarAddress
-from tests.pages import queries
+from tests.pages import queries, text
 from tests.training.conftest import draft, now, on, opened
 from tests.training.events.typed import publish
-from training.models import Course, Place
+from training.models import Course, Place, Session
 from training.places import actions as places
 from training.tickets import actions as tickets
 
@@ -81,3 +81,13 @@ def test_more_places_take_no_more_queries(cast, client, place):
         tickets.book(event, [], by=cast.member)
 
     assert queries(client, address) == one <= 12
+
+
+def test_the_page_warns_that_the_address_shows_the_link_to_join_a_course(cast, sign_in, place):
+    Session.objects.update(join_link="https://meet.example/a")
+    client = sign_in(cast.member)
+
+    page = client.post(reverse("meetings:calendar_settings"), {"step": "open"}, follow=True)
+
+    assert "https://meet.example/a" in client.get(feed_of(cast.member)).text
+    assert "courses and events, with agendas and links to join" in text(page)
