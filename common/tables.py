@@ -26,9 +26,9 @@ HAS_HIDDEN_ROWS = (
 )
 
 
-def tables_of(file):
+def tables_of(file, *, keep_width=False):
     """The rows of each visible sheet of an uploaded `file`, or of its only table. Raises ValidationError, also on
-    reaching a sheet that is too long."""
+    reaching a sheet that is too long. `keep_width` is passed to `rows_of` for a CSV file."""
     if file.size > MOST_BYTES:
         raise ValidationError("The file is larger than 5 MB. Choose a smaller one")
     content = file.read()
@@ -37,7 +37,7 @@ def tables_of(file):
         text = untrusted.decode(content)
         if "\0" in text:
             raise ValidationError(CHOOSE)
-        return [rows_of(text)]
+        return [rows_of(text, keep_width=keep_width)]
     try:
         return map(_whole, separate.call(_sheets, content, seconds=MOST_SECONDS))
     except separate.StoppedError as stopped:
@@ -62,12 +62,13 @@ def separator_of(file):
     return None if content.startswith(ZIP) else _separator(untrusted.decode(content))
 
 
-def rows_of(text):
+def rows_of(text, *, keep_width=False):
     """The rows of a `text`. Raises ValidationError if it is too long or too wide, or if a quotation mark is left
-    open."""
+    open. With `keep_width`, a row keeps the empty cells at its end."""
+    rows = (_without_empty_end(row, keep=MOST_COLUMNS if keep_width else 0) for row in _csv_rows(text))
     try:
         # Some programs leave every other line empty.
-        return _whole(map(_without_empty_end, _csv_rows(text)), most=2 * MOST_ROWS)
+        return _whole(rows, most=2 * MOST_ROWS)
     except csv.Error as broken:
         raise ValidationError(CHOOSE) from broken
 
@@ -93,10 +94,11 @@ def _separator(text):
     return "\t" if has_tabs else max("\t,;|", key=text.count)
 
 
-def _without_empty_end(row):
-    """`row` up to its last cell with a value. Formatting a whole row can add thousands of empty ones."""
+def _without_empty_end(row, keep=0):
+    """`row` up to its last cell with a value, or its first `keep` cells if that is more. Formatting a whole row can add
+    thousands of empty ones."""
     end = len(row)
-    while end and row[end - 1] in (None, ""):
+    while end > keep and row[end - 1] in (None, ""):
         end -= 1
     return row[:end]
 

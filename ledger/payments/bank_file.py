@@ -89,7 +89,7 @@ def read(file):
     """The BankLines of an uploaded `file`, and the numbers of the lines that lack a date or an amount. Raises
     ValidationError, and names the line that can't be read."""
     problem = NO_COLUMNS
-    for rows in tables_of(file):
+    for rows in tables_of(file, keep_width=True):
         numbered = enumerate(rows, start=1)
         if heading := next((row for _, row in islice(numbered, LATEST_HEADER) if _columns(row)), None):
             lines, left_out = _lines(numbered, heading, separator=separator_of(file))
@@ -101,22 +101,23 @@ def read(file):
 
 def _lines(numbered, heading, *, separator):
     """(BankLines, numbers of the lines left out) of the `numbered` rows below the `heading` of a table."""
-    lines, left_out, columns = [], [], _columns(heading)
+    lines, left_out, payments, columns = [], [], {}, _columns(heading)
     if sum(len(columns[kind]) for kind in AMOUNTS + LAST_RESORTS) > MOST_AMOUNTS:
         raise ValidationError(f"There are more than {MOST_AMOUNTS} columns of amounts. Delete those that aren’t needed")
     for number, row in numbered:
-        if not row:
+        if not any(row):
             continue
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
         if separator and _is_two_payments(row, columns, separator):
             raise ValidationError(f"Line {number} has a quotation mark that isn’t closed. Close it, or take it out")
         if line := _line(row, columns, number):
-            if separator == "," and len(row) > len(heading):
-                _refuse_split_amount(row, columns, number)
             lines.append(line)
+            payments[number] = row
         elif _may_be_a_payment(row, columns, number):
             left_out.append(number)
+    if separator == ",":
+        _refuse_split_amounts(payments, heading, columns)
     return lines, left_out
 
 
@@ -143,12 +144,24 @@ def _date_of_payment(row, columns):
         return None
 
 
-def _refuse_split_amount(row, columns, number):
-    """Raise ValidationError for 1,250.00 without quotation marks, which would be read as £1."""
-    for column in (column for kind in AMOUNTS for column in columns[kind]):
-        written = ",".join(row[column : column + 2])
-        if SPLIT_AMOUNT.fullmatch(written):
+def _refuse_split_amounts(rows, heading, columns):
+    """Raise ValidationError for 1,250.00 without quotation marks, which would be read as £1. `rows` is {number: row}.
+
+    Such a row has a cell too many. Some banks end every line with a comma, so the rows that are beyond doubt say how
+    many cells are usual."""
+    named = max(number for number, name in enumerate(heading, start=1) if name)
+    split = {number: written for number, row in rows.items() if (written := _split_amount(row, columns))}
+    widths = [len(row) for number, row in rows.items() if number not in split and not any(row[named:])]
+    usual = max(named, min(widths, default=len(heading)))
+    for number, written in split.items():
+        if len(rows[number]) > usual or any(rows[number][named:]):
             raise ValidationError(f"Line {number}: the comma in “{written}” splits the amount. Take the comma out")
+
+
+def _split_amount(row, columns):
+    """An amount of `row` and the cell after it, if together they read like "1,250.00"; otherwise None."""
+    pairs = (",".join(row[column : column + 2]) for kind in AMOUNTS + LAST_RESORTS for column in columns[kind])
+    return next(filter(SPLIT_AMOUNT.fullmatch, pairs), None)
 
 
 def _may_be_a_payment(row, columns, number):

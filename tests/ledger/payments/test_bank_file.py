@@ -367,3 +367,28 @@ def test_the_payments_may_be_on_the_fiftieth_sheet():
 def test_a_workbook_with_too_much_before_the_payments_is_refused(sheets, rows):
     with pytest.raises(ValidationError, match="Save just the sheet you need"):
         read(workbook(["Date", "Amount"], [DAY, 186], after=[[["Notes"]] * rows] * sheets))
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        "Date,Amount,Memo\n14/01/2026,1,250.00,",
+        "Date,Paid in,Paid out\n14/01/2026,1,250.00,\n15/01/2026,5.00,",
+        "Date,Amount,Memo\n14/01/2026,1,250.00,\n15/01/2026,5.00,Hall, January",
+        "Date,Amount,Memo,\n14/01/2026,1,250.00,,",
+        "Date,Amount,Memo\n14/01/2026,1,250.00,,\n15/01/2026,5.00,Bus,",
+        "Date,Spent,Received,Memo\n14/01/2026,1,250.00,,",
+    ],
+)
+def test_a_split_amount_is_refused_where_the_last_column_is_empty(content):
+    with pytest.raises(ValidationError, match=r"Line 2: the comma in “1,250\.00” splits the amount"):
+        read(content)
+
+
+@pytest.mark.parametrize(
+    ("heading", "end"), [("", ","), (",", ","), ("," * 300, "," * 300)], ids=["lines", "all", "many"]
+)
+def test_commas_at_the_end_of_every_line_split_no_amount(heading, end):
+    content = f"Date,Amount,Balance{heading}\n14/01/2026,50,250.00{end}\n{end}\n15/01/2026,5.50,255.50{end}"
+
+    assert [pence for _, pence, _ in read(content)] == [50_00, 5_50]
