@@ -109,7 +109,7 @@ def _lines(numbered, heading, *, separator):
             continue
         if len(lines) == MOST_LINES:
             raise ValidationError(f"The file has more than {MOST_LINES:,} lines. Export fewer months")
-        if separator and _is_two_payments(row, columns, separator):
+        if separator and _swallows_a_payment(row, columns, separator):
             raise ValidationError(f"Line {number} has a quotation mark that isn’t closed. Close it, or take it out")
         if line := _line(row, columns, number):
             lines.append(line)
@@ -121,14 +121,19 @@ def _lines(numbered, heading, *, separator):
     return lines, left_out
 
 
-def _is_two_payments(row, columns, separator):
-    """Whether a quotation mark was left open, and one below, as in 24" monitor, seems to close it. Then the first line
-    of `row` has a date and a figure, which a comma may have moved along, and its second or last line is a payment.
+def _swallows_a_payment(row, columns, separator):
+    """Whether a quotation mark was left open, and one below, as in 24" monitor, seems to close it. Then the second or
+    last line of `row` is a payment, and its first line is a row of its own: it has a date and a figure, which a comma
+    may have moved along, or its amounts are blank, or `row` as a whole is no payment.
     In doubt it says yes: a refusal is noticed, a lost payment isn't."""
     first, *below = separator.join(row).split("\n")
+    if not below:
+        return False
     cells = dict(enumerate(first.split(separator)))
     day = cells.pop(columns["day"][0], "").strip()
-    if not (below and any(map(FIGURE.fullmatch, cells.values())) and _day(day)):
+    has_figure = any(map(FIGURE.fullmatch, cells.values())) and _day(day)
+    is_blank = all(column in cells and not cells[column].strip() for kind in AMOUNTS for column in columns[kind])
+    if not (has_figure or is_blank) and _date_of_payment(row, columns):
         return False
     others = [_date_of_payment(line.split(separator), columns) for line in (below[0], below[-1])]
     return any(other and other.isdigit() == day.isdigit() for other in others)  # "45012" may be an invoice's number

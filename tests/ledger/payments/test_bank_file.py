@@ -392,3 +392,23 @@ def test_commas_at_the_end_of_every_line_split_no_amount(heading, end):
     content = f"Date,Amount,Balance{heading}\n14/01/2026,50,250.00{end}\n{end}\n15/01/2026,5.50,255.50{end}"
 
     assert [pence for _, pence, _ in read(content)] == [50_00, 5_50]
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        'Date,Amount,Details\n14/01/2026,,"Hall\n15/01/2026,5.00,Bus\n16/01/2026,20.00,Monitor 24"\n17/01/2026,9,Milk',
+        'Date,Amount,Details\n14/01/2026,TBC,"Hall\n15/01/2026,20.00,Monitor 24"\n17/01/2026,9,Milk',
+        'Date,Amount,Details\n"January\n15/01/2026,20.00,Monitor 24"\n17/01/2026,9,Milk',
+        'Date,Details,Amount\n14/01/2026,"Hall,\n15/01/2026,Bus,5.00\n16/01/2026,Monitor 24",20.00',
+    ],
+)
+def test_a_row_without_an_amount_swallows_no_payment(content):
+    with pytest.raises(ValidationError, match="Line 2 has a quotation mark that isn’t closed"):
+        read(content)
+
+
+def test_a_note_of_several_lines_may_stand_between_the_payments():
+    content = 'Date,Amount,Details\n,,"Chased on\n02/12/2025, by phone"\n14/01/2026,186.00,Hall'
+
+    assert read(content) == [(DAY, 186_00, "Hall")]
