@@ -92,6 +92,10 @@ def read(file):
     for rows in tables_of(file, keep_width=True):
         numbered = enumerate(rows, start=1)
         if heading := next((row for _, row in islice(numbered, LATEST_HEADER) if _columns(row)), None):
+            columns = _columns(heading)
+            if sum(len(columns[kind]) for kind in AMOUNTS + LAST_RESORTS) > MOST_AMOUNTS:
+                problem = f"There are more than {MOST_AMOUNTS} columns of amounts. Delete those that aren’t needed"
+                continue  # such as a budget, with the payments on a later sheet
             lines, left_out = _lines(numbered, heading, separator=separator_of(file))
             if lines:
                 return lines, left_out
@@ -102,8 +106,6 @@ def read(file):
 def _lines(numbered, heading, *, separator):
     """(BankLines, numbers of the lines left out) of the `numbered` rows below the `heading` of a table."""
     lines, left_out, payments, columns = [], [], {}, _columns(heading)
-    if sum(len(columns[kind]) for kind in AMOUNTS + LAST_RESORTS) > MOST_AMOUNTS:
-        raise ValidationError(f"There are more than {MOST_AMOUNTS} columns of amounts. Delete those that aren’t needed")
     for number, row in numbered:
         if not any(row):
             continue

@@ -412,3 +412,11 @@ def test_a_note_of_several_lines_may_stand_between_the_payments():
     content = 'Date,Amount,Details\n,,"Chased on\n02/12/2025, by phone"\n14/01/2026,186.00,Hall'
 
     assert read(content) == [(DAY, 186_00, "Hall")]
+
+
+def test_the_payments_may_follow_a_sheet_with_too_many_amounts():
+    budget = [["Date", *["Total"] * 31], [DAY, 5]]
+
+    assert read(workbook(["Date", "Amount"], [DAY, 186], after=[budget]))[0][:2] == (DAY, 186_00)
+    with pytest.raises(ValidationError, match="more than 30 columns of amounts"):
+        read(workbook(["Notes"], after=[budget]))
