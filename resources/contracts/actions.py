@@ -293,15 +293,19 @@ def invoice(contract):
 
 @transaction.atomic
 def end_with_school(member):
-    """Take a school that has closed out of its contract, and tell its managers. A second run does nothing."""
+    """Take a school that has closed out of its contract, and tell its managers, also if it had left already. A second
+    run does nothing."""
     contract = Contract.objects.locked(member.contract)
     if member := ContractMember.objects.of_closed_schools().for_guard().filter(pk=member.pk).first():
-        had_given_notice, member.ends_on = bool(member.ends_on), member.school.closes_on + DAY
+        had_given_notice, closed_from = bool(member.ends_on), member.school.closes_on + DAY
+        had_left = had_given_notice and member.ends_on <= closed_from
+        member.ends_on, member.closure_told_at = member.ends_on if had_left else closed_from, timezone.now()
         if member.starts_on < member.ends_on:
             member.save()
         else:
             member.delete()
-        _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
+        if not had_left:
+            _record(f"took {member.school}, which has closed, out of the contract “{contract}”", contract, by=None)
         emails.closed(member, had_given_notice=had_given_notice)
 
 

@@ -9,6 +9,7 @@ from common.facts import facts
 from common.money import pounds
 from common.wording import listed
 from outbox import actions as outbox
+from resources.contracts.models import DAY
 
 OWES_LESS = "{} now owes less for leaving early. If it was invoiced for that, an organiser corrects the invoice"
 
@@ -106,11 +107,15 @@ def price_lowered(member, text, *, by):
 
 def closed(member, *, had_given_notice):
     """The school may have paid for days after it closed."""
-    line = f"{member.school} has closed, so it left on {dates.day(member.last_day)}"
-    if member.invoiced_until and member.invoiced_until > member.ends_on:
+    closes_on = member.school.closes_on
+    left_earlier = member.last_day < closes_on
+    line = f"{member.school} has closed{'. It' if left_earlier else ', so it'} left on {dates.day(member.last_day)}"
+    if member.invoiced_until and member.invoiced_until > closes_on + DAY:
         line += ". It was invoiced for longer. If another school joins in its place, that one gets its own invoice"
         line += ": then lower the old school’s share and the total by as much"
-    if had_given_notice:
+    if left_earlier:
+        line += f". It owes nothing for days after {dates.day(closes_on)}: correct any invoice for leaving early"
+    elif had_given_notice:
         line += ". If it was invoiced for leaving early, cancel that invoice"
     if member.is_payer:
         line += ". It paid the supplier for the others: change who pays"

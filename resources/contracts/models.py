@@ -247,11 +247,14 @@ class ContractMemberQuerySet(DatedQuerySet, ScopedQuerySet):
         return members.order_by("school__name", "school__urn", "starts_on")
 
     def of_closed_schools(self):
-        """Those of contracts that haven't ended whose school is gone, and that would go on after its last day."""
+        """Those of contracts that haven't ended whose school is gone, and that would go on after its last day. Of a
+        school that had left by then, the latest, until the managers have been told."""
         today = timezone.localdate()
         gone = School.objects.already_gone().filter(pk=OuterRef("school"))
         goes_on = Q(ends_on=None) | Q(ends_on__gt=F("school__closes_on") + DAY)
-        return self.filter(Exists(gone), goes_on, contract__ends_on__gt=today)
+        same = ContractMember.objects.filter(contract=OuterRef("contract"), school=OuterRef("school"))
+        is_news = Q(closure_told_at=None) & ~Exists(same.filter(starts_on__gt=OuterRef("starts_on")))
+        return self.filter(Exists(gone), goes_on | is_news, contract__ends_on__gt=today)
 
     def running(self):
         """Those where the school hasn't left and the contract hasn't ended, each with its contract. A school that
@@ -285,6 +288,9 @@ class ContractMember(Dated, models.Model):
     together_pence = models.PositiveIntegerField("price together")
     invoiced_until = models.DateField(
         null=True, blank=True, editable=False, help_text="The first day that is on no shared invoice of the contract"
+    )
+    closure_told_at = models.DateTimeField(
+        null=True, blank=True, editable=False, help_text="When the managers were told that the school has closed"
     )
 
     objects = ContractMemberQuerySet.as_manager()

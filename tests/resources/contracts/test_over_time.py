@@ -273,3 +273,37 @@ def test_no_school_is_listed_as_in_a_postponed_contract_before_it_begins(cast, c
     listed = sign_in(cast.organiser).get(page("contract_csv", contract)).getvalue().decode()
 
     assert "2027" in listed.splitlines()[1].split(",")[2]
+
+
+@pytest.mark.parametrize(
+    ("closes_on", "news"),
+    [
+        ("2026-12-31", "so it left on Thursday 31 December 2026. If it was invoiced for leaving early, cancel that"),
+        ("2027-02-28", "It owes nothing for days after Sunday 28 February 2027"),
+    ],
+)
+def test_managers_hear_once_that_a_school_has_closed_since_it_left(cast, member, now, news_to, closes_on, news):
+    actions.leave(member, last_day=date(2026, 12, 31), by=cast.sbm)
+    Contract.objects.update(payer=cast.brook_lane)
+    member.contract.members.update(invoiced_until=date(2027, 1, 1))
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on=closes_on)
+
+    for day in (1, 2):
+        now.move_to(f"2027-03-0{day}T09:00Z")
+        tasks.invoice_contracts()
+
+    (line,) = (line for line in news_to(cast.organiser) if "has closed" in line)
+    assert news in line
+    assert member.contract.members.get().last_day == date(2026, 12, 31)
+
+
+def test_managers_hear_once_that_a_school_has_closed_which_had_come_back(cast, contract, member, join, now, news_to):
+    actions.leave(member, last_day=date(2026, 11, 30), by=cast.sbm)
+    join(contract, cast.moss_bank, cast.sbm, starts_on=date(2027, 1, 4))
+    School.objects.filter(pk=cast.moss_bank.pk).update(status="closed", closes_on="2027-02-28")
+
+    for day in (1, 2):
+        now.move_to(f"2027-03-0{day}T09:00Z")
+        tasks.invoice_contracts()
+
+    assert sum("has closed" in line for line in news_to(cast.organiser)) == 1
