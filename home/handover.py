@@ -56,7 +56,7 @@ def page_of(school, user):
         "diary": diary[: person.DATES * 2],
         "decisions": Decision.objects.recent_for(user, *groups).with_groups()[:DECISIONS],
         "recharges": Recharge.objects.unpaid().payable_by([school]).for_listing(),
-        "shares": Share.objects.asked().of_school(school).for_listing(),
+        "shares": Share.objects.asked().of_school(school).with_answers().for_listing(),
         "documents": papers.latest(),
         "groups": groups,
         "colleagues": colleagues.for_listing(),

@@ -27,7 +27,7 @@ def leave_group(request, membership):
         about="home/_still_owed.html" if may_see else "",
         leaving=True,
         recharges=Recharge.objects.unpaid().payable_by([school]).of_group(group).for_listing(),
-        shares=Share.objects.asked().of_school(school).of_group(group).for_listing(),
+        shares=Share.objects.asked().of_school(school).of_group(group).with_answers().for_listing(),
         lists={
             f"Once {school.short_name} has left": [
                 "It isn’t invited to meetings. Delete later ones from your calendars",

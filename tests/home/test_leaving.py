@@ -11,7 +11,7 @@ from clusters.permissions.table import Job
 from clusters.tasks import relink_news_of_leavers
 from ledger import actions
 from ledger.models import SharedInvoice
-from ledger.shares.actions import agree
+from ledger.shares.actions import agree, query, reply
 from meetings.actions import schedule
 from meetings.models import Meeting
 from outbox import actions as outbox
@@ -194,3 +194,19 @@ def test_waiting_news_gets_another_link_when_a_school_leaves_on_a_later_day(cast
 
     assert sign_in(cast.member).get(news.get(reader=cast.member).url).status_code == 200
     assert news.get(reader=cast.organiser).url == meeting.get_absolute_url()
+
+
+@pytest.mark.parametrize("is_answered", [False, True])
+def test_a_share_that_the_school_has_questioned_is_not_said_to_be_owed(cast, sign_in, page, draft, is_answered):
+    client = sign_in(cast.member)
+    share = actions.ask(draft("Minibus"), by=cast.organiser).shares.get(school=cast.moss_bank)
+    before = queries(client, page)
+    query(share, reason="We didn’t go", by=cast.member)
+    if is_answered:
+        reply(share, text="You booked it", by=cast.organiser)
+
+    opened = text(client.get(page))
+
+    assert "if the recharges are issued" not in opened
+    assert "Minibus</a> unless your school agrees the share that it questioned" in opened
+    assert queries(client, page) == before
