@@ -180,6 +180,7 @@ class Share(Line):
         default=False, db_default=False, help_text="Whether it was told, when it was asked, that silence won’t count"
     )
     asked_pence = models.BigIntegerField(null=True, blank=True, help_text="What the school was asked to pay")
+    pupils = models.PositiveIntegerField(null=True, blank=True, help_text="On roll, if a fee was worked out from that")
 
     email_is_lost = False
     """Whether its silence would count, if the email had arrived. `with_silence` finds that out."""

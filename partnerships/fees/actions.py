@@ -13,7 +13,7 @@ from common import constraints, editing
 from common.money import pounds
 from ledger import actions as ledger
 from ledger.funds.actions import open_fund
-from ledger.models import Fund, SharedInvoice
+from ledger.models import Fund, Share, SharedInvoice
 from partnerships import years
 from partnerships.fees.models import Fee, FeeScheme
 
@@ -129,9 +129,20 @@ def collect(partnership, *, year, seen_pence, by, decision=None):
     fee.collected_by, fee.collected_at = by, timezone.now()
     parts = {school: pence for school, pence in bill.amounts.items() if pence}
     fee.invoice = ledger.draft(_invoice(fee, bill, decision, by=by), parts=parts, payers={}, by=by)
+    if fee.pupil_pence:
+        _keep_pupils(fee.invoice, parts)
     constraints.save(fee)
     ledger.ask(fee.invoice, by=by)
     return fee
+
+
+def _keep_pupils(invoice, schools):
+    """Save with each school's share how many pupils it was charged for: the register changes every year."""
+    pupils = {school.pk: school.pupils for school in schools if not school.is_partner}
+    shares = list(invoice.shares.all())
+    for share in shares:
+        share.pupils = pupils.get(share.school_id)
+    Share.objects.bulk_update(shares, ["pupils"])
 
 
 def _invoice(fee, bill, decision, *, by):

@@ -211,3 +211,14 @@ def test_an_invited_school_reads_the_fee_before_it_joins(cast, partnership, sche
     page = sign_in(head).get(SchoolInvitation.objects.get().get_absolute_url())
 
     assert "Its members pay a yearly fee: £150 for each school" in words(page)
+
+
+@pytest.mark.parametrize("pupil_pence", [50, 0])
+def test_why_gives_the_pupils_that_a_school_was_charged_for(cast, collect, sign_in, pupil_pence):
+    FeeScheme.objects.update(pupil_pence=pupil_pence)
+    share = collect(seen_pence=300_00 + 310 * pupil_pence).invoice.shares.get(school=cast.moss_bank)
+    School.objects.update(pupils=999)
+
+    shown = words(sign_in(cast.member).get(share.get_absolute_url()))
+
+    assert ("Pupils counted for the fee 210" in shown) if pupil_pence else ("Pupils counted" not in shown)
