@@ -151,9 +151,10 @@ def cancel(cover, *, reason, is_still_needed=False, by):
     if not cover.can_be_cancelled:
         raise ValidationError("This cover has begun, is over or was cancelled.")
     cover.cancelled_by, cover.cancelled_at, cover.reason = by, timezone.now(), reason
+    waiting = emails.who_waits_for_a_text(cover)  # before `_save` takes that text back
     _save(cover)
     _record(f"cancelled the request for cover: {cover}", cover, cover.school, by=by)
-    emails.cancelled(cover, is_still_needed=is_still_needed, by=by)
+    emails.cancelled(cover, is_still_needed=is_still_needed, also_text=waiting, by=by)
     return cover
 
 

@@ -90,13 +90,22 @@ def carries_on(cover, *, by):
     _send("carries_on", cover, to=who_is_told(cover), by=by, may_repeat=True)
 
 
-def cancelled(cover, *, is_still_needed, by):
+def who_waits_for_a_text(cover):
+    """The leaders who have had a text about `cover`, and whose next one hasn't gone out: at night it waits until the
+    morning."""
+    texts_about = Text.objects.about(cover)
+    waiting = set(texts_about.readers().filter(pk__in=texts_about.not_sent().values("recipient")))
+    leaders = members.budget_holders(members.member_schools(cover.group)) if waiting else []
+    return [person for person in leaders if person in waiting]
+
+
+def cancelled(cover, *, is_still_needed, also_text, by):
     """Say that nobody is needed any more or, if someone `is_still_needed`, only that the request has ended. Schools
     that were only asked get no link: they can't open the request if it ends because the group closes."""
     told = who_is_told(cover)
     _send("cancelled", cover, to=told, by=by, without_link=not cover.lender, is_still_needed=is_still_needed)
     news = "can no longer ask this group for cover" if is_still_needed else "no longer needs cover"
-    _text(f"{_name(cover.school)} {news}: {cover}.", cover, to=told, by=by)
+    _text(f"{_name(cover.school)} {news}: {cover}.", cover, to={*told, *also_text}, by=by)
 
 
 def cancelled_with_group(cover, *, by):

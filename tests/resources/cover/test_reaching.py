@@ -235,3 +235,21 @@ def test_the_longest_name_leaves_room_in_a_text_for_the_question_and_the_link(ca
 
     assert Text.objects.get().answer_url
     assert texted()[cast.lender].endswith("Can you send someone?")
+
+
+@pytest.mark.parametrize("has_heard", [False, True])
+def test_other_schools_hear_once_that_cover_accepted_at_night_is_not_needed(cast, texted, third, need, now, has_heard):
+    with_mobiles(cast.organiser, third)
+    afternoon = timezone.now().replace(hour=13) + timedelta(days=1)
+    cover = need(qualification="", starts_at=afternoon, ends_at=afternoon + timedelta(hours=2))
+    actions.ask(cover, by=cast.sbm)
+    texted()
+    now.shift(timedelta(hours=13))
+    actions.accept(cover, school=cast.brook_lane, name="Caretaker", by=cast.organiser)
+    if has_heard:
+        texted()
+
+    actions.cancel(cover, reason="He’s better", by=cast.sbm)
+
+    assert texted()[third].startswith("Moss Bank has found someone" if has_heard else "Moss Bank no longer needs cover")
+    assert Text.objects.to(third).filter(state="sent").count() == 2
