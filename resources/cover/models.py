@@ -189,6 +189,7 @@ class CoverRequest(Used):
     qualification = models.CharField("qualification needed", max_length=150, blank=True)
     starts_at = models.DateTimeField()
     ends_at = models.DateTimeField()
+    was_to_end_at = models.DateTimeField(null=True, blank=True, editable=False, help_text="If it has ended early")
     location = models.CharField("where to report", max_length=200, help_text="For example, Main entrance, School Lane")
     note = models.TextField(
         "anything they should know",
@@ -386,6 +387,12 @@ class CoverRequest(Used):
     def is_said_to_be_over(self):
         """Whether one school says that it has ended early, and the other hasn't confirmed that."""
         return bool(self.stated_for_id) and not (self.agreed_at or self.is_over)
+
+    @property
+    def can_carry_on(self):
+        """Whether either school can take back that it has ended early. Free cover ends on the word of one alone."""
+        is_cut_short = bool(self.was_to_end_at) and self.was_to_end_at > timezone.now()
+        return self.is_said_to_be_over or (self.is_free and is_cut_short)
 
     @property
     def status(self):

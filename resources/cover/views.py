@@ -249,16 +249,17 @@ def confirm_cover(request, cover):
 @requires(Permission.USE_AGREE, on=CoverRequest)
 def carry_on_cover(request, cover):
     """Say that it hasn't ended early after all."""
+    until = f"It goes on until {dates.moment(cover.was_to_end_at or cover.ends_at)}"
     return form_page(
         request,
         None,
         lambda _: carry_on(cover, by=request.user),
         title="Is the cover carrying on?",
         rows=_rows(cover),
-        happens=["The hours that were entered are removed. You agree the hours once it’s over"],
+        happens=[until, "The hours that were entered are removed. You agree the hours once it’s over"],
         told=emails.who_is_told(cover),
         button="Yes, it’s carrying on",
-        refusal="" if cover.is_said_to_be_over else "Nobody is waiting to hear whether this cover has ended early.",
+        refusal="" if cover.can_carry_on else "Nobody is waiting to hear whether this cover has ended early.",
         done="The cover is carrying on.",
         back=cover,
     )

@@ -15,6 +15,7 @@ from ledger.models import CfrCode, SharedInvoice
 from ledger.statements.statement import years
 from resources.cover import emails as cover_emails
 from resources.models import Booking, CoverRequest
+from resources.staff.timetable import is_at_work
 from resources.uses import emails
 from resources.uses.models import first_of_month
 
@@ -54,7 +55,8 @@ def state(row, *, quantity, by):
         row.used_quantity, row.stated_by, row.stated_for = quantity, by, school
     if is_agreed:
         row.agreed_by, row.agreed_at = by, timezone.now()
-        row.ends_at = row.agreed_at if is_early else row.ends_at
+        if is_early:
+            row.was_to_end_at, row.ends_at = row.ends_at, row.agreed_at
     constraints.save(row)
     text = f"{'confirmed' if is_agreed else 'said'} that it was {row.used_amount}: {row}"
     for each in (row.school, row.lender):
@@ -69,16 +71,24 @@ def state(row, *, quantity, by):
 @transaction.atomic
 def carry_on(cover, *, by):
     """Say for either school that `cover` hasn't ended early after all, and tell those who heard that it had. Raises
-    ValidationError if both have agreed that, and once its last day is over."""
+    ValidationError if both have agreed that, once its last day is over, and if its person is no longer free."""
     cover = CoverRequest.objects.locked(cover)
     if not cover.stated_for_id:
         return  # a second press
     if not cover.sides_of(by):
         raise ValidationError(TWO_SCHOOLS)
-    if not cover.is_said_to_be_over:
+    if not cover.can_carry_on:
         raise ValidationError("This cover has already ended.")
-    cover.used_quantity = cover.stated_by = cover.stated_for = None
-    constraints.save(cover)
+    busy = ValidationError(f"{cover.who} is now booked elsewhere on some of those days. Ask for cover again instead.")
+    if cover.was_to_end_at:
+        if cover.person and is_at_work(cover.person, cover.ends_at, cover.was_to_end_at):
+            raise busy
+        cover.ends_at, cover.was_to_end_at = cover.was_to_end_at, None
+    cover.used_quantity = cover.stated_by = cover.stated_for = cover.agreed_by = cover.agreed_at = None
+    try:
+        constraints.save(cover)
+    except ValidationError as clash:  # with cover that was accepted since
+        raise busy from clash
     for each in (cover.school, cover.lender):
         history.record(f"said that the cover is carrying on: {cover}", by=by, school=each, about=cover)
     cover_emails.carries_on(cover, by=by)

@@ -248,3 +248,43 @@ def test_one_school_confirms_the_end_while_the_other_carries_on(cast, said_to_be
     overlapping(lambda: actions.state(said_to_be_over, quantity=Decimal(12), by=cast.lender), carry_on)
 
     assert CoverRequest.objects.get().used_quantity == 12
+
+
+@pytest.fixture
+def free_and_ended(cast, need, site_manager, now):
+    """Free cover for a fortnight, which the school that asked has ended on its second day."""
+    asked = cover.ask(need(ends_at=at(29, 15)), by=cast.sbm)
+    cover.accept(asked, school=cast.brook_lane, person=site_manager, by=cast.lender)
+    CoverRequest.objects.update(rate_pence=None, rate_unit="", vat_percent=None)
+    now.move_to(at(15, 16))
+    return actions.state(asked, quantity=Decimal(12), by=cast.sbm)
+
+
+@pytest.mark.parametrize("who", ["sbm", "lender"])
+def test_free_cover_that_was_ended_early_carries_on(cast, free_and_ended, site_manager, now, sign_in, told, who):
+    now.move_to(at(16, 9))
+    client, url = sign_in(getattr(cast, who)), page("carry_on_cover", free_and_ended)
+    assert url in text(client.get(free_and_ended.get_absolute_url()))
+    opened = client.get(url)
+    assert "29 January" in text(opened)
+
+    for _ in range(2):
+        assert "The cover is carrying on." in text(press(client, opened))
+
+    assert CoverRequest.objects.promised().values_list("ends_at", "agreed_at").get() == (at(29, 15), None)
+    assert sum(subject.startswith("Cover is carrying on") for subject in told()[site_manager.email]) == 1
+
+
+def test_free_cover_does_not_carry_on_after_its_last_day(cast, free_and_ended, now):
+    now.move_to(at(29, 16))
+
+    with pytest.raises(ValidationError, match="already ended"):
+        actions.carry_on(free_and_ended, by=cast.sbm)
+
+
+def test_free_cover_does_not_carry_on_once_its_person_is_promised_elsewhere(cast, free_and_ended, need, site_manager):
+    other = cover.ask(need(day=20), by=cast.sbm)
+    cover.accept(other, school=cast.brook_lane, person=site_manager, by=cast.lender)
+
+    with pytest.raises(ValidationError, match="is now booked elsewhere"):
+        actions.carry_on(free_and_ended, by=cast.sbm)
