@@ -1,5 +1,7 @@
 """Forms of shared invoices."""
 
+from contextlib import suppress
+
 from django import forms
 from django.utils import timezone
 
@@ -18,6 +20,8 @@ Split = SharedInvoice.Split
 SEVERAL = "several"
 AMOUNTS_AND_DAY = ["net_pence", "vat_pence", "subsidy_net_pence", "weights_on"]
 """What a shared invoice keeps beside the fields of its form."""
+ON_THE_INVOICE = ["title", "supplier", "invoice_reference", "net", "vat", "invoiced_on", "delivered_on", "cfr_code"]
+"""The fields that are the same whichever group shares it."""
 SOURCES = {
     Split.EQUAL: "equal shares",
     Split.PLACES: "places booked",
@@ -90,6 +94,16 @@ class InvoiceForm(SharesForm, forms.ModelForm):
         self.initial |= self._stored() if saved else at_first
         for school in schools:
             self._add(school)
+
+    @classmethod
+    def initial_from(cls, sent):
+        """What the invoice says, as initial values, from what the form of another group `sent`."""
+        initial = {}
+        for name in ON_THE_INVOICE:
+            field = cls.base_fields[name]
+            with suppress(forms.ValidationError):
+                initial[name] = field.clean(field.widget.value_from_datadict(sent, {}, name))
+        return initial
 
     def _add(self, school):
         """Add the row of `school`, ticked at first. Few costs concern partners and leavers, so they aren't."""

@@ -151,11 +151,15 @@ def draft(request, group):
     """Add a shared invoice. The page shows what each school pays while one types. One button asks the schools to agree,
     the other only saves a draft (?draft). It can start from what was entered for a cancelled one (?again=17)."""
     invoice = SharedInvoice(group=group, drafted_by=request.user, number=SharedInvoice.objects.next_number(group))
+    sent, files = _sent(request), request.FILES or None
+    initial = {"decision": request.GET["decision"]} if "decision" in request.GET else {}
+    if request.POST.get("step") == "group":  # chosen on the form of another group
+        sent, files, initial = None, None, InvoiceForm.initial_from(request.POST)
     form = InvoiceForm(
-        _sent(request),
-        request.FILES or None,
+        sent,
+        files,
         instance=invoice,
-        initial={"decision": request.GET["decision"]} if "decision" in request.GET else {},
+        initial=initial,
         decisions=Decision.objects.recent_for(request.user, group),
         schools_of_user=roles_of(request.user).budgets.get(group.pk, ()),
         like=_cancelled(request, group) if "again" in request.GET else None,
@@ -175,7 +179,7 @@ def draft(request, group):
         form,
         add,
         title="Add a shared invoice",
-        lead=f"For {group}",
+        for_group=group,  # not in `lead`, or the page would seem to have changed for whoever chooses another
         groups=[each for each in groups if each != group],
         refusal=group.why_closed,
         done=done,
